@@ -6,7 +6,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 
 /// Encodes JSON trees as YAML.
-final class Yaml {
+public final class Yaml {
     private static final YAMLMapper MAPPER =
             YAMLMapper.builder()
                     .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
@@ -16,7 +16,7 @@ final class Yaml {
 
     private Yaml() {}
 
-    static byte[] text(ObjectNode tree) {
+    public static byte[] text(ObjectNode tree) {
         try {
             return MAPPER.writeValueAsBytes(tree);
         } catch (JsonProcessingException e) {
