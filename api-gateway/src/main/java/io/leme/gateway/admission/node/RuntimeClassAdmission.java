@@ -33,7 +33,7 @@ public final class RuntimeClassAdmission implements AdmissionPlugin {
     @Override
     public void mutate(AdmissionRequest request) {
         ObjectNode pod = request.object();
-        if (pod == null || !isNewPod(request)) {
+        if (pod == null || !PodAdmission.isCreation(request)) {
             return;
         }
         ObjectNode spec = PodAdmission.spec(pod);
@@ -48,7 +48,7 @@ public final class RuntimeClassAdmission implements AdmissionPlugin {
     @Override
     public void validate(AdmissionRequest request) {
         ObjectNode pod = request.object();
-        if (pod == null || !isNewPod(request)) {
+        if (pod == null || !PodAdmission.isCreation(request)) {
             return;
         }
         JsonNode overhead = pod.path("spec").path(OVERHEAD);
@@ -62,11 +62,6 @@ public final class RuntimeClassAdmission implements AdmissionPlugin {
             throw rejected(
                     pod, "Pod Overhead set without corresponding RuntimeClass defined Overhead");
         }
-    }
-
-    private static boolean isNewPod(AdmissionRequest request) {
-        return request.operation() == AdmissionRequest.Operation.CREATE
-                && PodAdmission.isAbout(request);
     }
 
     private Optional<ObjectNode> classOf(ObjectNode pod) {

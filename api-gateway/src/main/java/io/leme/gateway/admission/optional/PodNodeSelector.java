@@ -28,7 +28,7 @@ public final class PodNodeSelector implements AdmissionPlugin {
     @Override
     public void mutate(AdmissionRequest request) {
         ObjectNode pod = request.object();
-        if (pod == null || !isNewPod(request)) {
+        if (pod == null || !PodAdmission.isCreation(request)) {
             return;
         }
         Map<String, String> selector = selector(request);
@@ -42,14 +42,9 @@ public final class PodNodeSelector implements AdmissionPlugin {
     @Override
     public void validate(AdmissionRequest request) {
         ObjectNode pod = request.object();
-        if (pod != null && isNewPod(request)) {
+        if (pod != null && PodAdmission.isCreation(request)) {
             requireNoConflict(pod, selector(request));
         }
-    }
-
-    private static boolean isNewPod(AdmissionRequest request) {
-        return request.operation() == AdmissionRequest.Operation.CREATE
-                && PodAdmission.isAbout(request);
     }
 
     private static void requireNoConflict(ObjectNode pod, Map<String, String> selector) {

@@ -7,14 +7,37 @@ import io.leme.gateway.meta.GroupResource;
 import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.meta.status.ApiException;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Functions that the plugins for pods share.
 public final class PodAdmission {
     public static final GroupResource PODS = new GroupResource("", "pods");
     private static final String MIRROR = "kubernetes.io/config.mirror";
 
+    private static final Map<GroupResource, String> TEMPLATES =
+            Map.of(
+                    new GroupResource("", "podtemplates"), "/template",
+                    new GroupResource("", "replicationcontrollers"), "/spec/template",
+                    new GroupResource("apps", "daemonsets"), "/spec/template",
+                    new GroupResource("apps", "deployments"), "/spec/template",
+                    new GroupResource("apps", "replicasets"), "/spec/template",
+                    new GroupResource("apps", "statefulsets"), "/spec/template",
+                    new GroupResource("batch", "jobs"), "/spec/template",
+                    new GroupResource("batch", "cronjobs"), "/spec/jobTemplate/spec/template");
+
     private PodAdmission() {}
+
+    /// The JSON pointer to the pod template of a kind; null if it has none.
+    public static @Nullable String templatePointer(GroupResource resource) {
+        return TEMPLATES.get(resource);
+    }
+
+    /// Whether the request creates a pod.
+    public static boolean isCreation(AdmissionRequest request) {
+        return request.operation() == AdmissionRequest.Operation.CREATE && isAbout(request);
+    }
 
     /// Whether the request writes a pod itself, and not one of its subresources.
     public static boolean isAbout(AdmissionRequest request) {

@@ -9,24 +9,11 @@ import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.meta.status.FieldError;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /// Rejects pods with privileged containers, and objects with a template for such pods
 /// (kube-apiserver: `--allow-privileged=false`).
 public final class PrivilegedContainers implements AdmissionPlugin {
-    /// The path of the `spec` of a pod in each kind that has one.
-    private static final Map<GroupResource, String> POD_SPECS =
-            Map.of(
-                    new GroupResource("", "pods"), "spec",
-                    new GroupResource("", "podtemplates"), "template.spec",
-                    new GroupResource("", "replicationcontrollers"), "spec.template.spec",
-                    new GroupResource("apps", "daemonsets"), "spec.template.spec",
-                    new GroupResource("apps", "deployments"), "spec.template.spec",
-                    new GroupResource("apps", "replicasets"), "spec.template.spec",
-                    new GroupResource("apps", "statefulsets"), "spec.template.spec",
-                    new GroupResource("batch", "jobs"), "spec.template.spec",
-                    new GroupResource("batch", "cronjobs"), "spec.jobTemplate.spec.template.spec");
 
     private static final List<String> LISTS =
             List.of("initContainers", "containers", "ephemeralContainers");
@@ -37,11 +24,14 @@ public final class PrivilegedContainers implements AdmissionPlugin {
     @Override
     public void validate(AdmissionRequest request) {
         ObjectNode object = request.object();
-        String path = POD_SPECS.get(request.resource().groupResource());
-        if (object == null || path == null || !SUBRESOURCES.contains(request.subresource())) {
+        GroupResource resource = request.resource().groupResource();
+        String pod =
+                resource.equals(PodAdmission.PODS) ? "" : PodAdmission.templatePointer(resource);
+        if (object == null || pod == null || !SUBRESOURCES.contains(request.subresource())) {
             return;
         }
-        JsonNode spec = object.at("/" + path.replace('.', '/'));
+        JsonNode spec = object.at(pod).path("spec");
+        String path = (pod + "/spec").substring(1).replace('/', '.');
         List<FieldError> errors = new ArrayList<>();
         for (String list : LISTS) {
             for (int i = 0; i < spec.path(list).size(); i++) {

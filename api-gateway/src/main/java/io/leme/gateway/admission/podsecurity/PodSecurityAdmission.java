@@ -5,11 +5,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.ObjectLookup;
+import io.leme.gateway.admission.plugin.PodAdmission;
 import io.leme.gateway.meta.GroupResource;
 import io.leme.gateway.meta.GroupVersionResource;
 import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.status.ApiErrors;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -25,18 +25,6 @@ public final class PodSecurityAdmission implements AdmissionPlugin {
     private static final GroupVersionResource NAMESPACES =
             new GroupVersionResource("", "v1", "namespaces");
     private static final GroupVersionResource PODS = new GroupVersionResource("", "v1", "pods");
-
-    /// The path of the pod template in each kind that has one.
-    private static final Map<GroupResource, String> TEMPLATES =
-            Map.of(
-                    new GroupResource("", "podtemplates"), "/template",
-                    new GroupResource("", "replicationcontrollers"), "/spec/template",
-                    new GroupResource("apps", "daemonsets"), "/spec/template",
-                    new GroupResource("apps", "deployments"), "/spec/template",
-                    new GroupResource("apps", "replicasets"), "/spec/template",
-                    new GroupResource("apps", "statefulsets"), "/spec/template",
-                    new GroupResource("batch", "jobs"), "/spec/template",
-                    new GroupResource("batch", "cronjobs"), "/spec/jobTemplate/spec/template");
 
     /// Subresources of pods that change no `spec`, or only their node.
     private static final Set<String> IGNORED_SUBRESOURCES =
@@ -69,10 +57,11 @@ public final class PodSecurityAdmission implements AdmissionPlugin {
         if (resource.equals(PODS.groupResource())) {
             validatePod(request, object);
         } else if (request.subresource().isEmpty()) {
+            String template = PodAdmission.templatePointer(resource);
             if (resource.equals(NAMESPACES.groupResource())) {
                 validateNamespace(request, object);
-            } else if (TEMPLATES.containsKey(resource)) {
-                validateTemplate(request, object.at(TEMPLATES.get(resource)));
+            } else if (template != null) {
+                validateTemplate(request, object.at(template));
             }
         }
     }
