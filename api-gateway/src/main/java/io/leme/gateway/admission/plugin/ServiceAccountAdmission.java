@@ -12,7 +12,7 @@ import java.util.random.RandomGenerator;
 
 /// Sets the service account `default` on new pods that name none, copies the image pull secrets of
 /// the account, and mounts a volume with its token unless pod or account opt out. Rejects pods
-/// whose account does not exist.
+/// whose account does not exist, or does not allow their secrets.
 ///
 /// The account `default` is created shortly after its namespace. Pods that come earlier wait for it
 /// a little, as in Kubernetes.
@@ -40,10 +40,7 @@ public final class ServiceAccountAdmission implements AdmissionPlugin {
     @Override
     public void mutate(AdmissionRequest request) {
         ObjectNode pod = request.object();
-        if (request.operation() != AdmissionRequest.Operation.CREATE
-                || pod == null
-                || !PodAdmission.isAbout(request)
-                || PodAdmission.isMirror(pod)) {
+        if (pod == null || !PodAdmission.isCreation(request) || PodAdmission.isMirror(pod)) {
             return;
         }
         ObjectNode spec = PodAdmission.spec(pod);
@@ -52,9 +49,7 @@ public final class ServiceAccountAdmission implements AdmissionPlugin {
         }
         String name = spec.path(NAME).asText();
         spec.put("serviceAccount", name);
-        ObjectNode account =
-                find(new NamespacedName(request.namespace(), name))
-                        .orElseThrow(() -> PodAdmission.forbidden(pod, missing(request, name)));
+        ObjectNode account = account(request, pod, name);
         JsonNode secrets = account.path(SECRETS);
         if (spec.path(SECRETS).isEmpty() && !secrets.isEmpty()) {
             spec.set(SECRETS, secrets.deepCopy());
@@ -63,6 +58,42 @@ public final class ServiceAccountAdmission implements AdmissionPlugin {
         if (spec.path(MOUNTS_TOKEN).asBoolean(mounts)) {
             ServiceAccountTokenVolume.mount(spec, random);
         }
+    }
+
+    /// Checks the pod as it is after webhooks, which may have added secrets or changed the account.
+    @Override
+    public void validate(AdmissionRequest request) {
+        ObjectNode pod = request.object();
+        boolean created = PodAdmission.isCreation(request);
+        if (pod == null
+                || !(created || request.subresource().equals("ephemeralcontainers"))
+                || PodAdmission.isMirror(pod)) {
+            return;
+        }
+        String name = pod.path("spec").path(NAME).asText("");
+        if (name.isEmpty()) {
+            throw PodAdmission.forbidden(
+                    pod,
+                    "no service account specified for pod "
+                            + request.namespace()
+                            + "/"
+                            + request.name());
+        }
+        ObjectNode account = account(request, pod, name);
+        if (!MountableSecrets.areEnforcedBy(account)) {
+            return;
+        }
+        var secrets = new MountableSecrets(account, pod);
+        if (created) {
+            secrets.checkNewPod();
+        } else {
+            secrets.checkEphemeralContainers();
+        }
+    }
+
+    private ObjectNode account(AdmissionRequest request, ObjectNode pod, String name) {
+        return find(new NamespacedName(request.namespace(), name))
+                .orElseThrow(() -> PodAdmission.forbidden(pod, missing(request, name)));
     }
 
     private Optional<ObjectNode> find(NamespacedName name) {

@@ -19,8 +19,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PodAdmissionTest {
     private final Map<String, ObjectNode> objects = new HashMap<>();
@@ -182,6 +185,43 @@ class PodAdmissionTest {
                 .contains("maximum cpu usage per Pod is 3, but limit is 4");
         assertThat(refusal("{'containers':[{'name':'c'}]}"))
                 .contains("minimum cpu usage per Container is 100m.  No request is specified");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "'volumes':[{'secret':{'secretName':'?'}}]|volume with secret.secretName",
+                "'initContainers':[{'name':'i','envFrom':[{'secretRef':{'name':'?'}}]}]"
+                        + "|init container i with envFrom referencing secret.secretName",
+                "'containers':[{'name':'c','env':[{'name':'V','valueFrom':{'secretKeyRef':"
+                        + "{'name':'?'}}}]}]|container c with envVar V referencing"
+                        + " secret.secretName",
+                "'imagePullSecrets':[{'name':'?'}]|imagePullSecrets[0].name"
+            })
+    void anAccountCanLimitItsPodsToItsOwnSecrets(String use, String field) {
+        ObjectNode account =
+                tree("{'secrets':[{'name':'own'}],'imagePullSecrets':[{'name':'own'}]}");
+        objects.put("serviceaccounts/n/a", account);
+        String spec = "{'serviceAccountName':'a'," + use + "}";
+        Consumer<String> create =
+                secret ->
+                        accounts(() -> {})
+                                .validate(
+                                        request(
+                                                AdmissionRequest.Operation.CREATE,
+                                                pod(spec.replace("?", secret)),
+                                                null));
+        create.accept("other");
+
+        account.withObject("/metadata/annotations")
+                .put("kubernetes.io/enforce-mountable-secrets", "true");
+
+        create.accept("own");
+        assertThatThrownBy(() -> create.accept("other"))
+                .hasMessageContaining(
+                        field + "=\"other\" is not allowed because service account a does not");
     }
 
     @Test
