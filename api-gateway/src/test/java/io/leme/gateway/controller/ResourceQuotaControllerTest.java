@@ -31,9 +31,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ResourceQuotaControllerTest {
     private static final String NAMESPACE = "default";
@@ -199,6 +202,59 @@ class ResourceQuotaControllerTest {
         awaitUsed("q", "configmaps", "1");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "{'name':'a','exactly':{'deviceClassName':'gpu','count':2}},"
+                        + "{'name':'b','exactly':{'deviceClassName':'gpu'}}|3",
+                "{'name':'a','exactly':{'deviceClassName':'gpu','allocationMode':'All'}}|32",
+                "{'name':'a','firstAvailable':[{'name':'x','deviceClassName':'gpu','count':2},"
+                        + "{'name':'y','deviceClassName':'gpu','count':4},"
+                        + "{'name':'z','deviceClassName':'other','count':9}]}|4"
+            })
+    void aResourceClaimUsesTheMostDevicesThatItCanGet(String requests, String devices) {
+        String name = "gpu.deviceclass.resource.k8s.io/devices";
+        String spec = "{'devices':{'requests':[" + requests + "]}}";
+        create("resourceclaims", named("a", spec), WriteOptions.DEFAULT);
+        quota("{'hard':{'%s':'%s'}}".formatted(name, devices));
+
+        assertThat(used().path(name).asText()).isEqualTo(devices);
+        assertThatThrownBy(() -> create("resourceclaims", named("b", spec), WriteOptions.DEFAULT))
+                .hasMessageContaining("requested: " + name + "=" + devices + ",");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "'In','values':['gold']|gold|iron",
+                "'NotIn','values':['gold']|iron|gold",
+                "'Exists'|gold|``",
+                "'DoesNotExist'|``|gold"
+            })
+    void aQuotaCanBeForSomeVolumeAttributesClasses(String operator, String inside, String outside) {
+        quota(
+                "{'hard':{'persistentvolumeclaims':'0'},'scopeSelector':{'matchExpressions':"
+                        + "[{'scopeName':'VolumeAttributesClass','operator':"
+                        + operator
+                        + "}]}}");
+        String spec =
+                "{'accessModes':['ReadWriteOnce'],'resources':{'requests':{'storage':'1'}},"
+                        + "'volumeAttributesClassName':'?'}";
+        Consumer<String> claim =
+                name ->
+                        create(
+                                "persistentvolumeclaims",
+                                named("c", spec.replace("?", name)),
+                                DRY_RUN);
+
+        claim.accept(outside);
+        assertThatThrownBy(() -> claim.accept(inside)).hasMessageContaining("exceeded quota: q");
+    }
+
     @Test
     void whatOneQuotaChargedBeforeAnotherRefusedIsGivenBackAtOnce() {
         keeper.start();
@@ -256,12 +312,14 @@ class ResourceQuotaControllerTest {
     private void create(String plural, String json, WriteOptions options) {
         ObjectNode object = tree(json);
         Resource resource = resource(plural);
-        object.put("kind", resource.definition().kind().kind()).put("apiVersion", "v1");
+        object.put("kind", resource.definition().kind().kind())
+                .put("apiVersion", resource.definition().kind().apiVersion());
         resource.create(RequestContext.GATEWAY, NAMESPACE, object, options);
     }
 
     private Resource resource(String plural) {
-        return catalog.get().find(new GroupVersionResource("", "v1", plural)).orElseThrow();
+        String group = plural.equals("resourceclaims") ? "resource.k8s.io" : "";
+        return catalog.get().find(new GroupVersionResource(group, "v1", plural)).orElseThrow();
     }
 
     private static String named(String name, String spec) {

@@ -5,8 +5,9 @@ import io.leme.gateway.meta.GroupResource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/// A scope of a quota. A quota with scopes applies only to pods, and only to those that match all
+/// A scope of a quota. A quota with scopes applies only to the pods or volume claims that match all
 /// of them.
 ///
 /// @param name of the scope
@@ -32,12 +33,31 @@ record QuotaScope(String name, String operator, List<String> values) {
                             each.path("operator").asText(""),
                             values));
         }
-        return scopes.isEmpty()
-                || (resource.equals(PodAdmission.PODS)
-                        && scopes.stream().allMatch(each -> each.matches(object)));
+        return scopes.stream()
+                .allMatch(each ->
+                        resource.equals(PodAdmission.PODS)
+                                ? each.matchesPod(object)
+                                : resource.equals(ResourceUsage.CLAIMS)
+                                        && each.matchesClaim(object));
     }
 
-    private boolean matches(JsonNode pod) {
+    /// A claim whose volume is being modified counts for its old and its new class.
+    private boolean matchesClaim(JsonNode claim) {
+        List<String> classes =
+                Stream.of(
+                                "/spec/volumeAttributesClassName",
+                                "/status/currentVolumeAttributesClassName",
+                                "/status/modifyVolumeStatus/targetVolumeAttributesClassName")
+                        .map(field -> claim.at(field).asText(""))
+                        .filter(each -> !each.isEmpty())
+                        .toList();
+        return name.equals("VolumeAttributesClass")
+                && (classes.isEmpty()
+                        ? matchesClass("")
+                        : classes.stream().anyMatch(this::matchesClass));
+    }
+
+    private boolean matchesPod(JsonNode pod) {
         JsonNode spec = pod.path("spec");
         JsonNode deadline = spec.path("activeDeadlineSeconds");
         return switch (name) {
@@ -51,12 +71,12 @@ record QuotaScope(String name, String operator, List<String> values) {
         };
     }
 
-    private boolean matchesClass(String priority) {
+    private boolean matchesClass(String className) {
         return switch (operator) {
-            case "Exists" -> !priority.isEmpty();
-            case "DoesNotExist" -> priority.isEmpty();
-            case "In" -> values.contains(priority);
-            case "NotIn" -> !values.contains(priority);
+            case "Exists" -> !className.isEmpty();
+            case "DoesNotExist" -> className.isEmpty();
+            case "In" -> values.contains(className);
+            case "NotIn" -> !values.contains(className);
             default -> false;
         };
     }

@@ -32,6 +32,9 @@ public final class QuotaUsageCounter {
     /// served in several versions is counted in one.
     public boolean concerns(GroupResource resource) {
         return (OF_MANY_NAMES.contains(resource)
+                        || (resource.equals(DeviceUsage.CLAIMS)
+                                && used.keySet().stream()
+                                        .anyMatch(name -> name.endsWith(DeviceUsage.SUFFIX)))
                         || used.containsKey("count/" + resource)
                         || (resource.group().isEmpty() && used.containsKey(resource.resource())))
                 && counted.add(resource);

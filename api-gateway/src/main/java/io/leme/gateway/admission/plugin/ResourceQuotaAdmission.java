@@ -63,16 +63,11 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
         if (quotas.isEmpty()) {
             return;
         }
-        Map<String, BigDecimal> before = ResourceUsage.of(resource, request.oldObject());
-        Map<String, BigDecimal> wanted =
-                ResourceAmounts.merged(
-                        ResourceUsage.of(resource, object),
-                        before,
-                        (now, then) -> now.subtract(then).max(BigDecimal.ZERO));
+
         boolean charged = false;
         try {
             for (ObjectNode quota : quotas) {
-                charge(request, object, quota, wanted);
+                charge(request, object, quota, growth(request, quota));
                 charged = true;
             }
         } catch (ApiException refused) {
@@ -81,6 +76,17 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
             }
             throw refused;
         }
+    }
+
+    /// How much more of a quota the object uses. One that enters its scope has used nothing.
+    private static Map<String, BigDecimal> growth(AdmissionRequest request, ObjectNode quota) {
+        GroupResource resource = request.resource().groupResource();
+        ObjectNode old = request.oldObject();
+        boolean counted = old != null && QuotaScope.matches(quota.path("spec"), resource, old);
+        Map<String, BigDecimal> before = ResourceUsage.of(resource, counted ? old : null);
+        Map<String, BigDecimal> growth = ResourceUsage.of(resource, request.object());
+        growth.replaceAll((name, now) -> now.subtract(amount(before, name)).max(BigDecimal.ZERO));
+        return growth;
     }
 
     @Override

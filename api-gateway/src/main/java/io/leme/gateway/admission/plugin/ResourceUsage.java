@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// The quota usage of one object, by the names of quota resources: the object itself, the requests
-/// and limits of a pod, the ports of a service, the storage of a claim.
+/// and limits of a pod, the ports of a service, the storage or the devices of a claim.
 public final class ResourceUsage {
     static final GroupResource SERVICES = new GroupResource("", "services");
     static final GroupResource CLAIMS = new GroupResource("", "persistentvolumeclaims");
@@ -42,6 +42,8 @@ public final class ResourceUsage {
             addService(object.path("spec"), usage);
         } else if (resource.equals(CLAIMS)) {
             addClaim(object, usage);
+        } else if (resource.equals(DeviceUsage.CLAIMS)) {
+            usage.putAll(DeviceUsage.of(object));
         }
         return usage;
     }
