@@ -30,7 +30,6 @@ import io.leme.gateway.admission.plugin.PrivilegedContainers;
 import io.leme.gateway.admission.plugin.ResourceQuotaAdmission;
 import io.leme.gateway.admission.plugin.ServiceAccountAdmission;
 import io.leme.gateway.admission.plugin.StorageProtection;
-import io.leme.gateway.admission.plugin.UnenforcedRuleWarnings;
 import io.leme.gateway.admission.plugin.VolumeClaimResize;
 import io.leme.gateway.admission.podsecurity.PodSecurityAdmission;
 import io.leme.gateway.admission.warning.ObjectWarnings;
@@ -81,7 +80,7 @@ final class AdmissionWiring {
         wiring.addForOtherObjects();
         wiring.plugins.add(new CertificateSigningRequests());
         wiring.plugins.add(new EscalationCheck(authorizer, lookup));
-        wiring.plugins.add(new UnenforcedRuleWarnings());
+
         if (!api.privilegedPods()) {
             wiring.plugins.add(new PrivilegedContainers());
         }

@@ -1,6 +1,6 @@
 /// Plugins that do the same as those of kube-apiserver: namespace lifecycle, limit ranges, quotas,
 /// priorities, tolerations, service accounts, default classes, volume claims and certificate
-/// signing requests. One more warns about rules that are stored but not enforced.
+/// signing requests.
 ///
 /// Called through the chain in `admission`.
 @NullMarked
