@@ -58,6 +58,11 @@ public final class FieldNameEscaping {
         return PARTS.matcher(field).replaceAll(part -> SPELLED.getOrDefault(part.group(), ""));
     }
 
+    /// Whether the name is a reserved word, which expressions may also use without escaping.
+    static boolean isKeyword(String field) {
+        return KEYWORDS.contains(field);
+    }
+
     /// Reverts [#escaped].
     public static String unescaped(String name) {
         Matcher keyword = WORD.matcher(name);

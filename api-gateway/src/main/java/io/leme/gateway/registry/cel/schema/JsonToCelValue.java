@@ -132,6 +132,9 @@ public final class JsonToCelValue {
 
         @Override
         public Optional<Object> find(String escaped) {
+            if (FieldNameEscaping.isKeyword(escaped)) {
+                return find(FieldNameEscaping.escaped(escaped));
+            }
             for (Map.Entry<String, JsonNode> each : object.properties()) {
                 if (FieldNameEscaping.escaped(each.getKey()).equals(escaped)) {
                     return Optional.of(of(each.getValue(), schema.child(each.getKey())));

@@ -23,8 +23,13 @@ public final class SchemaTypes {
     public record Typed(CelType self, CelTypeProvider provider) {}
 
     public static Typed of(RuleSchema schema) {
+        return of("@self", schema);
+    }
+
+    /// @param name of the outermost type, which keeps the types of several schemas apart
+    public static Typed of(String name, RuleSchema schema) {
         SchemaTypes types = new SchemaTypes();
-        CelType self = types.type("@self", schema);
+        CelType self = types.type(name, schema);
         return new Typed(self, new Known(types.structures.buildOrThrow()));
     }
 
@@ -54,7 +59,11 @@ public final class SchemaTypes {
         for (Map.Entry<String, RuleSchema> each : schema.properties().entrySet()) {
             String escaped = FieldNameEscaping.escaped(each.getKey());
             if (FieldNameEscaping.isReachable(each.getKey()) && each.getValue().isVisible()) {
-                fields.put(escaped, type(name + "." + escaped, each.getValue()));
+                CelType type = type(name + "." + escaped, each.getValue());
+                fields.put(escaped, type);
+                if (FieldNameEscaping.isKeyword(each.getKey())) {
+                    fields.put(each.getKey(), type);
+                }
             }
         }
         ImmutableMap<String, CelType> known = fields.buildKeepingLast();
