@@ -31,11 +31,15 @@ public final class CelLanguage {
 
     private static final Pattern POSITION = Pattern.compile("(?m)^(ERROR: <input>:\\d+:\\d+: )");
 
+    /// What CEL for Java adds to an error, and CEL for Go does not.
+    private static final Pattern CANDIDATES =
+            Pattern.compile("(?m)(?<=\\)') \\(candidates: .*\\)$");
+
     private CelLanguage() {}
 
     /// The text of an error in an expression, as Kubernetes has it: an error of the parser says so.
     static String problem(Cel language, String expression, CelValidationException wrong) {
-        String text = String.valueOf(wrong.getMessage());
+        String text = CANDIDATES.matcher(String.valueOf(wrong.getMessage())).replaceAll("");
         return language.parse(expression).hasError()
                 ? POSITION.matcher(text).replaceAll("$1Syntax error: ")
                 : text;

@@ -38,15 +38,20 @@ public final class RequestExpressions implements AdmissionExpressions {
 
     /// @param nanoClock limits the time of an evaluation
     public RequestExpressions(LongSupplier nanoClock) {
-        CelBuilder builder = CelLanguage.builder();
-        builder.setTypeProvider(RequestTypes.provider());
+        CelBuilder builder = builder().setTypeProvider(RequestTypes.provider());
         VARIABLES.forEach(each -> builder.addVar(each, SimpleType.DYN));
+        this.language = builder.build();
+        this.nanoClock = nanoClock;
+    }
+
+    /// The language with the variables whose types are the same for all kinds.
+    static CelBuilder builder() {
+        CelBuilder builder = CelLanguage.builder();
         TYPED.forEach(each -> builder.addVar(each, RequestTypes.of(each)));
         builder.addVar(AUTHORIZER, AuthorizerFunctions.AUTHORIZER);
         builder.addVar(REQUEST_RESOURCE, AuthorizerFunctions.RESOURCE);
         FunctionLibrary.addForRequests(builder);
-        this.language = builder.build();
-        this.nanoClock = nanoClock;
+        return builder;
     }
 
     @Override
