@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// @param requester the authenticated user
 /// @param dryRun whether nothing will be written
 /// @param warnings takes texts for `Warning` headers
-/// @param options the `CreateOptions`, `UpdateOptions`, `PatchOptions` or `DeleteOptions`
+/// @param options the `CreateOptions`, `UpdateOptions` or `DeleteOptions`
 public record AdmissionRequest(
         Operation operation,
         GroupVersionResource resource,

@@ -108,7 +108,11 @@ public final class CatalogTypes implements ServedTypes {
     @Override
     public ObjectNode complete(GroupVersionResource resource, ObjectNode object) {
         ObjectNode checked = checked(object, FieldValidation.IGNORE);
-        form(resource).ifPresent(form -> form.defaults().accept(checked));
+        GroupVersionKind kind = GroupVersionKind.of(checked);
+        // The defaults are not those of a subresource with a kind of its own, such as Scale.
+        if (equivalents(resource).stream().anyMatch(each -> each.kind().equals(kind))) {
+            form(resource).ifPresent(form -> form.defaults().accept(checked));
+        }
         return checked;
     }
 

@@ -45,10 +45,11 @@ final class AdmissionRules implements AutoCloseable {
             RandomGenerator random) {
         ClusterServiceResolver.use((namespace, name) -> address(lookup, namespace, name));
         var language = new RequestExpressions(System::nanoTime);
+        var permissions = new AuthorizerCheck(authorizer);
         var ofWebhooks =
-                new WebhookContext(lookup, types, language, new WebhookConnections(), random);
-        var ofPolicies =
-                new PolicyContext(lookup, types, language, new AuthorizerCheck(authorizer));
+                new WebhookContext(
+                        lookup, types, language, permissions, new WebhookConnections(), random);
+        var ofPolicies = new PolicyContext(lookup, types, language, permissions);
         this.expressions = new PolicyExpressionCheck(language);
         this.mutatingPolicies = new MutatingPolicies(ofPolicies);
         this.mutatingWebhooks = new MutatingWebhooks(ofWebhooks);

@@ -9,12 +9,14 @@ import java.util.List;
 /// list may contain `*`.
 ///
 /// @param resources `RESOURCE` or `RESOURCE/SUBRESOURCE`
+/// @param names of the objects; empty for all, as in each rule of a webhook
 /// @param scope `Cluster`, `Namespaced` or `*`
 public record RequestRule(
         List<String> operations,
         List<String> groups,
         List<String> versions,
         List<String> resources,
+        List<String> names,
         String scope) {
     private static final String ANY = "*";
 
@@ -24,6 +26,7 @@ public record RequestRule(
                 texts(rule.path("apiGroups")),
                 texts(rule.path("apiVersions")),
                 texts(rule.path("resources")),
+                texts(rule.path("resourceNames")),
                 rule.path("scope").asText(ANY));
     }
 
@@ -38,6 +41,7 @@ public record RequestRule(
                 && has(versions, resource.version())
                 && resources.stream()
                         .anyMatch(each -> matches(each, resource.resource(), request.subresource()))
+                && (names.isEmpty() || names.contains(request.name()))
                 && matchesScope(request, resource);
     }
 

@@ -47,6 +47,10 @@ public record RequestSelector(
     /// @throws io.leme.gateway.meta.status.ApiException NotFound if the namespace does not exist
     public Optional<ServedType> match(
             AdmissionRequest request, ServedTypes types, ObjectLookup lookup) {
+        // Rules see the creation of a Binding, and not the update of the pod that follows from it.
+        if (request.subresource().equals("binding") && request.oldObject() != null) {
+            return Optional.empty();
+        }
         if (!matchesLabels(request.object()) && !matchesLabels(request.oldObject())) {
             return Optional.empty();
         }
@@ -77,13 +81,18 @@ public record RequestSelector(
             return Optional.empty();
         }
         List<ServedType> others = types.equivalents(request.resource());
-        return others.size() < 2
-                ? Optional.empty()
-                : from.stream()
-                        .flatMap(rule ->
-                                others.stream()
-                                        .filter(each -> rule.matches(request, each.resource())))
-                        .findFirst();
+        if (others.size() < 2) {
+            return Optional.empty();
+        }
+        // A subresource with a kind of its own, such as Scale, has it in all versions.
+        return from.stream()
+                .flatMap(rule ->
+                        others.stream().filter(each -> rule.matches(request, each.resource())))
+                .findFirst()
+                .map(other ->
+                        others.contains(own)
+                                ? other
+                                : new ServedType(other.resource(), own.kind()));
     }
 
     private static boolean matchesAny(

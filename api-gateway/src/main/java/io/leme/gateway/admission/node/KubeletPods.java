@@ -45,6 +45,7 @@ record KubeletPods(ObjectLookup objects) {
         switch (request.request().subresource()) {
             case "" -> checkPod(request);
             case "status" -> checkStatus(request);
+            case "eviction" -> checkEviction(request);
             default ->
                     throw request.refusal(
                             "unexpected pod subresource "
@@ -70,6 +71,15 @@ record KubeletPods(ObjectLookup objects) {
                             "unexpected operation \"UPDATE\", node %s can only create and delete"
                                             .formatted(GoText.quoted(request.node()))
                                     + " mirror pods");
+        }
+    }
+
+    private void checkEviction(KubeletRequest request) {
+        if (!isOnNode(request, pod(request, request.request().name()))) {
+            throw request.refusal(
+                    "node "
+                            + request.node()
+                            + " can only evict pods with spec.nodeName set to itself");
         }
     }
 
@@ -173,9 +183,7 @@ record KubeletPods(ObjectLookup objects) {
         if (uid.isEmpty()) {
             throw request.refusal("node requested token with a pod binding without a uid");
         }
-        JsonNode pod =
-                objects.find(PODS, new NamespacedName(request.request().namespace(), name))
-                        .orElseThrow(() -> ApiErrors.notFound(PODS.groupResource(), name));
+        JsonNode pod = pod(request, name);
         if (!pod.at("/metadata/uid").asText("").equals(uid)) {
             throw request.refusal(
                     "the UID in the bound object reference (%s) does not match the UID in record."
@@ -186,6 +194,11 @@ record KubeletPods(ObjectLookup objects) {
             throw request.refusal(
                     "node requested token bound to a pod scheduled on a different node");
         }
+    }
+
+    private JsonNode pod(KubeletRequest request, String name) {
+        return objects.find(PODS, new NamespacedName(request.request().namespace(), name))
+                .orElseThrow(() -> ApiErrors.notFound(PODS.groupResource(), name));
     }
 
     private static boolean isOnNode(KubeletRequest request, JsonNode pod) {

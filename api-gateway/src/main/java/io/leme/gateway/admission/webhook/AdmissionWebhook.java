@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.leme.gateway.admission.AdmissionExpressions;
 import io.leme.gateway.admission.AdmissionRequest;
+import io.leme.gateway.admission.PermissionCheck;
 import io.leme.gateway.admission.match.MatchConditions;
 import io.leme.gateway.admission.match.RequestSelector;
 import io.leme.gateway.admission.match.RequestVariables;
@@ -11,6 +12,7 @@ import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.webhook.WebhookClient;
 import io.leme.gateway.webhook.WebhookConnections;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 
 /// One webhook of a configuration.
@@ -70,7 +72,11 @@ record AdmissionWebhook(
         if (matched.isEmpty() || conditions.isEmpty()) {
             return matched;
         }
-        return switch (conditions.evaluate(matched.get().forExpressions())) {
+        Map<String, Object> variables = matched.get().forExpressions();
+        variables.put(
+                "authorizer",
+                new PermissionCheck.OfUser(context.permissions(), request.requester()));
+        return switch (conditions.evaluate(variables)) {
             case MatchConditions.Result.Matches _ -> matched;
             case MatchConditions.Result.Excludes _ -> Optional.empty();
             case MatchConditions.Result.Failed(String why) -> {

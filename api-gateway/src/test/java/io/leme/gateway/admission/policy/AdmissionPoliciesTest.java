@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.gateway.admission.AdmissionFixture;
-import io.leme.gateway.admission.PermissionCheck;
-import io.leme.gateway.admission.Requester;
+import io.leme.gateway.admission.OnlyPods;
 import io.leme.gateway.codec.ApiObject;
 import io.leme.gateway.registry.cel.RequestExpressions;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,19 +23,6 @@ class AdmissionPoliciesTest extends AdmissionFixture {
             new PolicyContext(lookup, types, language, new OnlyPods());
     private final ValidatingPolicies validating = new ValidatingPolicies(context);
     private final MutatingPolicies mutating = new MutatingPolicies(context);
-
-    /// Everybody may get pods, and nothing else.
-    private static final class OnlyPods implements PermissionCheck {
-        @Override
-        public Answer onResource(Requester user, ResourceAccess access) {
-            return new Answer(access.resource().equals("pods"), user.name());
-        }
-
-        @Override
-        public Answer onPath(Requester user, String verb, String path) {
-            return new Answer(false, "");
-        }
-    }
 
     @BeforeEach
     void start() {
@@ -61,6 +47,9 @@ class AdmissionPoliciesTest extends AdmissionFixture {
             quoteCharacter = '`',
             value = {
                 "{'expression':'false','message':'never'}|422|never",
+                "{'expression':'false','messageExpression':'request.namespace'}|422|default",
+                "{'expression':'false','messageExpression':'object.metadata.namespace'}"
+                        + "|422|default",
                 "{'expression':'false','message':'never','reason':'Forbidden'}|403|never",
                 "{'expression':'false','message':'never',"
                         + "'messageExpression':'object.metadata.name'}|422|a",
@@ -170,6 +159,25 @@ class AdmissionPoliciesTest extends AdmissionFixture {
 
         assertThat(made.tree().at("/metadata/annotations"))
                 .isEqualTo(tree("{'a/b':'CREATE','c/d':'1'}"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a,b,true", "b,c,false", "a,a,false"})
+    void rulesCanNameObjects(String included, String excluded, boolean matches) {
+        String rule =
+                "[{'apiGroups':['*'],'apiVersions':['*'],'operations':['*'],'resources':['*'],"
+                        + "'resourceNames':['?']}]";
+        validate(
+                "'matchConstraints':{'resourceRules':"
+                        + rule.replace("?", included)
+                        + ",'excludeResourceRules':"
+                        + rule.replace("?", excluded)
+                        + "},'validations':[{'expression':'false'}]",
+                "'Warn'");
+
+        create("configmaps", "{'metadata':{'name':'a'}}");
+
+        assertThat(warnings).hasSize(matches ? 1 : 0);
     }
 
     @ParameterizedTest

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionFixture;
+import io.leme.gateway.admission.OnlyPods;
 import io.leme.gateway.admission.plugin.LimitRanger;
 import io.leme.gateway.codec.ApiObject;
 import io.leme.gateway.registry.cel.RequestExpressions;
@@ -33,6 +34,7 @@ class AdmissionWebhooksTest extends AdmissionFixture {
                     lookup,
                     types,
                     new RequestExpressions(System::nanoTime),
+                    new OnlyPods(),
                     new WebhookConnections(),
                     new Random(7));
     private final MutatingWebhooks mutating = new MutatingWebhooks(context);
@@ -174,6 +176,8 @@ class AdmissionWebhooksTest extends AdmissionFixture {
                 "'objectSelector':{'matchExpressions':[{'key':'team',"
                         + "'operator':'DoesNotExist'}]}|0",
                 "'matchConditions':[{'name':'m','expression':'object.data.size() == 1'}]|1",
+                "'matchConditions':[{'name':'m','expression':"
+                        + "'!authorizer.requestResource.check(request.name).allowed()'}]|1",
                 "'matchConditions':[{'name':'m','expression':"
                         + "'request.userInfo.groups.size() == 0'}]|0",
                 "'matchConditions':[{'name':'m','expression':'object.none == 1'}],"
