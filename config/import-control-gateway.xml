@@ -148,6 +148,9 @@
   </subpackage>
 
   <subpackage name="flow">
+    <allow pkg="io.leme.gateway.codec"/>
+    <allow pkg="com.fasterxml.jackson"/>
+    <allow class="io.leme.gateway.authz.Action"/>
     <allow pkg="io.leme.gateway.meta"/>
     <allow pkg="io.leme.gateway.authn"/>
     <allow pkg="io.leme.gateway.telemetry"/>
@@ -173,6 +176,9 @@
     <allow pkg="io.leme.gateway.authn"/>
     <allow pkg="io.leme.gateway.registry"/>
 
+    <subpackage name="kind">
+      <allow class="io.leme.gateway.flow.StandardFlows"/>
+    </subpackage>
     <!-- Rules of custom kinds: the only place that names the expression language. -->
     <subpackage name="cel">
       <allow pkg="dev.cel"/>
@@ -197,6 +203,7 @@
     <allow pkg="io.leme.gateway.watch"/>
     <allow pkg="io.leme.gateway.admission"/>
     <allow pkg="io.leme.gateway.registry"/>
+    <allow pkg="io.leme.gateway.flow"/>
     <allow pkg="io.leme.gateway.controller"/>
   </subpackage>
 

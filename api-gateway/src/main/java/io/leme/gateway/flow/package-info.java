@@ -1,14 +1,8 @@
-/// Flow control: limits the number of concurrent requests, like kube-apiserver's max-in-flight
-/// filter.
+/// API Priority and Fairness: decides which requests run, which wait and which are refused.
 ///
-/// Each request holds a *permit* while it is processed. Long-running requests (watches) need none,
-/// because they are idle most of the time. Reads and writes have separate limits, so that a flood
-/// of one does not block the other.
-///
-/// Invariants: a permit is released exactly once. A request without a permit is refused at once
-/// instead of being queued, because the client can decide best when to retry.
-///
-/// Used by the handler chain before authorization, as in Kubernetes.
+/// A *flow schema* assigns a request to a *priority level*, and to a *flow* within it, such as all
+/// requests of one user. A running request holds a *seat* of its level. The handler chain asks
+/// [io.leme.gateway.flow.FlowControl] for seats; a controller passes it the stored configuration.
 @NullMarked
 package io.leme.gateway.flow;
 

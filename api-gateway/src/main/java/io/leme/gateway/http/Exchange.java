@@ -2,6 +2,7 @@ package io.leme.gateway.http;
 
 import io.leme.gateway.authn.User;
 import io.leme.gateway.http.request.RequestInfo;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class Exchange {
     private final Request request;
     private final SequencedSet<String> warnings = new LinkedHashSet<>();
+    private final List<HttpField> responseFields = new ArrayList<>(2);
     private @Nullable RequestInfo info;
     private User user = User.ANONYMOUS;
     private boolean served;
@@ -62,6 +64,20 @@ public final class Exchange {
 
     public List<String> warnings() {
         return List.copyOf(warnings);
+    }
+
+    /// Adds a header field to the response, also if that is an error.
+    public void addResponseField(String name, String value) {
+        responseFields.add(new HttpField(name, value));
+    }
+
+    /// The reply with the fields of [#addResponseField].
+    public Reply withResponseFields(Reply reply) {
+        Reply complete = reply;
+        for (HttpField field : responseFields) {
+            complete = complete.with(field.name(), field.value());
+        }
+        return complete;
     }
 
     /// Checks that the user may also create the object that the request writes.

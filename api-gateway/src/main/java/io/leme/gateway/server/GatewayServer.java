@@ -10,7 +10,8 @@ import io.leme.gateway.config.FrontProxySettings;
 import io.leme.gateway.config.GatewaySettings.KeyPairFiles;
 import io.leme.gateway.config.GatewaySettings.StoreAccess;
 import io.leme.gateway.config.GatewaySettings.TokenKeyFiles;
-import io.leme.gateway.flow.InFlightLimit;
+import io.leme.gateway.controller.flow.FlowConfigController;
+import io.leme.gateway.flow.FlowControl;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.engine.ArmeriaServer;
 import io.leme.gateway.http.engine.TlsSettings;
@@ -197,10 +198,17 @@ public final class GatewayServer implements AutoCloseable {
         try {
             ApiWiring api = ApiWiring.open(settings.withPort(address().getPort()), schemas);
             closer.add(api);
-            Handler chain = chain(api);
+            var metrics = new RequestMetrics();
+            var flows =
+                    new FlowControl(
+                            FlowControl.STANDARD_SEATS, FlowControl.STANDARD_WAIT, metrics.flows());
+            var flowConfig = FlowConfigController.start(api.catalog(), flows, Clock.systemUTC());
+            closer.add(flowConfig);
+            Handler chain = chain(api, flows, metrics);
             checks.attach(api);
             handler.set(chain);
             api.awaitReady();
+            flowConfig.awaitFirstAttempt();
         } catch (IOException | RuntimeException e) {
             if (closed) {
                 throw (InterruptedException) new InterruptedException("closed").initCause(e);
@@ -211,10 +219,9 @@ public final class GatewayServer implements AutoCloseable {
         }
     }
 
-    private Handler chain(ApiWiring api) {
+    private Handler chain(ApiWiring api, FlowControl flows, RequestMetrics metrics) {
         var deadlines = new RequestDeadlineFilter();
         closer.add(deadlines);
-        var metrics = new RequestMetrics();
         var writer = new ProtobufWriter(schemas.builtIn());
         return HandlerChain.around(
                 GatewayRoutes.of(
@@ -222,8 +229,7 @@ public final class GatewayServer implements AutoCloseable {
                 new HandlerChain.Parts(
                         api.authenticator(),
                         api.authorizer(),
-                        new InFlightLimit(
-                                InFlightLimit.DEFAULT_MAX_READS, InFlightLimit.DEFAULT_MAX_WRITES),
+                        flows,
                         new LogAuditTrail(),
                         deadlines,
                         Clock.systemUTC()),

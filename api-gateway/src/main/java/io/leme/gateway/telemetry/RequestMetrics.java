@@ -1,6 +1,7 @@
 package io.leme.gateway.telemetry;
 
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
@@ -38,6 +39,7 @@ public final class RequestMetrics {
 
     private final PrometheusMeterRegistry registry =
             new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    private final FlowMetrics flows = new FlowMetrics(registry);
 
     /// The meters of the registry by their labels, because the registry sorts and compares tags at
     /// each look-up.
@@ -99,10 +101,16 @@ public final class RequestMetrics {
     }
 
     private Timer timer(Labels labels) {
-        return Timer.builder("apiserver_request_duration")
-                .tags(labels.tags())
-                .serviceLevelObjectives(BUCKETS)
-                .register(registry);
+        return histogram("apiserver_request_duration", labels.tags(), registry);
+    }
+
+    static Timer histogram(String name, Tags tags, MeterRegistry registry) {
+        return Timer.builder(name).tags(tags).serviceLevelObjectives(BUCKETS).register(registry);
+    }
+
+    /// The metrics of priority and fairness, which are scraped with these.
+    public FlowMetrics flows() {
+        return flows;
     }
 
     /// All metrics in Prometheus text format.

@@ -16,7 +16,7 @@ import io.leme.gateway.codec.patch.PatchReader;
 import io.leme.gateway.codec.schema.KindSchemas;
 import io.leme.gateway.codec.schema.ProtobufSchemas;
 import io.leme.gateway.controller.SystemObjectsBootstrap;
-import io.leme.gateway.flow.InFlightLimit;
+import io.leme.gateway.flow.TestFlows;
 import io.leme.gateway.http.filter.HandlerChain;
 import io.leme.gateway.http.filter.RequestDeadlineFilter;
 import io.leme.gateway.http.request.Query;
@@ -93,7 +93,7 @@ class BadInputTest {
                         new HandlerChain.Parts(
                                 TokenFileAuthenticator.read(tokens, TokenScope.STANDARD),
                                 new BuiltInRules(),
-                                new InFlightLimit(10, 10),
+                                TestFlows.withSeats(100),
                                 _ -> {},
                                 deadlines,
                                 clock),

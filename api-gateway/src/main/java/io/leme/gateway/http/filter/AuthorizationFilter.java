@@ -37,7 +37,7 @@ final class AuthorizationFilter implements Filter {
         }
     }
 
-    private static Action action(RequestInfo info) {
+    static Action action(RequestInfo info) {
         return switch (info) {
             case RequestInfo.OfPath path -> new Action.OnPath(path.verb(), path.path());
             case RequestInfo.OfResource resource ->

@@ -27,6 +27,10 @@ final class ErrorFilter implements Filter {
 
     @Override
     public Reply handle(Exchange exchange, Handler next) {
+        return exchange.withResponseFields(replyOrStatus(exchange, next));
+    }
+
+    private Reply replyOrStatus(Exchange exchange, Handler next) {
         try {
             return next.handle(exchange);
         } catch (ApiException e) {

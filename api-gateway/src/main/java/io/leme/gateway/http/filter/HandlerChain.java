@@ -4,7 +4,7 @@ import io.leme.gateway.audit.AuditTrail;
 import io.leme.gateway.authn.Authenticator;
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.codec.ProtobufWriter;
-import io.leme.gateway.flow.InFlightLimit;
+import io.leme.gateway.flow.FlowControl;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.meta.RandomUuid;
 import io.leme.gateway.telemetry.RequestMetrics;
@@ -21,14 +21,14 @@ public final class HandlerChain {
     ///
     /// @param authenticator identifies callers
     /// @param authorizer checks their permissions
-    /// @param inFlight limits concurrent requests
+    /// @param flows limits concurrent requests
     /// @param trail records audit events
     /// @param deadlines cancels slow requests
     /// @param clock times requests
     public record Parts(
             Authenticator authenticator,
             Authorizer authorizer,
-            InFlightLimit inFlight,
+            FlowControl flows,
             AuditTrail trail,
             RequestDeadlineFilter deadlines,
             InstantSource clock) {}
@@ -54,7 +54,7 @@ public final class HandlerChain {
                         new WarningFilter(),
                         new AuthenticationFilter(parts.authenticator()),
                         new ImpersonationFilter(parts.authorizer()),
-                        new MaxInFlightFilter(parts.inFlight()),
+                        new FlowControlFilter(parts.flows()),
                         new AuthorizationFilter(parts.authorizer())),
                 handler);
     }

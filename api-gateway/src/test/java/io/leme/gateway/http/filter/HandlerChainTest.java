@@ -10,7 +10,8 @@ import io.leme.gateway.authz.BuiltInRules;
 import io.leme.gateway.codec.JsonText;
 import io.leme.gateway.codec.ProtobufWriter;
 import io.leme.gateway.codec.schema.ProtobufSchemas;
-import io.leme.gateway.flow.InFlightLimit;
+import io.leme.gateway.flow.FlowControl;
+import io.leme.gateway.flow.TestFlows;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.HttpField;
@@ -178,15 +179,15 @@ class HandlerChainTest {
 
     @Test
     void tooManyAtOnceAreTurnedAwayInPlainText() {
-        var inFlight = new InFlightLimit(1, 1);
-        try (var _ = inFlight.tryAcquire(false).orElseThrow()) {
-            Reply reply = chain(FINE, inFlight).handle(get("/version", ""));
+        FlowControl flows = TestFlows.withSeats(1);
+        Handler holdsTheSeat = _ -> chain(FINE, flows).handle(get("/version", ""));
 
-            assertThat(reply.code()).isEqualTo(429);
-            assertThat(text(reply)).isEqualTo("Too many requests, please try again later.\n");
-            assertThat(field(reply, "retry-after")).isEqualTo("1");
-        }
-        assertThat(chain(FINE, inFlight).handle(get("/version", "")).code()).isEqualTo(200);
+        Reply reply = chain(holdsTheSeat, flows).handle(get("/version", ""));
+
+        assertThat(reply.code()).isEqualTo(429);
+        assertThat(text(reply)).isEqualTo("Too many requests, please try again later.\n");
+        assertThat(field(reply, "retry-after")).isEqualTo("1");
+        assertThat(chain(FINE, flows).handle(get("/version", "")).code()).isEqualTo(200);
     }
 
     @Test
@@ -237,16 +238,16 @@ class HandlerChainTest {
     }
 
     private Handler chain(Handler handler) {
-        return chain(handler, new InFlightLimit(10, 10));
+        return chain(handler, TestFlows.withSeats(100));
     }
 
-    private Handler chain(Handler handler, InFlightLimit inFlight) {
+    private Handler chain(Handler handler, FlowControl flows) {
         return HandlerChain.around(
                 handler,
                 new HandlerChain.Parts(
                         TokenFileAuthenticator.read(tokens, TokenScope.STANDARD),
                         new BuiltInRules(),
-                        inFlight,
+                        flows,
                         _ -> {},
                         deadlines,
                         InstantSource.system()),

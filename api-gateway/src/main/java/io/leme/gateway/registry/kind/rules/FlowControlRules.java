@@ -1,13 +1,14 @@
 package io.leme.gateway.registry.kind.rules;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.flow.StandardFlows;
 import io.leme.gateway.meta.ObjectMeta;
 import io.leme.gateway.meta.status.FieldError;
 import io.leme.gateway.registry.kind.validation.ValidatedField;
 import java.util.List;
 
-/// Flow schemas and priority levels: what only those named `exempt` may have, and the queues that a
-/// flow uses.
+/// Flow schemas and priority levels: what only those named `exempt` may have, the queues that a
+/// flow uses, and the fixed specs of `exempt` and `catch-all`.
 public final class FlowControlRules implements KindRules {
     private static final String EXEMPT = "exempt";
 
@@ -22,6 +23,14 @@ public final class FlowControlRules implements KindRules {
         ValidatedField type = spec.at("type");
         if (type.isPresent() && type.text().equals("Exempt") != exempt) {
             type.invalid("must be 'Exempt' if and only if `name` is 'exempt'");
+        }
+        if (StandardFlows.deviatesFromMandatory(object)) {
+            spec.invalid(
+                    exempt && type.isPresent()
+                            ? "spec of 'exempt' except the 'spec.exempt' field"
+                                    + " must equal the fixed value"
+                            : "spec of '%s' must equal the fixed value"
+                                    .formatted(ObjectMeta.of(object).name()));
         }
         ValidatedField queuing = spec.at("limited").at("limitResponse").at("queuing");
         long queues = queuing.at("queues").number();

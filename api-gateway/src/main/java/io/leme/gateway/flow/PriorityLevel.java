@@ -1,0 +1,112 @@
+package io.leme.gateway.flow;
+
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedMap;
+import java.util.concurrent.CountDownLatch;
+
+/// The running and the waiting requests of a priority level.
+///
+/// Each flow has a queue of its own, where kube-apiserver hashes flows onto shared queues. A free
+/// seat goes to the waiting flow that holds the fewest, and among equal ones to each in turn.
+///
+/// Threads: guarded by the lock of [SeatPool].
+final class PriorityLevel {
+    /// One flow leaves an eighth of the seats to the others, because running requests may take long
+    /// and can't be displaced.
+    private static final int RESERVE_DIVISOR = 8;
+
+    private final Map<String, Integer> seatsByFlow = new HashMap<>();
+    private final SequencedMap<String, Deque<CountDownLatch>> queues = new LinkedHashMap<>();
+    private SeatLimits limits;
+    private int seats;
+    private int queued;
+
+    PriorityLevel(SeatLimits limits) {
+        this.limits = limits;
+    }
+
+    SeatLimits limits() {
+        return limits;
+    }
+
+    void setLimits(SeatLimits changed) {
+        limits = changed;
+    }
+
+    /// The seats that other levels can't borrow at the moment.
+    int claimedSeats() {
+        return Math.max(seats, limits.lower());
+    }
+
+    boolean hasQueued() {
+        return queued > 0;
+    }
+
+    /// @param limit seats that the level may use at the moment
+    boolean trySeat(String flow, int limit) {
+        if (seats >= limit || seatsOf(flow) >= limit - limit / RESERVE_DIVISOR) {
+            return false;
+        }
+        seats++;
+        seatsByFlow.merge(flow, 1, Integer::sum);
+        return true;
+    }
+
+    void release(String flow) {
+        seats--;
+        seatsByFlow.computeIfPresent(flow, (_, held) -> held == 1 ? null : held - 1);
+    }
+
+    /// @param seated counted down when the request has a seat
+    /// @return false if the queue is full
+    boolean enqueue(String flow, CountDownLatch seated) {
+        Deque<CountDownLatch> queue = queues.get(flow);
+        if (queued >= limits.queued()
+                || (queue != null && queue.size() >= limits.queuedPerFlow())) {
+            return false;
+        }
+        queues.computeIfAbsent(flow, _ -> new ArrayDeque<>()).add(seated);
+        queued++;
+        return true;
+    }
+
+    /// @return false if the request has got a seat meanwhile
+    boolean dequeue(String flow, CountDownLatch seated) {
+        Deque<CountDownLatch> queue = queues.get(flow);
+        if (queue == null || !queue.remove(seated)) {
+            return false;
+        }
+        if (queue.isEmpty()) {
+            queues.remove(flow);
+        }
+        queued--;
+        return true;
+    }
+
+    /// Seats waiting requests, up to the limit.
+    void dispatch(int limit) {
+        while (queued > 0 && seats < limit) {
+            String flow = Collections.min(queues.keySet(), Comparator.comparingInt(this::seatsOf));
+            if (!trySeat(flow, limit)) {
+                return;
+            }
+            Deque<CountDownLatch> queue = Objects.requireNonNull(queues.remove(flow));
+            queue.remove().countDown();
+            queued--;
+            if (!queue.isEmpty()) {
+                queues.putLast(flow, queue);
+            }
+        }
+    }
+
+    private int seatsOf(String flow) {
+        return seatsByFlow.getOrDefault(flow, 0);
+    }
+}
