@@ -3,6 +3,7 @@ package io.leme.gateway.codec;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.schema.ObjectSchema;
 import io.leme.gateway.codec.schema.StructureVisitor;
+import io.leme.gateway.codec.schema.ZeroValues;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -16,6 +17,7 @@ import java.util.Map;
 /// `defaults.txt` beside this class; the head of the table explains its syntax.
 ///
 /// Controllers rely on defaults: they read these fields without checking that they are present.
+/// Fields without a default get their [ZeroValues].
 public final class Defaulting {
     private static final String TABLE = "defaults.txt";
 
@@ -57,8 +59,11 @@ public final class Defaulting {
         StructureVisitor.forEach(
                 object,
                 schema,
-                (structure, type) ->
-                        rules.getOrDefault(type.name(), List.of())
-                                .forEach(rule -> rule.apply(structure)));
+                (structure, type) -> {
+                    for (DefaultRule rule : rules.getOrDefault(type.name(), List.of())) {
+                        rule.apply(structure);
+                    }
+                    ZeroValues.fillOwn(structure, type);
+                });
     }
 }

@@ -9,7 +9,6 @@ import io.leme.gateway.meta.option.WriteOptions;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -39,19 +38,24 @@ class ClaimSourcesTest extends EngineFixture {
                         .tree()
                         .path("spec");
 
-        JsonNode expected = kept ? tree(source) : MissingNode.getInstance();
+        JsonNode expected =
+                kept ? tree("{'apiGroup':null}").setAll(tree(source)) : MissingNode.getInstance();
         assertThat(spec.path("dataSource")).isEqualTo(expected);
         assertThat(spec.path("dataSourceRef")).isEqualTo(expected);
     }
 
-    @Test
-    void aClaimThatWasStoredWithOneCanBeUpdated() {
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {"'apiGroup':'a.example', | X", "`` | PersistentVolumeClaim"})
+    void aClaimThatWasStoredWithOneCanBeUpdated(String group, String kind) {
         String stored =
                 "{'kind':'PersistentVolumeClaim','apiVersion':'v1','metadata':{'name':'c',"
                         + "'namespace':'default','uid':'u'},'spec':{"
                         + NEEDED
                         + ",'volumeMode':'Filesystem',"
-                        + "'dataSource':{'apiGroup':'a.example','kind':'X','name':'n'}}}";
+                        + "'dataSource':{%s'kind':'%s','name':'n'}}}".formatted(group, kind);
         keys.put(
                 "/registry/persistentvolumeclaims/default/c",
                 stored.replace('\'', '"').getBytes(StandardCharsets.UTF_8),
@@ -70,6 +74,6 @@ class ClaimSourcesTest extends EngineFixture {
                         .tree()
                         .path("spec");
 
-        assertThat(spec.at("/dataSourceRef/kind").asText()).isEqualTo("X");
+        assertThat(spec.at("/dataSourceRef/kind").asText()).isEqualTo(kind);
     }
 }

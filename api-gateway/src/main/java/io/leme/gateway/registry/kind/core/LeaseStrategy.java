@@ -31,6 +31,11 @@ public final class LeaseStrategy implements ResourceStrategy {
         return definition;
     }
 
+    @Override
+    public void defaults(ObjectNode lease) {
+        lease.withObjectProperty("spec");
+    }
+
     /// The key prefix of Kubernetes, which has no group here.
     @Override
     public String keyPrefix() {

@@ -48,6 +48,8 @@ public final class NamespaceStrategy implements ResourceStrategy {
 
     @Override
     public void defaults(ObjectNode object) {
+        object.withObjectProperty("spec");
+        object.withObjectProperty("status");
         ObjectMeta meta = ObjectMeta.of(object);
         if (!meta.name().isEmpty()) {
             meta.writable().withObjectProperty("labels").put(NAME_LABEL, meta.name());

@@ -116,7 +116,7 @@ public final class ValidatedField {
 
     /// Whether the value is neither absent nor an empty string, list or map.
     public boolean isNonEmpty() {
-        return value.isTextual() ? !text().isEmpty() : value.isValueNode() || !value.isEmpty();
+        return value.isContainerNode() ? !value.isEmpty() : isPresent() && !text().isEmpty();
     }
 
     public String text() {
