@@ -148,20 +148,6 @@ final class FieldSet {
         return children().get(element);
     }
 
-    /// This set without the paths of these top-level fields themselves, if it has paths below them.
-    FieldSet withoutRoots(List<String> roots) {
-        FieldSet result = this;
-        for (String root : roots) {
-            FieldSet child = result.find(root);
-            if (child != null && child.member && child.hasPathsBelow()) {
-                Map<String, FieldSet> others = new TreeMap<>(result.children());
-                others.put(root, new FieldSet(false, child.children()));
-                result = new FieldSet(member, others);
-            }
-        }
-        return result;
-    }
-
     FieldSet union(FieldSet other) {
         if (includes(other)) {
             return this;
@@ -264,10 +250,14 @@ final class FieldSet {
         return paths;
     }
 
+    /// The members of a node come before those below it, as in Kubernetes.
     private void collect(String path, List<String> paths) {
-        if (member) {
-            paths.add(path);
-        }
+        children()
+                .forEach((element, child) -> {
+                    if (child.member) {
+                        paths.add(path + PathElement.describe(element));
+                    }
+                });
         children()
                 .forEach((element, child) ->
                         child.collect(path + PathElement.describe(element), paths));

@@ -48,6 +48,7 @@ record ManagedFieldsEntry(
     private static boolean isValid(JsonNode entry) {
         String operation = entry.path("operation").asText("");
         return (operation.equals(APPLY) || operation.equals(UPDATE))
+                && !entry.path("apiVersion").asText("").isEmpty()
                 && entry.path("fieldsType").asText("").equals("FieldsV1")
                 && (!entry.has(FIELDS) || PathElement.areAllValid(entry.path(FIELDS)));
     }
@@ -93,6 +94,11 @@ record ManagedFieldsEntry(
 
     ManagedFieldsEntry with(FieldSet otherFields) {
         return new ManagedFieldsEntry(name, applies, apiVersion, time, subresource, otherFields);
+    }
+
+    /// This entry after another update by its manager. Removing fields does not change its time.
+    ManagedFieldsEntry extendedBy(ManagedFieldsEntry update) {
+        return update.fields.isEmpty() ? this : update.with(fields.union(update.fields));
     }
 
     /// The manager, in the text of conflicts.

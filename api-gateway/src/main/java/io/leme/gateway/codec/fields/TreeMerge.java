@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Compares, merges and prunes object trees by the ownership granularity of their fields.
+/// Compares and merges object trees by the ownership granularity of their fields.
 final class TreeMerge {
     private TreeMerge() {}
 
@@ -24,7 +24,15 @@ final class TreeMerge {
     ///
     /// @param changed added paths, and paths with another value
     /// @param removed removed paths
-    record Difference(FieldSet changed, FieldSet removed) {}
+    record Difference(FieldSet changed, FieldSet removed) {
+        FieldSet touched() {
+            return changed.union(removed);
+        }
+
+        boolean isEmpty() {
+            return changed.isEmpty() && removed.isEmpty();
+        }
+    }
 
     /// The paths that an applied configuration contains.
     static FieldSet named(JsonNode tree, TypeRef shape) {
@@ -41,8 +49,8 @@ final class TreeMerge {
         for (Map.Entry<String, JsonNode> element : shape.children(value).entrySet()) {
             FieldSet child = set.child(element.getKey());
             name(child, element.getValue(), shape.child(element.getKey()));
-            boolean empty = element.getValue().isContainerNode() && element.getValue().isEmpty();
-            if (shape.holdsElements() || empty) {
+            boolean empty = element.getValue().isObject() && element.getValue().isEmpty();
+            if (empty || !shape.declares(element.getKey())) {
                 child.addSelf();
             }
         }
@@ -60,12 +68,11 @@ final class TreeMerge {
     private static void compare(
             JsonNode before, JsonNode after, TypeRef shape, Difference difference) {
         boolean bothEmpty = before.isEmpty() && after.isEmpty();
-        if (!shape.isGranular(before) || !shape.isGranular(after) || bothEmpty) {
+        if (bothEmpty || isLeaf(before, shape) || isLeaf(after, shape)) {
             difference.changed().addSelf();
-            return;
         }
-        Map<String, JsonNode> old = shape.children(before);
-        Map<String, JsonNode> now = shape.children(after);
+        Map<String, JsonNode> old = shape.isGranular(before) ? shape.children(before) : Map.of();
+        Map<String, JsonNode> now = shape.isGranular(after) ? shape.children(after) : Map.of();
         old.forEach((element, value) -> {
             if (!now.containsKey(element)) {
                 all(difference.removed().child(element), value, shape.child(element));
@@ -85,6 +92,18 @@ final class TreeMerge {
                                 difference.removed().child(element)));
             }
         });
+    }
+
+    /// A null in the place of a list or a map counts as an empty one.
+    private static boolean isLeaf(JsonNode value, TypeRef shape) {
+        return !value.isNull() && !shape.isGranular(value);
+    }
+
+    /// The paths of a tree and of all its parts.
+    static FieldSet all(JsonNode tree, TypeRef shape) {
+        FieldSet set = new FieldSet();
+        all(set, tree, shape);
+        return set;
     }
 
     /// Adds a value and all its parts.
@@ -156,7 +175,7 @@ final class TreeMerge {
         for (Map.Entry<String, JsonNode> each : present) {
             String element = each.getKey();
             if (!named.containsKey(element)) {
-                merged.add(each.getValue());
+                merged.add(each.getValue().<JsonNode>deepCopy());
             } else if (element.equals(shared.peekFirst())) {
                 shared.removeFirst();
                 String added;
@@ -181,40 +200,5 @@ final class TreeMerge {
                 present.size() == 1 ? present.getFirst() : null,
                 configured.getValue(),
                 shape.child(element));
-    }
-
-    /// Removes fields that a manager applied before and that have no owner any more.
-    ///
-    /// @param tree changed in place
-    /// @param before fields of the manager's last apply
-    /// @param owned fields that any manager owns now
-    static void prune(JsonNode tree, FieldSet before, FieldSet owned, TypeRef shape) {
-        if (!shape.isGranular(tree)) {
-            return;
-        }
-        List<String> removed = new ArrayList<>();
-        List<Map.Entry<String, JsonNode>> entries = shape.entries(tree);
-        Map<String, JsonNode> children = shape.children(tree);
-        before.children()
-                .forEach((element, was) -> {
-                    JsonNode value = children.get(element);
-                    FieldSet still = owned.find(element);
-                    if (value == null) {
-                        return;
-                    }
-                    if (still == null) {
-                        removed.add(element);
-                    } else {
-                        prune(value, was, still, shape.child(element));
-                    }
-                });
-        if (tree instanceof ObjectNode object) {
-            removed.forEach(element -> object.remove(element.substring(2)));
-        } else if (tree instanceof ArrayNode list) {
-            list.removeAll();
-            entries.stream()
-                    .filter(each -> !removed.contains(each.getKey()))
-                    .forEach(each -> list.add(each.getValue()));
-        }
     }
 }

@@ -24,6 +24,11 @@ record TypeRef(FieldType type, OwnershipGranularity ownership) {
     private static final TypeRef LEAF =
             new TypeRef(new FieldType.Anything(), new OwnershipGranularity.Whole());
 
+    /// A value of a custom kind without a schema: objects are split by field, and all else is
+    /// atomic.
+    private static final TypeRef DEDUCED =
+            new TypeRef(new FieldType.Anything(), new OwnershipGranularity.ByField());
+
     static TypeRef of(ObjectSchema schema) {
         return new TypeRef(new FieldType.Structure(schema), new OwnershipGranularity.ByField());
     }
@@ -73,25 +78,45 @@ record TypeRef(FieldType type, OwnershipGranularity ownership) {
     /// The type of a child.
     TypeRef child(String pathElement) {
         return switch (type) {
-            case FieldType.Structure(ObjectSchema schema) -> {
-                FieldSchema field = schema.field(pathElement.substring(2));
-                yield field == null ? LEAF : new TypeRef(field.type(), field.ownership());
-            }
+            case FieldType.Structure(ObjectSchema schema) ->
+                    field(schema, pathElement.substring(2));
             case FieldType.MapOf(FieldType element) -> element(element);
             case FieldType.ListOf(FieldType element) -> element(element);
-            case FieldType.Scalar _, FieldType.Anything _ -> LEAF;
+            case FieldType.Scalar _, FieldType.Anything _ -> this;
         };
     }
 
-    /// Whether the children are elements of a map or list, which are owned themselves, and not
-    /// fields that a structure always has.
-    boolean holdsElements() {
-        return !(type instanceof FieldType.Structure);
+    private static TypeRef field(ObjectSchema owner, String name) {
+        FieldSchema field = owner.field(name);
+        if (field != null && !(field.type() instanceof FieldType.Anything)) {
+            return new TypeRef(field.type(), field.ownership());
+        }
+        return owner.openApi()
+                .map(custom -> custom.path("properties").path(name).path("x-kubernetes-map-type"))
+                .map(mapType -> mapType.asText("").equals("atomic") ? LEAF : DEDUCED)
+                .orElse(LEAF);
     }
 
-    private static TypeRef element(FieldType element) {
+    boolean isDeduced() {
+        return type instanceof FieldType.Anything
+                && ownership instanceof OwnershipGranularity.ByField;
+    }
+
+    /// Whether a child is a field of the schema. Other children are elements, which an applier owns
+    /// besides their parts.
+    boolean declares(String pathElement) {
+        return type instanceof FieldType.Structure(ObjectSchema schema)
+                && schema.field(pathElement.substring(2)) != null;
+    }
+
+    private TypeRef element(FieldType element) {
         boolean granular =
-                element instanceof FieldType.Structure(ObjectSchema schema) && !schema.isAtomic();
+                switch (element) {
+                    case FieldType.Structure(ObjectSchema schema) -> !schema.isAtomic();
+                    case FieldType.MapOf _, FieldType.Anything _ ->
+                            !(ownership instanceof OwnershipGranularity.ByValue);
+                    case FieldType.Scalar _, FieldType.ListOf _ -> false;
+                };
         return new TypeRef(
                 element,
                 granular ? new OwnershipGranularity.ByField() : new OwnershipGranularity.Whole());

@@ -145,7 +145,13 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
         ObjectStore store =
                 stores.of(strategy(stored))
                         .withPrecondition(AdmittingDefinition.of(definition, resource));
-        schemas.put(stored.kind(), stored.schema(metadata));
+        // Field managers may have written in versions that are no longer served.
+        Map<String, VersionConversion> conversions = new HashMap<>();
+        for (CustomResourceDefinitionVersion version : stored.all()) {
+            schemas.put(version.kind(), version.schema(metadata));
+            conversions.put(
+                    version.kind().apiVersion(), conversion(definition.tree(), version, stored));
+        }
         ResourceDependencies guarded =
                 definition.meta().isTerminating()
                         ? parts.withFirstPlugin(new TerminatingDefinitionAdmission())
@@ -157,14 +163,14 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
                 // As in kube-apiserver, a built-in resource of the same name is served instead.
                 continue;
             }
-            schemas.put(version.kind(), version.schema(metadata));
+
             fields.addAll(version.definition().selectableFields());
             VersionConversion names = conversion(definition.tree(), version, stored);
             resources.add(
                     new StoredResource(
                             strategy(version),
                             inVersion(version, store, names),
-                            new ManagedFieldsTracker(parts.schemas(), stored.kind(), names),
+                            new ManagedFieldsTracker(parts.schemas(), version.kind(), conversions),
                             guarded));
         }
         stores.setSelectable(resource, fields);

@@ -1,6 +1,5 @@
 package io.leme.gateway.registry.generic;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.codec.ApiObject;
@@ -22,15 +21,14 @@ import java.util.Optional;
 final class CreateOperation {
     private static final int MAX_GENERATED_PREFIX = 58;
     private static final int MAX_GENERATED_NAMES = 8;
-    private static final String MANAGED_FIELDS = "managedFields";
+
     private static final List<String> SYSTEM_FIELDS =
             List.of(
                     "creationTimestamp",
                     "uid",
                     "deletionTimestamp",
                     "deletionGracePeriodSeconds",
-                    "selfLink",
-                    MANAGED_FIELDS);
+                    "selfLink");
 
     private final ResourceContext resource;
 
@@ -65,12 +63,10 @@ final class CreateOperation {
     ObjectNode prepareForUpsert(
             RequestContext context, ObjectNode object, WriteOptions options, boolean applied) {
         ObjectMeta meta = ObjectMeta.of(object);
-        JsonNode owners = meta.metadata().path(MANAGED_FIELDS);
+
         OwnerReferences.deduplicate(object, context);
         meta.writable().remove(SYSTEM_FIELDS);
-        if (applied && owners.isArray()) {
-            meta.writable().set(MANAGED_FIELDS, owners);
-        }
+
         resource.strategy().defaults(object);
         if (!applied) {
             resource.track(null, object, options, "");

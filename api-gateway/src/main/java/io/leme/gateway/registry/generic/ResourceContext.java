@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// @param strategy rules of the kind, in the stored version
 /// @param conversion between the served and the stored version
 /// @param store objects in the stored version
-/// @param ownership tracks `managedFields` of objects in the stored version
+/// @param ownership tracks `managedFields` of objects in the served version
 /// @param dependencies dependencies that all kinds share
 record ResourceContext(
         ResourceDefinition definition,
@@ -37,6 +37,7 @@ record ResourceContext(
         ManagedFieldsTracker ownership,
         ResourceDependencies dependencies) {
     private static final String STATUS = "status";
+    private static final String MANAGED_FIELDS = "managedFields";
 
     /// The field manager of writes that name none: those of the gateway itself.
     private static final String DEFAULT_FIELD_MANAGER = "leme";
@@ -49,7 +50,7 @@ record ResourceContext(
                 strategy,
                 VersionConversion.NONE,
                 store,
-                new ManagedFieldsTracker(dependencies.schemas(), kind, VersionConversion.NONE),
+                new ManagedFieldsTracker(dependencies.schemas(), kind),
                 dependencies);
     }
 
@@ -69,12 +70,23 @@ record ResourceContext(
             errors.addAll(strategy.validate(object));
         } else {
             errors.addAll(ObjectMetaValidation.validateUpdate(meta, ObjectMeta.of(current)));
-            errors.addAll(strategy.validateReplacement(object, current));
+            errors.addAll(validateReplacement(object, current));
         }
         if (!errors.isEmpty()) {
             // Kubernetes names the kind as it is stored.
             throw ApiErrors.invalid(strategy.definition().kind().groupKind(), meta.name(), errors);
         }
+    }
+
+    /// A stored object may lack defaults that were introduced later. Getting them is no change of
+    /// an immutable field.
+    private List<FieldError> validateReplacement(ObjectNode object, ObjectNode current) {
+        if (strategy.validateReplacement(object, current).isEmpty()) {
+            return List.of();
+        }
+        ObjectNode defaulted = current.deepCopy();
+        strategy.defaults(defaulted);
+        return strategy.validateReplacement(object, defaulted);
     }
 
     /// Runs validating admission, then reserves what only one object can have, such as an address.
@@ -88,7 +100,7 @@ record ResourceContext(
         }
     }
 
-    /// Updates `managedFields`.
+    /// Updates the `managedFields` of an object in the stored version.
     ///
     /// @param live state before the write, null for a new object
     void track(
@@ -96,7 +108,18 @@ record ResourceContext(
             ObjectNode object,
             WriteOptions options,
             String subresource) {
-        ownership.track(live, object, named -> writer(options, subresource, named));
+        if (conversion.equals(VersionConversion.NONE)) {
+            ownership.track(live, object, writer(options, subresource, object));
+            return;
+        }
+        ObjectNode served = conversion.treeToServed(object.deepCopy());
+        ownership.track(
+                live == null ? null : conversion.treeToServed(live.deepCopy()),
+                served,
+                writer(options, subresource, served));
+        ObjectNode metadata = ObjectMeta.of(object).writable();
+        metadata.remove(MANAGED_FIELDS);
+        metadata.setAll(ObjectMeta.of(served).writable().retain(MANAGED_FIELDS));
     }
 
     /// The field manager of a write, with the fields that a write through this subresource can't

@@ -28,6 +28,7 @@ import io.leme.gateway.registry.SubresourceView;
 import io.leme.gateway.registry.VersionConversion;
 import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.ObjectWatch;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -85,9 +86,7 @@ public final class StoredResource implements Resource {
                         VersionConversion.NONE,
                         store,
                         new ManagedFieldsTracker(
-                                dependencies.schemas(),
-                                strategy.definition().kind(),
-                                VersionConversion.NONE),
+                                dependencies.schemas(), strategy.definition().kind()),
                         dependencies),
                 actions);
     }
@@ -102,25 +101,44 @@ public final class StoredResource implements Resource {
         this.deletion = new DeleteOperation(resource);
     }
 
-    /// The same objects in another version.
-    public StoredResource as(ResourceDefinition definition, VersionConversion conversion) {
-        return as(definition, conversion, resource.strategy());
+    /// The objects of this resource in its own version and in a second one.
+    ///
+    /// @param strategy rules of writes through the second version, for objects in the stored one
+    public List<Resource> withVersion(
+            ResourceDefinition second, VersionConversion conversion, ResourceStrategy strategy) {
+        Map<String, VersionConversion> conversions =
+                Map.of(
+                        definition().kind().apiVersion(),
+                        VersionConversion.NONE,
+                        second.kind().apiVersion(),
+                        conversion);
+        return List.of(
+                as(definition(), resource.strategy(), conversions),
+                as(second, strategy, conversions));
     }
 
-    /// The same objects in another version with other rules.
-    ///
-    /// @param strategy for the stored version
-    public StoredResource as(
+    /// The same objects in another version, for readers.
+    public StoredResource as(ResourceDefinition definition, VersionConversion conversion) {
+        return as(
+                definition,
+                resource.strategy(),
+                Map.of(definition.kind().apiVersion(), conversion));
+    }
+
+    private StoredResource as(
             ResourceDefinition definition,
-            VersionConversion conversion,
-            ResourceStrategy strategy) {
+            ResourceStrategy strategy,
+            Map<String, VersionConversion> conversions) {
+        var ownership =
+                new ManagedFieldsTracker(
+                        resource.dependencies().schemas(), definition.kind(), conversions);
         return new StoredResource(
                 new ResourceContext(
                         definition,
                         strategy,
-                        conversion,
+                        ownership.conversion(definition.kind().apiVersion()),
                         resource.store(),
-                        resource.ownership(),
+                        ownership,
                         resource.dependencies()),
                 actions);
     }
@@ -132,12 +150,10 @@ public final class StoredResource implements Resource {
 
     @Override
     public Optional<ObjectForm> form() {
-        VersionConversion own = resource.conversion();
-        VersionConversion ofStore = resource.ownership().conversion();
         return Optional.of(
                 new ObjectForm(
                         resource.strategy().keyPrefix(),
-                        own.equals(VersionConversion.NONE) ? ofStore : own,
+                        resource.ownership().conversion(definition().kind().apiVersion()),
                         resource.strategy()::defaults));
     }
 

@@ -3,6 +3,7 @@ package io.leme.gateway.registry.kind;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.plugin.NamespaceLifecycle;
 import io.leme.gateway.codec.ApiObject;
+import io.leme.gateway.codec.ObjectDecoder;
 import io.leme.gateway.codec.schema.ObjectSchema;
 import io.leme.gateway.meta.GroupResource;
 import io.leme.gateway.meta.GroupVersionKind;
@@ -124,14 +125,15 @@ public final class BuiltInKinds {
         resources.add(
                 new StoredResource(
                         accounts, open(accounts, List.of()), dependencies, accountActions));
-        EventStrategy strategy = new EventStrategy(false);
+        ObjectSchema event = schema(new GroupVersionKind("", "v1", "Event"));
+        EventStrategy strategy = new EventStrategy(event, false);
         EventsV1Conversion view = new EventsV1Conversion();
         ResourceDefinition viewed = view.definition(strategy.definition());
         StoredResource core =
                 new StoredResource(
                         strategy, open(strategy, viewed.selectableFields()), dependencies);
-        resources.add(core);
-        resources.add(core.as(viewed, view.conversion(), new EventStrategy(true)));
+        resources.addAll(
+                core.withVersion(viewed, view.conversion(), new EventStrategy(event, true)));
     }
 
     private void addTableKinds() {
@@ -140,25 +142,32 @@ public final class BuiltInKinds {
                 new KindRulesByName(new ServiceRules(allocation()), dependencies.clock());
         for (KindRow row : KindTable.load()) {
             GroupVersionKind kind = row.definition().kind();
-            ObjectSchema schema =
-                    dependencies
-                            .schemas()
-                            .find(kind)
-                            .orElseThrow(() -> new IllegalStateException("no schema: " + kind));
+
             TableDrivenStrategy strategy =
-                    new TableDrivenStrategy(row, schema, tables, special.of(row));
+                    new TableDrivenStrategy(row, schema(kind), tables, special.of(row));
             ObjectStore store = open(strategy, List.of());
             StoredResource resource =
                     kind.kind().equals("Pod")
                             ? new StoredResource(
                                     strategy, store, dependencies, podActions().byName())
                             : new StoredResource(strategy, store, dependencies);
-            resources.add(resource);
             if (kind.kind().equals("HorizontalPodAutoscaler")) {
-                AutoscalingV1Conversion view = new AutoscalingV1Conversion();
-                resources.add(resource.as(view.definition(row.definition()), view.conversion()));
+                AutoscalingV1Conversion view =
+                        new AutoscalingV1Conversion(new ObjectDecoder(dependencies.schemas()));
+                resources.addAll(
+                        resource.withVersion(
+                                view.definition(row.definition()), view.conversion(), strategy));
+            } else {
+                resources.add(resource);
             }
         }
+    }
+
+    private ObjectSchema schema(GroupVersionKind kind) {
+        return dependencies
+                .schemas()
+                .find(kind)
+                .orElseThrow(() -> new IllegalStateException("no schema: " + kind));
     }
 
     private PodActions podActions() {

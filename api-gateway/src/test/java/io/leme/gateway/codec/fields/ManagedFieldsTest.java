@@ -81,7 +81,7 @@ class ManagedFieldsTest {
 
         assertThat(left.at("/spec/replicas").asInt()).isEqualTo(2);
         assertThat(left.at("/spec/template").isMissingNode()).isTrue();
-        assertThat(managers(left)).containsExactlyInAnyOrder("Apply one", "Apply two");
+        assertThat(managers(left)).containsExactly("Apply two");
     }
 
     @Test
@@ -129,7 +129,7 @@ class ManagedFieldsTest {
 
         assertThat(forced.path("spec")).isEmpty();
         assertThat(managers(forced)).containsExactly("Apply two");
-        assertThat(owners.apply(forced, wanted, writer("two", 3), false)).isEqualTo(forced);
+        assertThat(owners.apply(forced, wanted, writer("two", 2), false)).isEqualTo(forced);
     }
 
     @Test

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.codec.ApiObject;
 import io.leme.gateway.codec.patch.PatchType;
 import io.leme.gateway.meta.option.FieldValidation;
 import io.leme.gateway.meta.option.WriteOptions;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.kind.EngineFixture;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -85,6 +87,15 @@ class ServerSideApplyTest extends EngineFixture {
                 409,
                 "Apply failed with 1 conflict: conflict with \"editor\" using v1: .data.a",
                 () -> apply("one", false, "'data':{'a':'1','b':'1'}"));
+    }
+
+    @Test
+    void applyingAZeroAgainWritesNothing() {
+        ApiObject first = apply("one", false, "'data':{}").object();
+        advance(Duration.ofSeconds(5));
+
+        assertThat(apply("one", false, "'data':{}").object().resourceVersion())
+                .isEqualTo(first.resourceVersion());
     }
 
     @Test

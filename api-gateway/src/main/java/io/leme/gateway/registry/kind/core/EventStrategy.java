@@ -3,6 +3,8 @@ package io.leme.gateway.registry.kind.core;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.leme.gateway.codec.schema.ObjectSchema;
+import io.leme.gateway.codec.schema.ZeroValues;
 import io.leme.gateway.meta.GroupVersion;
 import io.leme.gateway.meta.KubernetesTime;
 import io.leme.gateway.meta.ObjectMeta;
@@ -35,6 +37,7 @@ public final class EventStrategy implements ResourceStrategy {
                     "resourceVersion",
                     "fieldPath");
 
+    private final ObjectSchema schema;
     private final boolean ofEventsV1;
 
     private final ResourceDefinition definition =
@@ -44,8 +47,10 @@ public final class EventStrategy implements ResourceStrategy {
                     .selectable(fields("involvedObject", "reportingComponent"))
                     .build();
 
+    /// @param schema of core/v1
     /// @param ofEventsV1 whether new events come in `events.k8s.io/v1`, whose rules are stricter
-    public EventStrategy(boolean ofEventsV1) {
+    public EventStrategy(ObjectSchema schema, boolean ofEventsV1) {
+        this.schema = schema;
         this.ofEventsV1 = ofEventsV1;
     }
 
@@ -60,28 +65,8 @@ public final class EventStrategy implements ResourceStrategy {
     }
 
     @Override
-    public void prepareForCreate(ObjectNode event) {
-        fill(event);
-    }
-
-    @Override
-    public void prepareForUpdate(ObjectNode event, ObjectNode current, String subresource) {
-        fill(event);
-    }
-
-    /// Fields that are always there.
-    private static void fill(ObjectNode event) {
-        for (String time : List.of("firstTimestamp", "lastTimestamp", "eventTime")) {
-            if (!event.has(time)) {
-                event.putNull(time);
-            }
-        }
-        for (String text : List.of("reportingComponent", "reportingInstance")) {
-            if (!event.has(text)) {
-                event.put(text, "");
-            }
-        }
-        event.withObjectProperty("source");
+    public void defaults(ObjectNode event) {
+        ZeroValues.fill(event, schema);
     }
 
     @Override

@@ -54,8 +54,14 @@ public final class EventsV1Conversion {
 
     public VersionConversion conversion() {
         return new VersionConversion.OfTrees(
-                stored -> renamed(stored, NAMES, GROUP_VERSION.toString()),
+                stored -> withoutEmptyTexts(renamed(stored, NAMES, GROUP_VERSION.toString())),
                 served -> renamed(served, storedNames, "v1"));
+    }
+
+    /// core/v1 always names the reporter, and this version only if there is one.
+    private static ObjectNode withoutEmptyTexts(ObjectNode served) {
+        served.properties().removeIf(each -> "".equals(each.getValue().textValue()));
+        return served;
     }
 
     private static ObjectNode renamed(

@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.codec.ObjectDecoder;
 import io.leme.gateway.meta.GroupVersion;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.TableColumn;
 import io.leme.gateway.registry.VersionConversion;
+import java.util.ArrayList;
 import java.util.List;
 
 /// Converts autoscalers between `autoscaling/v2`, in which they are stored, and `autoscaling/v1`,
@@ -15,7 +17,6 @@ import java.util.List;
 public final class AutoscalingV1Conversion {
     private static final GroupVersion GROUP_VERSION = new GroupVersion("autoscaling", "v1");
     private static final String STORED_VERSION = "autoscaling/v2";
-    private static final String V2_FIELDS_ANNOTATION = "autoscaling.leme.io/v2-spec";
 
     /// Always present in v1, and omitted in v2 where it is 0.
     private static final String REPLICAS = "currentReplicas";
@@ -23,19 +24,22 @@ public final class AutoscalingV1Conversion {
     private static final List<String> SHARED_STATUS =
             List.of("observedGeneration", "lastScaleTime", REPLICAS, "desiredReplicas");
 
+    private final AutoscalingV1Annotations annotations;
+
+    public AutoscalingV1Conversion(ObjectDecoder decoder) {
+        this.annotations = new AutoscalingV1Annotations(decoder);
+    }
+
     public ResourceDefinition definition(ResourceDefinition stored) {
         return stored.as(
                         GROUP_VERSION.resource(stored.resource().resource()),
                         GROUP_VERSION.kind(stored.kind().kind()))
-                .withColumns(
-                        stored.columns().stream()
-                                .map(AutoscalingV1Conversion::ofStoredForm)
-                                .toList());
+                .withColumns(stored.columns().stream().map(this::ofStoredForm).toList());
     }
 
     /// Both versions have the same cells, which are computed from the v2 form, because it has all
     /// fields.
-    private static TableColumn ofStoredForm(TableColumn column) {
+    private TableColumn ofStoredForm(TableColumn column) {
         return new TableColumn(
                 column.name(),
                 column.type(),
@@ -46,12 +50,9 @@ public final class AutoscalingV1Conversion {
     }
 
     public VersionConversion conversion() {
-        return new VersionConversion.OfTrees(
-                AutoscalingV1Conversion::served, AutoscalingV1Conversion::stored);
+        return new VersionConversion.OfTrees(AutoscalingV1Conversion::served, this::stored);
     }
 
-    /// Fields that v1 does not have are kept in an annotation, so that a client that reads and
-    /// writes v1 does not lose them.
     private static ObjectNode served(ObjectNode stored) {
         ObjectNode result = envelope(stored, GROUP_VERSION.toString());
         ObjectNode spec = result.putObject("spec");
@@ -59,8 +60,7 @@ public final class AutoscalingV1Conversion {
         for (String field : List.of("scaleTargetRef", "minReplicas", "maxReplicas")) {
             copy(from, spec, field, field);
         }
-        ObjectNode hidden = JsonNodeFactory.instance.objectNode();
-        ArrayNode others = hidden.putArray("metrics");
+        List<JsonNode> others = new ArrayList<>();
         for (JsonNode metric : from.path("metrics")) {
             if (isCpuUtilization(metric)) {
                 copy(
@@ -72,11 +72,8 @@ public final class AutoscalingV1Conversion {
                 others.add(metric);
             }
         }
-        copy(from, hidden, "behavior", "behavior");
-        if (!others.isEmpty() || hidden.has("behavior")) {
-            result.withObject("/metadata/annotations").put(V2_FIELDS_ANNOTATION, hidden.toString());
-        }
-        ObjectNode status = result.putObject("status").put(REPLICAS, 0);
+        AutoscalingV1Annotations.write(stored, others, result);
+        ObjectNode status = result.putObject("status").put(REPLICAS, 0).put("desiredReplicas", 0);
         SHARED_STATUS.forEach(field -> copy(stored.path("status"), status, field, field));
         for (JsonNode metric : stored.at("/status/currentMetrics")) {
             if (isCpuUtilization(metric)) {
@@ -90,7 +87,7 @@ public final class AutoscalingV1Conversion {
         return result;
     }
 
-    private static ObjectNode stored(ObjectNode served) {
+    private ObjectNode stored(ObjectNode served) {
         ObjectNode result = envelope(served, STORED_VERSION);
         ObjectNode spec = result.putObject("spec");
         JsonNode from = served.path("spec");
@@ -106,10 +103,7 @@ public final class AutoscalingV1Conversion {
                     .put("type", "Utilization")
                     .set("averageUtilization", percentage);
         }
-        restoreHidden(result, spec, metrics);
-        if (!metrics.isEmpty()) {
-            spec.set("metrics", metrics);
-        }
+
         ObjectNode status = result.putObject("status");
         SHARED_STATUS.forEach(field -> copy(served.path("status"), status, field, field));
         if (status.path(REPLICAS).asInt(0) == 0) {
@@ -124,23 +118,11 @@ public final class AutoscalingV1Conversion {
                     .putObject("current")
                     .set("averageUtilization", used);
         }
+        annotations.restore(result);
+        if (!metrics.isEmpty()) {
+            spec.withArrayProperty("metrics").addAll(metrics);
+        }
         return result;
-    }
-
-    private static void restoreHidden(ObjectNode result, ObjectNode spec, ArrayNode metrics) {
-        if (!(result.at("/metadata/annotations") instanceof ObjectNode annotations)) {
-            return;
-        }
-        JsonNode kept = annotations.remove(V2_FIELDS_ANNOTATION);
-        if (kept == null) {
-            return;
-        }
-        JsonNode hidden = AnnotationJson.parse(kept.asText(""));
-        hidden.path("metrics").forEach(metrics::add);
-        copy(hidden, spec, "behavior", "behavior");
-        if (annotations.isEmpty()) {
-            ((ObjectNode) result.path("metadata")).remove("annotations");
-        }
     }
 
     private static boolean isCpuUtilization(JsonNode metric) {

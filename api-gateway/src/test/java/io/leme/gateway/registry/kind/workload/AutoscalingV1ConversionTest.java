@@ -53,9 +53,9 @@ class AutoscalingV1ConversionTest extends EngineFixture {
 
         ObjectNode after = newer.get(name("default", "h"), "").tree();
         assertThat(after.at("/spec/maxReplicas").asInt()).isEqualTo(9);
-        assertThat(after.at("/spec/metrics/0/resource/target/averageUtilization").asInt())
+        assertThat(after.at("/spec/metrics/1/resource/target/averageUtilization").asInt())
                 .isEqualTo(50);
-        assertThat(after.at("/spec/metrics/1")).isEqualTo(before.at("/spec/metrics/1"));
+        assertThat(after.at("/spec/metrics/0")).isEqualTo(before.at("/spec/metrics/1"));
         assertThat(after.at("/spec/behavior")).isEqualTo(before.at("/spec/behavior"));
         assertThat(after.path("metadata").has("annotations")).isFalse();
     }
