@@ -190,4 +190,29 @@ final class CreateOperation {
                             + "the request");
         }
     }
+
+    /// Admits the body of an action, such as an `Eviction`, as the creation of an object.
+    void admitAction(
+            RequestContext context,
+            NamespacedName name,
+            String subresource,
+            ObjectNode body,
+            WriteOptions options) {
+        var request =
+                new AdmissionRequest(
+                        AdmissionRequest.Operation.CREATE,
+                        resource.definition().resource(),
+                        resource.definition().subresource(subresource).orElseThrow().kind(),
+                        name.namespace(),
+                        name.name(),
+                        subresource,
+                        body,
+                        null,
+                        context.requester(),
+                        options.dryRun(),
+                        context.warnings(),
+                        () -> options.toObject("CreateOptions"));
+        resource.dependencies().admission().mutate(request);
+        resource.dependencies().admission().validate(request);
+    }
 }

@@ -321,6 +321,7 @@ public final class StoredResource implements Resource {
             throw ApiErrors.methodNotSupported(resource.groupResource(), "create");
         }
         creation.placeInNamespace(ObjectMeta.of(body), name.namespace());
+        creation.admitAction(context, name, subresource, body, options);
         return action.perform(context, name, body, options);
     }
 

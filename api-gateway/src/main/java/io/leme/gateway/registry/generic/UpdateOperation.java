@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.codec.ApiObject;
 import io.leme.gateway.meta.GroupKind;
+import io.leme.gateway.meta.GroupVersionKind;
 import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.ObjectMeta;
 import io.leme.gateway.meta.option.WriteOptions;
@@ -14,11 +15,13 @@ import io.leme.gateway.meta.status.ApiException;
 import io.leme.gateway.meta.status.FieldError;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
+import io.leme.gateway.registry.SubresourceView;
 import io.leme.gateway.storage.ObjectUpdate;
 import io.leme.gateway.storage.ObjectUpdate.Decision;
 import io.leme.gateway.storage.ReadVersion;
 import io.leme.gateway.storage.UpdateOutcome;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -157,7 +160,7 @@ final class UpdateOperation {
         if (request.mode() == Mode.REPLACE || request.mode() == Mode.PATCH) {
             resource.track(current.tree(), object, request.options(), request.subresource());
         }
-        resource.dependencies().admission().mutate(admission(request, object, current));
+        mutate(request, object, current);
         resource.strategy().prepareForUpdate(object, current.tree(), request.subresource());
         incrementGeneration(object, current.tree());
         if (request.mode() == Mode.APPLY) {
@@ -269,28 +272,32 @@ final class UpdateOperation {
         return content;
     }
 
+    private void mutate(UpdateRequest request, ObjectNode object, ApiObject current) {
+        AdmissionRequest admitted = admission(request, object, current);
+        resource.dependencies().admission().mutate(admitted);
+        resource.strategy()
+                .view(request.subresource())
+                .ifPresent(view -> view.write(Objects.requireNonNull(admitted.object()), object));
+    }
+
+    /// Admission sees a write through a view, such as `scale`, in the kind of the view.
     private AdmissionRequest admission(
             UpdateRequest request, ObjectNode object, ApiObject current) {
+        Optional<SubresourceView> view = resource.strategy().view(request.subresource());
+        ObjectNode shown = view.isEmpty() ? object : view.get().show(object);
         return new AdmissionRequest(
                 AdmissionRequest.Operation.UPDATE,
                 resource.definition().resource(),
-                resource.definition().kind(),
+                view.isEmpty() ? resource.definition().kind() : GroupVersionKind.of(shown),
                 request.name().namespace(),
                 request.name().name(),
                 request.subresource(),
-                object,
-                current.tree(),
+                shown,
+                view.isEmpty() ? current.tree() : view.get().show(current.tree()),
                 request.context().requester(),
                 request.options().dryRun(),
                 request.context().warnings(),
-                () -> request.options().toObject(optionsKind(request.mode())));
-    }
-
-    private static String optionsKind(Mode mode) {
-        return switch (mode) {
-            case PATCH, APPLY -> "PatchOptions";
-            case REPLACE, SUBRESOURCE -> "UpdateOptions";
-        };
+                () -> request.options().toObject("UpdateOptions"));
     }
 
     /// Computes the outcome without writing.
