@@ -11,13 +11,14 @@ import java.util.Optional;
 /// @param kind of its objects
 /// @param singular singular, lower case
 /// @param namespaced whether objects live in namespaces
-/// @param verbs sorted, as discovery shows them
+/// @param verbs in the order of discovery
 /// @param shortNames for example `cm`
 /// @param categories for example `all`
 /// @param subresources served below its objects
 /// @param columns of its tables
 /// @param selectableFields beyond `metadata.name` and `metadata.namespace`
 /// @param deprecation warning for each request; empty if the version is not deprecated
+/// @param listKind the kind of a list of these objects
 public record ResourceDefinition(
         GroupVersionResource resource,
         GroupVersionKind kind,
@@ -29,7 +30,8 @@ public record ResourceDefinition(
         List<Subresource> subresources,
         List<TableColumn> columns,
         List<SelectableField> selectableFields,
-        String deprecation) {
+        String deprecation,
+        String listKind) {
     /// The verbs of a stored resource.
     public static final List<String> ALL_VERBS =
             List.of(
@@ -74,7 +76,8 @@ public record ResourceDefinition(
                 subresources,
                 columns,
                 selectableFields,
-                "");
+                "",
+                kind.kind() + "List");
     }
 
     /// The subresource with this name; empty if there is none.
@@ -85,11 +88,6 @@ public record ResourceDefinition(
             }
         }
         return Optional.empty();
-    }
-
-    /// The kind of a list of these objects.
-    public String listKind() {
-        return kind.kind() + "List";
     }
 
     /// A subresource: a part of an object with a URL of its own.
@@ -121,7 +119,8 @@ public record ResourceDefinition(
                 subresources.stream().map(each -> each.as(kind, otherKind)).toList(),
                 columns,
                 selectableFields,
-                "");
+                "",
+                otherKind.kind() + "List");
     }
 
     /// The same resource with other columns.
@@ -137,6 +136,7 @@ public record ResourceDefinition(
                 subresources,
                 otherColumns,
                 selectableFields,
-                deprecation);
+                deprecation,
+                listKind);
     }
 }

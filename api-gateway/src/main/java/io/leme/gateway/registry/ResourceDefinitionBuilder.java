@@ -11,6 +11,7 @@ public final class ResourceDefinitionBuilder {
     private final String plural;
     private final String kind;
     private String singular;
+    private String listKind;
     private boolean namespaced = true;
     private List<String> verbs = ResourceDefinition.ALL_VERBS;
     private List<String> shortNames = List.of();
@@ -24,12 +25,18 @@ public final class ResourceDefinitionBuilder {
         this.groupVersion = groupVersion;
         this.plural = plural;
         this.kind = kind;
+        this.listKind = kind + "List";
         this.singular = kind.toLowerCase(Locale.ROOT);
     }
 
     /// @param name for kinds whose singular is not their kind in lower case
     public ResourceDefinitionBuilder singular(String name) {
         singular = name;
+        return this;
+    }
+
+    public ResourceDefinitionBuilder listKind(String name) {
+        listKind = name;
         return this;
     }
 
@@ -97,6 +104,7 @@ public final class ResourceDefinitionBuilder {
                 subresources,
                 columns,
                 fields,
-                deprecation);
+                deprecation,
+                listKind);
     }
 }

@@ -4,16 +4,18 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.meta.KubernetesTime;
+import io.leme.gateway.meta.status.GoText;
 import java.time.Instant;
+import java.util.List;
 
 /// A condition in the status of a custom resource definition, with the reasons and messages of
 /// kube-apiserver.
 public record CustomResourceDefinitionCondition(
         String type, boolean status, String reason, String message) {
-    public static final CustomResourceDefinitionCondition NAMES_ACCEPTED =
+    static final CustomResourceDefinitionCondition NAMES_ACCEPTED =
             new CustomResourceDefinitionCondition(
                     "NamesAccepted", true, "NoConflicts", "no conflicts found");
-    public static final CustomResourceDefinitionCondition ESTABLISHED =
+    static final CustomResourceDefinitionCondition ESTABLISHED =
             new CustomResourceDefinitionCondition(
                     "Established",
                     true,
@@ -36,6 +38,22 @@ public record CustomResourceDefinitionCondition(
                     false,
                     "OverlappingBuiltInResource",
                     "instances overlap with built-in resources in storage");
+
+    static final CustomResourceDefinitionCondition NOT_ACCEPTED =
+            new CustomResourceDefinitionCondition(
+                    "Established", false, "NotAccepted", "not all names are accepted");
+
+    /// @param field of `spec.names`
+    /// @param taken its names that other definitions have
+    static CustomResourceDefinitionCondition conflict(String field, List<String> taken) {
+        List<String> texts =
+                taken.stream().map(name -> GoText.quoted(name) + " is already in use").toList();
+        return new CustomResourceDefinitionCondition(
+                "NamesAccepted",
+                false,
+                Character.toUpperCase(field.charAt(0)) + field.substring(1) + "Conflict",
+                texts.size() == 1 ? texts.getFirst() : texts.toString());
+    }
 
     /// @param why error of the deletion
     static CustomResourceDefinitionCondition deletionFailed(String why) {

@@ -94,7 +94,8 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
             Consumer<ResourceCatalog> published) {
         CustomResourceDefinitionController kinds =
                 new CustomResourceDefinitionController(builtIn, parts, stores, published);
-        kinds.publish();
+        kinds.publish(
+                DefinitionStatuses.read(kinds.definitions, parts.clock().instant()).decided());
         kinds.follower.start();
         return kinds;
     }
@@ -107,12 +108,14 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
 
     private void follow(ObjectWatch open) throws InterruptedException {
         while (open.next() instanceof WatchSignal.Changed) {
-            publish();
+            var statuses = DefinitionStatuses.read(definitions, parts.clock().instant());
+            // First, so that a client that waits for the condition Established finds the resource.
+            publish(statuses.decided());
+            statuses.write(definitions);
         }
     }
 
-    private void publish() {
-        List<ApiObject> present = definitions.list("", ListOptions.ALL).items();
+    private void publish(List<ApiObject> present) {
         List<Long> versions = present.stream().map(ApiObject::resourceVersion).toList();
         if (versions.equals(publishedVersions)) {
             return;
@@ -120,8 +123,11 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
         List<Resource> resources = new ArrayList<>(builtIn.all());
         Map<GroupVersionKind, ObjectSchema> schemas = new HashMap<>();
         for (ApiObject definition : present) {
+            if (DefinitionNames.isRefused(definition.tree())) {
+                continue;
+            }
             try {
-                resources.addAll(serve(definition, schemas));
+                resources.addAll(serve(DefinitionNames.served(definition), schemas));
             } catch (IllegalArgumentException unusable) {
                 LOG.warn(
                         "Custom resource definition {} is not served: {}",

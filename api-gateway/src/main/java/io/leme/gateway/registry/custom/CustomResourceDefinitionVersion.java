@@ -28,6 +28,11 @@ record CustomResourceDefinitionVersion(JsonNode spec, JsonNode version) {
             Pattern.compile("v([0-9]{1,9})(?:(alpha|beta)([0-9]{1,9}))?");
     private static final String[] STATUS_VERBS = {"get", "patch", "update"};
 
+    /// In the order in which kube-apiserver lists them for custom resources.
+    private static final String[] VERBS = {
+        "delete", "deletecollection", "get", "list", "patch", "create", "update", "watch"
+    };
+
     /// The served versions by Kubernetes' version priority: stable before beta before alpha, and
     /// higher numbers first.
     static List<CustomResourceDefinitionVersion> served(JsonNode definition) {
@@ -119,6 +124,8 @@ record CustomResourceDefinitionVersion(JsonNode spec, JsonNode version) {
                                 names.path("plural").asText(""),
                                 names.path("kind").asText(""))
                         .singular(names.path("singular").asText(""))
+                        .listKind(names.path("listKind").asText(kind().kind() + "List"))
+                        .verbs(VERBS)
                         .shortNames(texts(names.path("shortNames")))
                         .categories(texts(names.path("categories")))
                         .columns(columns())

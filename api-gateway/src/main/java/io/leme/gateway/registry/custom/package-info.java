@@ -4,8 +4,8 @@
 /// definition has versions, one of which is the storage version; objects are converted between it
 /// and the served versions.
 ///
-/// A definition is established by the write that creates it, and served as soon as the watch on
-/// definitions has reported it, in this gateway and in all others. A terminating definition is
+/// A definition whose names are free is served as soon as the watch on definitions has reported it,
+/// in this gateway and in all others, and then marked as established. A terminating definition is
 /// served until its objects are deleted, and is removed then. It admits no new ones: a create
 /// succeeds only if the store still has the definition that admitted it.
 ///

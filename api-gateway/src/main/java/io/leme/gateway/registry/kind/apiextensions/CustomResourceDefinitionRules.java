@@ -2,6 +2,7 @@ package io.leme.gateway.registry.kind.apiextensions;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.meta.ObjectMeta;
 import io.leme.gateway.meta.status.FieldError;
@@ -11,8 +12,6 @@ import io.leme.gateway.registry.custom.CustomResourceDefinitionFinalizer;
 import io.leme.gateway.registry.custom.SchemaDefaults;
 import io.leme.gateway.registry.kind.rules.KindRules;
 import io.leme.gateway.registry.kind.validation.ValidatedField;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -23,13 +22,9 @@ import java.util.Set;
 /// Custom resource definitions: defaults of their names, and the validation of their schemas and
 /// webhooks.
 ///
-/// A definition is established by the write that creates it; no controller has to accept it first.
-///
 /// @param clock for the times of conditions
 public record CustomResourceDefinitionRules(InstantSource clock) implements KindRules {
     private static final String SCHEMA = "/schema/openAPIV3Schema";
-
-    private static final String ADDRESS_FORM = "; desired format: https://host[/path]";
 
     @Override
     public void defaults(ObjectNode definition) {
@@ -47,17 +42,22 @@ public record CustomResourceDefinitionRules(InstantSource clock) implements Kind
 
     @Override
     public void prepareForCreate(ObjectNode definition) {
-        establish(definition);
+        // Released versions of the test library read the plural from the answer to a create.
+        definition
+                .withObjectProperty("status")
+                .putObject("acceptedNames")
+                .put("plural", definition.at("/spec/names/plural").asText(""))
+                .put("kind", "");
+        addStoredVersion(definition);
     }
 
     @Override
     public void prepareForUpdate(ObjectNode definition, ObjectNode current, String subresource) {
-        if (!ObjectMeta.of(definition).isTerminating() && subresource.isEmpty()) {
-            establish(definition);
+        if (subresource.isEmpty()) {
+            addStoredVersion(definition);
         }
     }
 
-    /// Adds the finalizer if it is missing, as it is in definitions that kube-apiserver has stored.
     @Override
     public void prepareForDelete(ObjectNode definition) {
         addFinalizer(definition);
@@ -73,10 +73,8 @@ public record CustomResourceDefinitionRules(InstantSource clock) implements Kind
         }
     }
 
-    private void establish(ObjectNode definition) {
-        addFinalizer(definition);
+    private static void addStoredVersion(ObjectNode definition) {
         ObjectNode status = definition.withObjectProperty("status");
-        status.set("acceptedNames", definition.at("/spec/names").deepCopy());
         ArrayNode stored = status.withArrayProperty("storedVersions");
         for (JsonNode version : definition.at("/spec/versions")) {
             JsonNode name = version.path("name");
@@ -87,10 +85,6 @@ public record CustomResourceDefinitionRules(InstantSource clock) implements Kind
             if (version.path("storage").asBoolean(false) && !known) {
                 stored.add(name);
             }
-        }
-        if (!status.has("conditions")) {
-            CustomResourceDefinitionCondition.NAMES_ACCEPTED.setIn(definition, clock.instant());
-            CustomResourceDefinitionCondition.ESTABLISHED.setIn(definition, clock.instant());
         }
     }
 
@@ -115,60 +109,6 @@ public record CustomResourceDefinitionRules(InstantSource clock) implements Kind
         CustomResourceDefinitionValidation.check(
                 ValidatedField.root(definition, errors).at("spec"));
         checkVersions(definition.at("/spec/versions"), accepted, errors);
-        checkConversion(definition.at("/spec/conversion"), errors);
-    }
-
-    /// Conversion webhooks are called over HTTPS, with version v1 of the review.
-    private static void checkConversion(JsonNode conversion, List<FieldError> errors) {
-        if (!conversion.path("strategy").asText("").equals("Webhook")) {
-            return;
-        }
-        JsonNode webhook = conversion.path("webhook");
-        JsonNode client = webhook.path("clientConfig");
-        String path = "spec.conversion.webhook.";
-        if (client.has("url") == client.has("service")) {
-            errors.add(
-                    FieldError.required(
-                            path + "clientConfig", "exactly one of url or service is required"));
-        } else if (client.has("url")) {
-            String url = client.path("url").asText("");
-            String problem = addressProblem(url);
-            if (!problem.isEmpty()) {
-                errors.add(FieldError.invalid(path + "clientConfig.url", url, problem));
-            }
-        }
-        JsonNode reviews = webhook.path("conversionReviewVersions");
-        if (reviews.valueStream().noneMatch(each -> each.asText("").equals("v1"))) {
-            errors.add(
-                    FieldError.invalid(
-                            path + "conversionReviewVersions",
-                            reviews,
-                            "must include at least one of v1"));
-        }
-    }
-
-    /// The problem of a URL; empty when it is valid.
-    private static String addressProblem(String url) {
-        try {
-            URI address = new URI(url);
-            if (!"https".equals(address.getScheme())) {
-                return "'https' is the only allowed URL scheme" + ADDRESS_FORM;
-            }
-            if (address.getHost() == null) {
-                return "host must be specified" + ADDRESS_FORM;
-            }
-            if (address.getUserInfo() != null) {
-                return "user information is not permitted in the URL";
-            }
-            if (address.getFragment() != null) {
-                return "fragments are not permitted in the URL";
-            }
-            return address.getQuery() == null
-                    ? ""
-                    : "query parameters are not permitted in the URL";
-        } catch (URISyntaxException unreadable) {
-            return "url must be a valid URL: " + unreadable.getMessage() + ADDRESS_FORM;
-        }
     }
 
     /// The path of a schema in errors: a schema that all versions share belongs to the definition
@@ -215,9 +155,7 @@ public record CustomResourceDefinitionRules(InstantSource clock) implements Kind
             JsonNode schema = version.at(SCHEMA);
             if (!schema.isObject()) {
                 errors.add(
-                        FieldError.required(
-                                "spec.versions[" + i + "].schema.openAPIV3Schema",
-                                "schemas are required"));
+                        FieldError.required("spec.versions[" + i + "].schema.openAPIV3Schema", ""));
             } else {
                 if (!accepted.contains(schema)) {
                     StructuralSchemaValidation.check(
@@ -233,11 +171,11 @@ public record CustomResourceDefinitionRules(InstantSource clock) implements Kind
                                 schema));
             }
         }
-        if (stored != 1 && !versions.isEmpty()) {
+        if (stored != 1) {
             errors.add(
                     FieldError.invalid(
                             "spec.versions",
-                            versions,
+                            versions.isEmpty() ? NullNode.instance : versions,
                             "must have exactly one version marked as storage version"));
         }
     }

@@ -1,9 +1,12 @@
 package io.leme.gateway.registry.kind.apiextensions;
 
+import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.meta.ObjectMeta;
 import io.leme.gateway.meta.format.NameRules;
+import io.leme.gateway.registry.custom.DefinitionNames;
 import io.leme.gateway.registry.kind.validation.ValidatedField;
+import io.leme.gateway.registry.kind.validation.WebhookClientValidation;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -52,8 +55,13 @@ final class CustomResourceDefinitionValidation {
         conversion(spec.at("conversion"));
     }
 
-    /// API groups of Kubernetes need an approval annotation.
+    /// A new definition needs a storage version, and in an API group of Kubernetes an approval
+    /// annotation.
     static void checkNew(ObjectNode definition, ValidatedField root) {
+        ValidatedField stored = root.at("status").at("storedVersions");
+        if (!stored.isNonEmpty()) {
+            stored.invalid(NullNode.instance, "must have at least one stored version");
+        }
         String group = root.at("spec").at("group").text();
         boolean own =
                 List.of("k8s.io", "kubernetes.io").stream()
@@ -79,7 +87,9 @@ final class CustomResourceDefinitionValidation {
                 place.invalid("field is immutable");
             }
         }
-        for (String name : List.of("kind", "plural")) {
+        // A kind that another definition has can be corrected.
+        boolean refused = DefinitionNames.isRefused(current);
+        for (String name : refused ? List.of("plural") : List.of("kind", "plural")) {
             ValidatedField place = root.at("spec").at("names").at(name);
             if (!place.value().equals(current.at("/spec/names/" + name))) {
                 place.invalid("field is immutable");
@@ -104,6 +114,8 @@ final class CustomResourceDefinitionValidation {
     }
 
     private static void names(ValidatedField names) {
+        names.at("singular").requireNonEmpty();
+        names.at("listKind").requireNonEmpty();
         label(names.at("plural"), UnaryOperator.identity(), "");
         label(names.at("singular"), UnaryOperator.identity(), "");
         String mixed = "may have mixed case, but should otherwise match: ";
@@ -167,6 +179,19 @@ final class CustomResourceDefinitionValidation {
             strategy.notSupported(List.of("None", "Webhook"));
         }
         ValidatedField webhook = conversion.at("webhook");
+        if (strategy.text().equals("Webhook")) {
+            ValidatedField client =
+                    conversion.at("webhookClientConfig").with(webhook.at("clientConfig").value());
+            if (client.isPresent()) {
+                WebhookClientValidation.check(client);
+            } else {
+                client.required("required when strategy is set to Webhook");
+            }
+            reviewVersions(
+                    conversion
+                            .at("conversionReviewVersions")
+                            .with(webhook.at("conversionReviewVersions").value()));
+        }
         if (strategy.text().equals("None") && webhook.isPresent()) {
             for (String field : List.of("clientConfig", "conversionReviewVersions")) {
                 if (webhook.at(field).isPresent()) {
@@ -176,6 +201,15 @@ final class CustomResourceDefinitionValidation {
                             .forbidden("should not be set when strategy is not set to Webhook");
                 }
             }
+        }
+    }
+
+    private static void reviewVersions(ValidatedField versions) {
+        if (!versions.isNonEmpty()) {
+            versions.required("");
+        } else if (versions.elements().stream()
+                .noneMatch(each -> List.of("v1", "v1beta1").contains(each.text()))) {
+            versions.invalid("must include at least one of v1, v1beta1");
         }
     }
 }

@@ -35,7 +35,7 @@ class CustomResourceDefinitionRulesTest {
                                 {"metadata": {"name": "boats.a.example"},
                                  "spec": {"group": "a.example", "names": {"plural": "boats"},
                                   "conversion": {"strategy": "Webhook", "webhook": {
-                                   "conversionReviewVersions": ["v1"],
+                                   "conversionReviewVersions": ["v1beta1"],
                                    "clientConfig": {"url": "%s"}}}}}
                                 """
                                         .formatted(url));
@@ -43,11 +43,12 @@ class CustomResourceDefinitionRulesTest {
 
         new CustomResourceDefinitionRules(InstantSource.system()).validate(definition, errors);
 
-        String field = "spec.conversion.webhook.clientConfig.url";
         assertThat(errors)
-                .isEqualTo(
-                        problem == null
-                                ? List.of()
-                                : List.of(FieldError.invalid(field, url, problem)));
+                .filteredOn(error -> error.field().startsWith("spec.conversion"))
+                .hasSize(problem == null ? 0 : 1)
+                .allSatisfy(error ->
+                        assertThat(error.toString())
+                                .startsWith("spec.conversion.webhookClientConfig.url: Invalid")
+                                .endsWith(problem));
     }
 }
