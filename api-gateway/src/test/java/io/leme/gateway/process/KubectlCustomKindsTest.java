@@ -91,10 +91,10 @@ class KubectlCustomKindsTest extends KubectlAndGateway {
                         "spec.colour: Unsupported value: \"green\": supported val"
                                 + "ues: \"red\", \"blue\"");
         assertThat(kubectl.run("scale boat one --replicas=3").output())
-                .contains("spec: Invalid value: \"object\": oars come in pairs");
+                .contains("spec: Invalid value: oars come in pairs");
         String blue = BOAT.formatted("one", "blue");
         assertThat(kubectl.run("apply -f " + file("blue", blue)).output())
-                .contains("spec.colour: Invalid value: \"object\": failed rule: self.colour");
+                .contains("spec.colour: Invalid value: failed rule: self.colour");
         String misspelt = DEFINITION.replace("self.oars %", "self.oar %");
         assertThat(kubectl.run("apply -f " + file("misspelt", misspelt)).output())
                 .contains("x-kubernetes-validations[0].rule: Invalid value", "undefined field");

@@ -31,6 +31,18 @@ public final class GoText {
         return value.isNull() ? "<nil>" : value.asText();
     }
 
+    /// The type of a decoded JSON value like Go's `%T`.
+    public static String type(JsonNode value) {
+        return switch (value.getNodeType()) {
+            case STRING, BINARY -> "string";
+            case BOOLEAN -> "bool";
+            case NUMBER -> value.isIntegralNumber() ? "int64" : "float64";
+            case ARRAY -> "[]interface {}";
+            case OBJECT, POJO -> "map[string]interface {}";
+            case NULL, MISSING -> "<nil>";
+        };
+    }
+
     /// Whether a character is a letter, mark, number, punctuation, symbol or the ASCII space.
     public static boolean isPrintable(int character) {
         return switch (Character.getType(character)) {

@@ -72,10 +72,7 @@ record CompiledRule(
             return Boolean.TRUE.equals(result)
                     ? Optional.empty()
                     : Optional.of(
-                            source.violation(
-                                    fieldPath(path),
-                                    schema.typeName(),
-                                    messageOf(variables, budget)));
+                            source.violation(fieldPath(path), value, messageOf(variables, budget)));
         } catch (CelEvaluationException failed) {
             return Optional.of(
                     budget.isRuleLimitExceeded() ? costExceeded(path) : failed(path, failed));

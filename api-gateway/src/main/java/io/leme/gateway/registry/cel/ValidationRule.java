@@ -50,13 +50,20 @@ record ValidationRule(
 
     /// The error for a violated rule.
     ///
-    /// @param type OpenAPI type of the value
-    FieldError violation(String field, String type, String detail) {
+    /// @param value shown unless it is an object or a list
+    FieldError violation(String field, JsonNode value, String detail) {
+        Object shown = value.isTextual() ? value.asText() : value;
         return switch (reason) {
             case "FieldValueForbidden" -> FieldError.forbidden(field, detail);
             case "FieldValueRequired" -> FieldError.required(field, detail);
-            case "FieldValueDuplicate" -> FieldError.duplicate(field, type);
-            default -> FieldError.invalid(field, type, detail);
+            case "FieldValueDuplicate" ->
+                    value.isContainerNode()
+                            ? new FieldError(FieldError.Type.DUPLICATE, field, "")
+                            : FieldError.duplicate(field, shown);
+            default ->
+                    value.isContainerNode()
+                            ? new FieldError(FieldError.Type.INVALID, field, ": " + detail)
+                            : FieldError.invalid(field, shown, detail);
         };
     }
 }

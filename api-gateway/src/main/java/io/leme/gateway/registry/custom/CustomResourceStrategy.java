@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.fields.ReplicasOwners;
 import io.leme.gateway.meta.ObjectMeta;
 import io.leme.gateway.meta.status.FieldError;
+import io.leme.gateway.meta.status.GoText;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.ResourceStrategy;
 import io.leme.gateway.registry.ScaleView;
@@ -134,7 +135,24 @@ final class CustomResourceStrategy implements ResourceStrategy {
         if (path.isEmpty()) {
             return;
         }
-        long replicas = AdditionalPrinterColumn.value(object, path).asLong(0);
+        JsonNode value = object;
+        String reached = "";
+        for (String name : names(path)) {
+            if (value.isMissingNode() || value.isNull()) {
+                return;
+            }
+            reached += "." + name;
+            if (!value.isObject()) {
+                errors.add(wrongType(path, reached, value, "map[string]interface{}"));
+                return;
+            }
+            value = value.path(name);
+        }
+        if (!value.isMissingNode() && !value.isIntegralNumber()) {
+            errors.add(wrongType(path, path, value, "int64"));
+            return;
+        }
+        long replicas = value.asLong(0);
         if (replicas < 0) {
             errors.add(FieldError.invalid(path, replicas, "should be a non-negative integer"));
         } else if (replicas > Integer.MAX_VALUE) {
@@ -146,10 +164,19 @@ final class CustomResourceStrategy implements ResourceStrategy {
         }
     }
 
+    private static FieldError wrongType(
+            String path, String reached, JsonNode value, String expected) {
+        return FieldError.invalid(
+                path,
+                0,
+                "%s accessor error: %s is of the type %s, expected %s"
+                        .formatted(reached, GoText.map(value), GoText.type(value), expected));
+    }
+
     private static boolean blocks(FieldError error) {
         return switch (error.type()) {
-            case REQUIRED, TOO_LONG, TOO_MANY, TYPE_INVALID -> true;
-            case INVALID, DUPLICATE, NOT_SUPPORTED, FORBIDDEN, NOT_FOUND -> false;
+            case NOT_SUPPORTED, REQUIRED, TOO_LONG, TOO_MANY, TYPE_INVALID -> true;
+            case INVALID, DUPLICATE, FORBIDDEN, NOT_FOUND -> false;
         };
     }
 

@@ -114,14 +114,13 @@ class CelValidatorTest {
     @Test
     void brokenRulesAreToldWithTheirMessage() {
         assertThat(broken("self.min > self.max", ""))
-                .containsExactly(
-                        "spec: Invalid value: \"object\": failed rule: self.min > self.max");
+                .containsExactly("spec: Invalid value: failed rule: self.min > self.max");
         assertThat(broken("self.min > self.max", "message: too small"))
-                .containsExactly("spec: Invalid value: \"object\": too small");
+                .containsExactly("spec: Invalid value: too small");
         assertThat(broken("false", "messageExpression: \"'at least ' + string(self.max)\""))
-                .containsExactly("spec: Invalid value: \"object\": at least 5");
+                .containsExactly("spec: Invalid value: at least 5");
         assertThat(broken("false", "messageExpression: \"self.words[9]\", message: plain"))
-                .containsExactly("spec: Invalid value: \"object\": plain");
+                .containsExactly("spec: Invalid value: plain");
     }
 
     @Test
@@ -218,7 +217,7 @@ class CelValidatorTest {
         assertThat(rules.check(yaml(OBJECT), null, () -> 0)).isEmpty();
         assertThat(rules.check(yaml(OBJECT), changed("min: 2", "min: 1"), () -> 0)).isEmpty();
         assertThat(texts(rules.check(yaml(OBJECT), changed("min: 2", "min: 3"), () -> 0)))
-                .containsExactly("spec: Invalid value: \"object\": never less");
+                .containsExactly("spec: Invalid value: never less");
     }
 
     @Test
@@ -230,9 +229,9 @@ class CelValidatorTest {
 
         assertThat(rules.check(yaml(OBJECT), null, () -> 0)).isEmpty();
         assertThat(texts(rules.check(changed("min: 2", "min: 3"), null, () -> 0)))
-                .containsExactly("spec: Invalid value: \"object\": wrong");
+                .containsExactly("spec: Invalid value: wrong");
         assertThat(texts(rules.check(yaml(OBJECT), changed("min: 2", "min: 3"), () -> 0)))
-                .containsExactly("spec: Invalid value: \"object\": wrong");
+                .containsExactly("spec: Invalid value: wrong");
     }
 
     @Test
@@ -269,7 +268,7 @@ class CelValidatorTest {
                                         yaml("list: [{key: b, size: 1}, {key: a, size: 1}]"),
                                         yaml("list: [{key: a, size: 1}, {key: b, size: 2}]"),
                                         () -> 0)))
-                .containsExactly("list[0]: Invalid value: \"object\": shrunk");
+                .containsExactly("list[0]: Invalid value: shrunk");
     }
 
     @Test
@@ -287,7 +286,7 @@ class CelValidatorTest {
         assertThat(texts(rules.check(changed("name: one", "name: two"), null, () -> 0)))
                 .singleElement()
                 .asString()
-                .startsWith("<nil>: Invalid value: \"object\": failed rule: self.metadata.name");
+                .startsWith("<nil>: Invalid value: failed rule: self.metadata.name");
     }
 
     @Test
