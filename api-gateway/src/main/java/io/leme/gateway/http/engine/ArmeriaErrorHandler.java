@@ -11,6 +11,7 @@ import com.linecorp.armeria.server.ServiceRequestContext;
 import io.leme.gateway.http.StatusReply;
 import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.meta.status.ApiStatus;
+import io.leme.gateway.meta.status.RouteErrors;
 import io.leme.gateway.meta.status.StatusDetails;
 import io.leme.gateway.meta.status.StatusReason;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,9 @@ final class ArmeriaErrorHandler implements ServerErrorHandler {
     private static ApiStatus status(HttpStatus status, @Nullable String description) {
         if (status.code() == StatusReason.REQUEST_ENTITY_TOO_LARGE.code()) {
             return ApiErrors.tooLarge(RequestBodyReader.TOO_LARGE).status();
+        }
+        if (status.code() == StatusReason.METHOD_NOT_ALLOWED.code()) {
+            return RouteErrors.methodNotAllowed().status();
         }
         String text = description == null ? status.reasonPhrase() : description;
         for (StatusReason reason : StatusReason.values()) {

@@ -7,6 +7,7 @@ import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.Request;
 import io.leme.gateway.http.StatusReply;
 import io.leme.gateway.http.request.NegotiatedMediaType;
+import io.leme.gateway.http.resource.Yaml;
 import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.meta.status.ApiException;
 import io.leme.gateway.meta.status.ApiStatus;
@@ -44,24 +45,23 @@ final class ErrorFilter implements Filter {
     }
 
     private Reply reply(ApiStatus status, Request request) {
-        return prefersProtobuf(request)
-                ? StatusReply.of(
-                        status,
-                        NegotiatedMediaType.Encoding.PROTOBUF,
-                        writer.write(status.toJson()))
-                : StatusReply.json(status);
+        NegotiatedMediaType.Encoding encoding = encoding(request);
+        return switch (encoding) {
+            case JSON -> StatusReply.json(status);
+            case YAML -> StatusReply.of(status, encoding, Yaml.text(status.toJson()));
+            case PROTOBUF -> StatusReply.of(status, encoding, writer.write(status.toJson()));
+        };
     }
 
-    private static boolean prefersProtobuf(Request request) {
+    private static NegotiatedMediaType.Encoding encoding(Request request) {
         try {
-            NegotiatedMediaType accepted =
-                    NegotiatedMediaType.negotiate(
+            return NegotiatedMediaType.negotiate(
                             request.header("accept"),
                             NegotiatedMediaType.ResponseKind.NO_METADATA,
-                            true);
-            return accepted.encoding() == NegotiatedMediaType.Encoding.PROTOBUF;
+                            true)
+                    .encoding();
         } catch (ApiException _) {
-            return false;
+            return NegotiatedMediaType.Encoding.JSON;
         }
     }
 }

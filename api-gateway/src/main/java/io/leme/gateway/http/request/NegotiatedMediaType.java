@@ -1,6 +1,7 @@
 package io.leme.gateway.http.request;
 
 import io.leme.gateway.meta.status.ApiErrors;
+import io.leme.gateway.meta.status.RouteErrors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +61,12 @@ public record NegotiatedMediaType(Encoding encoding, Representation representati
                 }
             }
         }
-        throw ApiErrors.notAcceptable(encodings.stream().map(Encoding::mediaType).toList());
+        List<String> offered = encodings.stream().map(Encoding::mediaType).toList();
+        boolean routed =
+                !hasProtobuf
+                        || MediaRange.parse(acceptHeader).stream()
+                                .anyMatch(range -> offered.stream().anyMatch(range::accepts));
+        throw routed ? ApiErrors.notAcceptable(offered) : RouteErrors.notAcceptable(offered);
     }
 
     private static List<Encoding> encodings(ResponseKind kind, boolean hasProtobuf) {

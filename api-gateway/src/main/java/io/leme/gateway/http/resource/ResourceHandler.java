@@ -8,9 +8,9 @@ import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.NotFoundPage;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.request.RequestInfo;
+import io.leme.gateway.meta.GroupVersion;
 import io.leme.gateway.meta.GroupVersionResource;
-import io.leme.gateway.meta.status.ApiErrors;
-import io.leme.gateway.meta.status.StatusReason;
+import io.leme.gateway.meta.status.RouteErrors;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceDefinition;
@@ -22,13 +22,14 @@ import java.util.function.Supplier;
 
 /// Dispatches requests for resources to the handler of their verb.
 ///
-/// A well-formed path whose resource is not in the catalog gets a plain text 404, from which
-/// clients conclude that the server does not have the resource.
+/// As in kube-apiserver, an unknown path gets a Status in a built-in group and version, and plain
+/// text in all others.
 public final class ResourceHandler implements Handler {
     private static final int LONGEST_PATH = 3;
 
     private final Supplier<ResourceCatalog> catalogs;
     private final Map<String, VerbHandler> verbs;
+    private final ProtobufWriter writer;
 
     public ResourceHandler(
             Supplier<ResourceCatalog> catalogs,
@@ -37,6 +38,7 @@ public final class ResourceHandler implements Handler {
             ProtobufWriter writer,
             InstantSource clock) {
         this.catalogs = catalogs;
+        this.writer = writer;
         var responses = new ResponseEncoder(writer, clock);
         var bodies = new RequestBodyDecoder(decoder);
         this.verbs =
@@ -62,6 +64,9 @@ public final class ResourceHandler implements Handler {
                                 new GroupVersionResource(
                                         info.group(), info.version(), info.resource()));
         if (resource.isEmpty() || !isServed(info, resource.get().definition())) {
+            if (isBuiltIn(info)) {
+                throw RouteErrors.notFound();
+            }
             return NotFoundPage.reply();
         }
         exchange.markServed();
@@ -72,11 +77,14 @@ public final class ResourceHandler implements Handler {
 
         VerbHandler verb = verbs.get(info.verb());
         if (verb == null || !isAllowed(info, resource.get().definition())) {
-            throw ApiErrors.of(
-                    StatusReason.METHOD_NOT_ALLOWED,
-                    "the server does not allow this method on the requested resource");
+            throw RouteErrors.methodNotAllowed();
         }
         return verb.handle(new ResourceCall(exchange, info, resource.get()));
+    }
+
+    private boolean isBuiltIn(RequestInfo.OfResource info) {
+        return catalogs.get().of(new GroupVersion(info.group(), info.version())).stream()
+                .anyMatch(each -> writer.supports(each.definition().kind()));
     }
 
     /// Whether the resource has such a path.

@@ -22,7 +22,10 @@ public record ApiStatus(
 
     /// Reasons whose details are there even if they are empty.
     private static final List<String> SHOWN_EMPTY =
-            List.of(StatusReason.INVALID.text(), StatusReason.METHOD_NOT_ALLOWED.text());
+            List.of(
+                    StatusReason.INVALID.text(),
+                    StatusReason.METHOD_NOT_ALLOWED.text(),
+                    StatusReason.FORBIDDEN.text());
 
     public static ApiStatus failure(StatusReason reason, String message, StatusDetails details) {
         return new ApiStatus(false, reason.code(), reason.text(), message, details, "");

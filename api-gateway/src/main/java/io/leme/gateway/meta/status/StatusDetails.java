@@ -11,17 +11,31 @@ import java.util.List;
 /// @param uid object uid, may be empty
 /// @param causes in the order found
 /// @param retryAfterSeconds 0 for none; also sent as the `Retry-After` header
+/// @param shownIfEmpty whether a Status has these details even if they say nothing
 public record StatusDetails(
         String name,
         String group,
         String kind,
         String uid,
         List<StatusCause> causes,
-        int retryAfterSeconds) {
+        int retryAfterSeconds,
+        boolean shownIfEmpty) {
     public static final StatusDetails NONE = new StatusDetails("", "", "", "", List.of(), 0);
+
+    public static final StatusDetails EMPTY = new StatusDetails("", "", "", "", List.of(), 0, true);
 
     public StatusDetails {
         causes = List.copyOf(causes);
+    }
+
+    public StatusDetails(
+            String name,
+            String group,
+            String kind,
+            String uid,
+            List<StatusCause> causes,
+            int retryAfterSeconds) {
+        this(name, group, kind, uid, causes, retryAfterSeconds, false);
     }
 
     public static StatusDetails of(GroupResource resource, String name) {
