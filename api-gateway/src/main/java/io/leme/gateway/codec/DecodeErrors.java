@@ -2,13 +2,20 @@ package io.leme.gateway.codec;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.codec.syntax.JsonSyntax;
 import io.leme.gateway.meta.GroupVersionKind;
 import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.meta.status.ApiException;
+import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
 /// The error texts of Kubernetes' decoder.
 final class DecodeErrors {
+    /// The Go type into which Kubernetes reads the type of an object.
+    static final String TYPE_FIELDS =
+            "struct { APIVersion string \"json:\\\"apiVersion,omitempty\\\"\";"
+                    + " Kind string \"json:\\\"kind,omitempty\\\"\" }";
+
     private static final int SUMMARY_BYTES = 30;
 
     private DecodeErrors() {}
@@ -83,18 +90,33 @@ final class DecodeErrors {
                         .formatted(
                                 metadata.path("namespace").asText(""),
                                 metadata.path("name").asText(""),
-                                kind.apiVersion(),
+                                kind.group() + "/" + kind.version(),
                                 kind.kind(),
                                 path));
     }
 
-    /// The first bytes in hexadecimal.
+    /// The configuration of a server-side apply can't be read.
+    static ApiException notYaml(String step, String why) {
+        return ApiErrors.badRequest(
+                "error " + step + " YAML: error converting YAML to JSON: " + why);
+    }
+
+    static ApiException notMapping(JsonNode configuration) {
+        return ApiErrors.badRequest(
+                "error decoding YAML: error unmarshaling JSON: while decoding JSON: "
+                        + JsonSyntax.wrongType(configuration, "map[string]interface {}"));
+    }
+
+    /// The first bytes, in hexadecimal unless they begin a JSON object.
     static String summary(byte[] body) {
         if (body.length == 0) {
             return "<empty>";
         }
-        return body.length <= SUMMARY_BYTES
-                ? HexFormat.of().formatHex(body)
-                : HexFormat.of().formatHex(body, 0, SUMMARY_BYTES) + " ...";
+        int length = Math.min(body.length, SUMMARY_BYTES);
+        String shown =
+                body[0] == '{'
+                        ? new String(body, 0, length, StandardCharsets.UTF_8)
+                        : HexFormat.of().formatHex(body, 0, length);
+        return length < body.length ? shown + " ..." : shown;
     }
 }

@@ -2,7 +2,6 @@ package io.leme.gateway.codec;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -11,13 +10,18 @@ import io.leme.gateway.codec.schema.ObjectSchema;
 import io.leme.gateway.codec.schema.ProtobufSchemas;
 import io.leme.gateway.codec.schema.SchemaCatalog;
 import io.leme.gateway.codec.schema.ZeroFields;
+import io.leme.gateway.codec.syntax.JsonSyntax;
+import io.leme.gateway.codec.syntax.TreeReader;
+import io.leme.gateway.codec.syntax.YamlErrors;
+import io.leme.gateway.codec.syntax.YamlReader;
 import io.leme.gateway.meta.GroupVersionKind;
 import io.leme.gateway.meta.option.FieldValidation;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.io.UncheckedIOException;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Decodes request bodies into object trees.
 public final class ObjectDecoder {
@@ -57,7 +61,6 @@ public final class ObjectDecoder {
 
     /// Decodes the body of a create or update.
     ///
-    /// @param body not empty
     /// @param expected kind of the written resource; replaces an absent `apiVersion` or `kind`
     /// @param validation treatment of unknown and duplicate fields
     /// @throws io.leme.gateway.meta.status.ApiException BadRequest, with the text of Kubernetes'
@@ -80,14 +83,19 @@ public final class ObjectDecoder {
     /// kept, because the applier owns every field that it names. For the same reason unknown fields
     /// are refused, whatever the validation.
     ///
-    /// @param body not empty
     /// @throws io.leme.gateway.meta.status.ApiException BadRequest, or for an unknown field one
     ///   with code 500, as in Kubernetes
     public DecodedObject decodeConfiguration(
             byte[] body, GroupVersionKind expected, FieldValidation validation) {
-        TreeReader.Read read = readTree(BodyFormat.YAML, body, expected);
-        ObjectNode object = asObject(read, expected, body);
-        fillEnvelope(object, expected);
+        TreeReader.Read read;
+        try {
+            read = readYaml(body);
+        } catch (IOException broken) {
+            throw DecodeErrors.notYaml("decoding", String.valueOf(broken.getMessage()));
+        }
+        if (!(read.tree() instanceof ObjectNode object)) {
+            throw DecodeErrors.notMapping(read.tree());
+        }
         if (!GroupVersionKind.of(object).equals(expected)) {
             throw DecodeErrors.notConfiguration(GroupVersionKind.of(object));
         }
@@ -96,7 +104,11 @@ public final class ObjectDecoder {
             if (!unknown.isEmpty()) {
                 throw DecodeErrors.notDeclared(object, expected, unknown.getFirst());
             }
-            return reported(object, problems(read.duplicates(), unknown), validation);
+            if (validation == FieldValidation.STRICT && !read.problems().isEmpty()) {
+                throw DecodeErrors.notYaml(
+                        "strict decoding", YamlErrors.duplicates(read.problems()));
+            }
+            return reported(object, new FieldProblems(read.problems(), List.of()), validation);
         } catch (ObjectMismatchException mismatch) {
             throw DecodeErrors.cannotBeHandled(mismatch.actual(), expected, mismatch.reason());
         }
@@ -108,7 +120,30 @@ public final class ObjectDecoder {
         ObjectNode object = asObject(read, expected, body);
         fillEnvelope(object, expected);
         requireKind(GroupVersionKind.of(object), expected);
-        return pruned(object, read.duplicates(), expected, validation);
+        List<String> unknown = prune(object, expected);
+        boolean inOrder =
+                !unknown.isEmpty()
+                        && format == BodyFormat.JSON
+                        && schemas.find(expected).flatMap(ObjectSchema::openApi).isEmpty();
+        return reported(
+                object,
+                inOrder
+                        ? inOrder(body, read.problems(), unknown)
+                        : FieldProblems.sorted(format, read.problems(), unknown),
+                validation);
+    }
+
+    /// The problems in the order of the text, which is read again if there are both sorts.
+    private FieldProblems inOrder(byte[] body, List<String> duplicates, List<String> unknown) {
+        try {
+            return new FieldProblems(
+                    List.of(),
+                    duplicates.isEmpty()
+                            ? unknown.stream().map(TreeReader::unknownField).toList()
+                            : readJson(body, Set.copyOf(unknown)).problems());
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
     }
 
     /// Checks a tree that is not a request body, such as the result of a patch, by the same rules.
@@ -119,7 +154,7 @@ public final class ObjectDecoder {
             ObjectNode object, GroupVersionKind expected, FieldValidation validation) {
         fillEnvelope(object, expected);
         requireKind(GroupVersionKind.of(object), expected);
-        return withoutZeros(pruned(object, List.of(), expected, validation), expected);
+        return withoutZeros(pruned(object, expected, validation), expected);
     }
 
     private DecodedObject withoutZeros(DecodedObject decoded, GroupVersionKind kind) {
@@ -143,7 +178,7 @@ public final class ObjectDecoder {
             throw DecodeErrors.notOptions(GroupVersionKind.of(object));
         }
         try {
-            return pruned(object, List.of(), DELETE_OPTIONS, FieldValidation.IGNORE).object();
+            return pruned(object, DELETE_OPTIONS, FieldValidation.IGNORE).object();
         } catch (ObjectMismatchException mismatch) {
             throw DecodeErrors.cannotBeHandled(
                     mismatch.actual(), DELETE_OPTIONS, mismatch.reason());
@@ -151,12 +186,10 @@ public final class ObjectDecoder {
     }
 
     private DecodedObject pruned(
-            ObjectNode object,
-            List<String> duplicates,
-            GroupVersionKind expected,
-            FieldValidation validation) {
+            ObjectNode object, GroupVersionKind expected, FieldValidation validation) {
         List<String> unknown = prune(object, expected);
-        return reported(object, problems(duplicates, unknown), validation);
+        return reported(
+                object, FieldProblems.sorted(BodyFormat.JSON, List.of(), unknown), validation);
     }
 
     /// Removes the fields that the schema does not have.
@@ -179,56 +212,39 @@ public final class ObjectDecoder {
         return pruning.unknown();
     }
 
-    private static List<String> problems(List<String> duplicates, List<String> unknown) {
-        List<String> problems = new ArrayList<>();
-        duplicates.forEach(path -> problems.add("duplicate field \"" + path + "\""));
-        unknown.forEach(path -> problems.add("unknown field \"" + path + "\""));
-        return problems;
-    }
-
     private static DecodedObject reported(
-            ObjectNode object, List<String> problems, FieldValidation validation) {
-        if (validation == FieldValidation.STRICT && !problems.isEmpty()) {
-            throw new ObjectMismatchException(
-                    GroupVersionKind.of(object),
-                    "strict decoding error: " + String.join(", ", problems));
-        }
-        return new DecodedObject(
-                ordered(object), validation == FieldValidation.WARN ? problems : List.of());
+            ObjectNode object, FieldProblems problems, FieldValidation validation) {
+        return new DecodedObject(ordered(object), problems.warnings(object, validation));
     }
 
     private TreeReader.Read readTree(BodyFormat format, byte[] body, GroupVersionKind expected) {
-        if (format == BodyFormat.YAML) {
-            return readYaml(body, expected);
-        }
         try {
-            return readJson(body);
-        } catch (JsonProcessingException broken) {
-            throw syntax(expected, broken.getOriginalMessage(), body);
+            return format == BodyFormat.YAML ? readYaml(body) : readJson(body, Set.of());
         } catch (IOException broken) {
-            throw syntax(expected, String.valueOf(broken.getMessage()), body);
+            throw format == BodyFormat.YAML
+                    ? DecodeErrors.unrecognized(expected, String.valueOf(broken.getMessage()), body)
+                    : syntax(expected, JsonSyntax.problem(body, broken), body);
         }
     }
 
     /// Much of what comes as YAML is JSON, which is read faster.
-    private TreeReader.Read readYaml(byte[] body, GroupVersionKind expected) {
-        if (body[0] == '{') {
+    private TreeReader.Read readYaml(byte[] body) throws IOException {
+        if (body.length > 0 && body[0] == '{') {
             try {
-                return readJson(body);
+                TreeReader.Read read = readJson(body, Set.of());
+                if (read.problems().isEmpty()) {
+                    return read;
+                }
             } catch (IOException other) {
                 // It may still be a flow mapping of YAML.
             }
         }
-        try {
-            return YamlReader.read(body);
-        } catch (IOException broken) {
-            throw DecodeErrors.unrecognized(expected, String.valueOf(broken.getMessage()), body);
-        }
+        return YamlReader.read(body);
     }
 
-    private TreeReader.Read readJson(byte[] body) throws IOException {
+    private TreeReader.Read readJson(byte[] body, Set<String> unknown) throws IOException {
         try (JsonParser parser = json.createParser(body)) {
-            return TreeReader.read(parser);
+            return TreeReader.read(parser, unknown);
         }
     }
 
@@ -243,7 +259,10 @@ public final class ObjectDecoder {
             return object;
         }
 
-        throw syntax(expected, "json: cannot unmarshal a value that is no object", body);
+        if (read.tree().isNull()) {
+            return JsonNodeFactory.instance.objectNode();
+        }
+        throw syntax(expected, JsonSyntax.wrongType(read.tree(), DecodeErrors.TYPE_FIELDS), body);
     }
 
     private static void fillEnvelope(ObjectNode object, GroupVersionKind expected) {

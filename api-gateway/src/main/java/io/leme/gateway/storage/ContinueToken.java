@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.JsonText;
+import io.leme.gateway.codec.syntax.JsonSyntax;
 import io.leme.gateway.meta.status.ApiErrors;
 import java.io.IOException;
 import java.util.Base64;
@@ -30,9 +31,9 @@ public record ContinueToken(long revision, String start) {
     public static ContinueToken parse(String text) {
         ObjectNode json;
         try {
-            json = JsonText.parseStored(Base64.getUrlDecoder().decode(text));
-        } catch (IllegalArgumentException | IOException notAToken) {
-            throw invalid(String.valueOf(notAToken.getMessage()));
+            json = read(Base64.getUrlDecoder().decode(text));
+        } catch (IllegalArgumentException notBase64) {
+            throw invalid(String.valueOf(notBase64.getMessage()));
         }
 
         if (!VERSION.equals(json.path("v").asText())) {
@@ -50,6 +51,14 @@ public record ContinueToken(long revision, String start) {
             throw invalid("encoded start key empty or invalid (version meta.k8s.io/v1)");
         }
         return new ContinueToken(revision.asLong(), start);
+    }
+
+    private static ObjectNode read(byte[] json) {
+        try {
+            return JsonText.parseStored(json);
+        } catch (IOException broken) {
+            throw invalid(JsonSyntax.problem(json, broken));
+        }
     }
 
     public String encode() {

@@ -87,7 +87,9 @@ class ObjectDecoderTest {
 
     @Test
     void anAppliedConfigurationHasNoUnknownFields() {
-        String pod = "{\"metadata\":{\"name\":\"p\",\"namespace\":\"n\"},\"spec\":{\"bogus\":1}}";
+        String pod =
+                "{apiVersion: v1, kind: Pod, metadata: {name: p, namespace: 'n'},"
+                        + " spec: {bogus: 1}}";
 
         for (FieldValidation validation : FieldValidation.values()) {
             assertThatThrownBy(() ->
@@ -95,7 +97,7 @@ class ObjectDecoderTest {
                                     pod.getBytes(StandardCharsets.UTF_8), POD, validation))
                     .isInstanceOf(ApiException.class)
                     .hasMessage(
-                            "failed to create typed patch object (n/p; v1, Kind=Pod): .spec.bogus:"
+                            "failed to create typed patch object (n/p; /v1, Kind=Pod): .spec.bogus:"
                                     + " field not declared in schema");
         }
     }
@@ -198,7 +200,7 @@ class ObjectDecoderTest {
                         "the object provided is unrecognized (must be of type " + "ConfigMap)")
                 .hasMessageEndingWith("(6e6f6e73656e7365)");
         assertThatThrownBy(() -> json("{} {}"))
-                .hasMessageContaining("invalid data after " + "top-level value");
+                .hasMessageContaining("invalid character '{' after top-level value");
     }
 
     @Test

@@ -112,10 +112,10 @@ class BadInputTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "``                            | 400 | the request has no body",
+                "``                            | 400 | unexpected end of JSON input",
                 "{                             | 400 | unrecognized",
                 "[]                            | 400 | unrecognized",
-                "null                          | 400 | unrecognized",
+                "null                          | 422 | name or generateName",
                 "{} trailing                   | 400 | unrecognized",
                 "{'data':{'a':'b',}}           | 400 | unrecognized",
                 "{'data':5}                    | 400 | cannot unmarshal number into Go struct",
@@ -152,7 +152,7 @@ class BadInputTest {
         assertRefused(
                 send("POST", MAPS, "dryRun=All&fieldValidation=Strict", JSON, body),
                 400,
-                "strict decoding error: duplicate field \"data\", unknown field \"spec\"");
+                "strict decoding error: unknown field \"spec\", duplicate field \"data\"");
         Reply warned = send("POST", MAPS, "dryRun=All&fieldValidation=Warn", JSON, body);
         assertThat(warned.code()).isEqualTo(201);
         assertThat(warned.fields().toString()).contains("unknown field");
@@ -250,13 +250,13 @@ class BadInputTest {
                 "json-patch | [{'op':'replace','path':'/kind','value':'X'}] | 422 | X",
                 "json-patch | [{'op':'replace','path':'/metadata','value':1}] | 422 | unmarshal",
                 "json-patch | [{'op':'add','path':'/data/-','value':{}}] | 422 | unmarshal",
-                "merge-patch | [] | 400 | no object",
+                "merge-patch | [] | 400 | unmarshal array",
                 "merge-patch | {'data':[]} | 422 | unmarshal",
                 "merge-patch | {'metadata':{'name':'other'}} | 400 | does not match",
                 "merge-patch | {'metadata':{'uid':'other'}} | 422 | field is immutable",
                 "merge-patch | {'metadata':{'resourceVersion':'1'}} | 409 | has been modified",
                 "merge-patch | {'apiVersion':'v2'} | 422 | registered",
-                "strategic-merge-patch | [] | 400 | no object",
+                "strategic-merge-patch | [] | 400 | unmarshal array",
                 "strategic-merge-patch | {'data':'x'} | 422 | unmarshal",
                 "strategic-merge-patch | {'$patch':'explode'} | 400 | patch type",
                 "strategic-merge-patch | {'metadata':{'finalizers':{}}} | 422 | unmarshal",

@@ -63,6 +63,7 @@ class RequestRulesTest {
             String text =
                     "%d %s %s".formatted(code, text(answer, "reason"), text(answer, "message"));
             return text.replaceAll(UUID, "<uid>")
+                    .replace("\n", "\\n")
                     .replaceAll("in record \\(\\d+\\)", "in record (<version>)");
         }
         String[] fact = expected.split(" ", 2);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.JsonText;
+import io.leme.gateway.codec.syntax.JsonSyntax;
 import io.leme.gateway.meta.status.ApiErrors;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +45,7 @@ record JsonPatch(List<Operation> operations) implements ObjectPatch {
     static JsonPatch of(JsonNode tree) {
         if (!(tree instanceof ArrayNode list)) {
             throw ApiErrors.badRequest(
-                    "error decoding patch: a JSON patch is a list of " + "operations");
+                    PatchReader.UNREADABLE + JsonSyntax.wrongType(tree, "[]handlers.jsonPatchOp"));
         }
         if (list.size() > MAX_OPERATIONS) {
             throw ApiErrors.tooLarge(

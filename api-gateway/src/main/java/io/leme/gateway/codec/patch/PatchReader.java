@@ -1,17 +1,19 @@
 package io.leme.gateway.codec.patch;
 
 import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.schema.ObjectSchema;
 import io.leme.gateway.codec.schema.SchemaCatalog;
+import io.leme.gateway.codec.syntax.JsonSyntax;
 import io.leme.gateway.meta.GroupVersionKind;
 import io.leme.gateway.meta.status.ApiErrors;
+import io.leme.gateway.meta.status.RouteErrors;
 import java.io.IOException;
-import java.util.List;
 
 /// Parses patches from request bodies.
 public final class PatchReader {
@@ -23,7 +25,12 @@ public final class PatchReader {
                                                     .maxNestingDepth(JsonPatch.MAX_DEPTH)
                                                     .build())
                                     .build())
+                    .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                     .build();
+
+    /// Begins the errors of all patches but strategic ones.
+    static final String UNREADABLE = "error decoding patch: ";
+
     private final SchemaCatalog schemas;
 
     public PatchReader(SchemaCatalog schemas) {
@@ -34,11 +41,10 @@ public final class PatchReader {
     /// @throws io.leme.gateway.meta.status.ApiException BadRequest, RequestEntityTooLarge, or
     ///   UnsupportedMediaType for a strategic merge patch to a kind without schema
     public ObjectPatch read(PatchType type, byte[] body, GroupVersionKind kind) {
-        JsonNode tree = parse(body);
         return switch (type) {
-            case JSON_PATCH -> JsonPatch.of(tree);
-            case MERGE_PATCH -> new MergePatch(asObject(tree));
-            case STRATEGIC_MERGE_PATCH -> new StrategicMergePatch(asObject(tree), schema(kind));
+            case JSON_PATCH -> readJsonPatch(body);
+            case MERGE_PATCH -> new MergePatch(object(body, UNREADABLE));
+            case STRATEGIC_MERGE_PATCH -> new StrategicMergePatch(object(body, ""), schema(kind));
             case APPLY -> throw new IllegalArgumentException("a configuration is no patch");
         };
     }
@@ -47,39 +53,40 @@ public final class PatchReader {
     ///
     /// @throws io.leme.gateway.meta.status.ApiException BadRequest, RequestEntityTooLarge
     public static ObjectPatch readJsonPatch(byte[] body) {
-        return JsonPatch.of(parse(body));
+        return JsonPatch.of(parse(body, UNREADABLE));
+    }
+
+    /// The type of a patch.
+    ///
+    /// @throws io.leme.gateway.meta.status.ApiException UnsupportedMediaType
+    public PatchType type(String contentType, GroupVersionKind kind) {
+        return PatchType.ofContentType(contentType)
+                .orElseThrow(() ->
+                        schemas.find(kind).isPresent()
+                                ? RouteErrors.unsupportedMediaType()
+                                : ApiErrors.unsupportedMediaType(PatchType.CUSTOM_MEDIA_TYPES));
     }
 
     private ObjectSchema schema(GroupVersionKind kind) {
         return schemas.find(kind)
-                .orElseThrow(() ->
-                        ApiErrors.unsupportedMediaType(
-                                List.of(
-                                        PatchType.JSON_PATCH.mediaType(),
-                                        PatchType.MERGE_PATCH.mediaType())));
+                .orElseThrow(() -> ApiErrors.unsupportedMediaType(PatchType.CUSTOM_MEDIA_TYPES));
     }
 
-    private static JsonNode parse(byte[] body) {
+    private static JsonNode parse(byte[] body, String prefix) {
         try {
-            JsonNode tree = MAPPER.readTree(body);
-            if (tree != null && !tree.isMissingNode()) {
-                return tree;
-            }
-        } catch (JsonProcessingException broken) {
-            throw ApiErrors.badRequest("error decoding patch: " + broken.getOriginalMessage());
+            return MAPPER.readValue(body, JsonNode.class);
         } catch (IOException broken) {
-            throw ApiErrors.badRequest("error decoding patch: " + broken.getMessage());
+            throw ApiErrors.badRequest(prefix + JsonSyntax.problem(body, broken));
         }
-
-        throw ApiErrors.badRequest("error decoding patch: unexpected end of JSON input");
     }
 
-    private static ObjectNode asObject(JsonNode tree) {
-        if (tree instanceof ObjectNode object) {
-            return object;
-        }
-
-        throw ApiErrors.badRequest(
-                "error decoding patch: json: cannot unmarshal a patch that " + "is no object");
+    private static ObjectNode object(byte[] body, String prefix) {
+        return switch (parse(body, prefix)) {
+            case ObjectNode object -> object;
+            case NullNode _ -> MAPPER.createObjectNode();
+            case JsonNode other ->
+                    throw ApiErrors.badRequest(
+                            prefix + JsonSyntax.wrongType(other, "map[string]interface {}"));
+        };
     }
 }

@@ -25,8 +25,7 @@ final class PatchHandler implements VerbHandler {
         NegotiatedMediaType negotiated =
                 responses.accepted(call, NegotiatedMediaType.ResponseKind.OBJECT);
         PatchType type =
-                PatchType.ofContentType(call.request().header("content-type"))
-                        .orElseThrow(() -> ApiErrors.unsupportedMediaType(PatchType.mediaTypes()));
+                patches.type(call.request().header("content-type"), call.definition().kind());
         if (type == PatchType.APPLY) {
             return responses.written(call, negotiated, apply(call));
         }

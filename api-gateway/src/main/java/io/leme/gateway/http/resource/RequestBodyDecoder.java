@@ -23,9 +23,7 @@ final class RequestBodyDecoder {
     /// Decodes the configuration of a server-side apply.
     ObjectNode configuration(ResourceCall call, WriteOptions options) {
         byte[] body = call.request().body().get();
-        if (body.length == 0) {
-            throw ApiErrors.badRequest("the request has no body, where an object is needed");
-        }
+
         DecodedObject decoded =
                 decoder.decodeConfiguration(body, kind(call), options.fieldValidation());
         decoded.warnings().forEach(call.exchange()::warn);
@@ -35,9 +33,7 @@ final class RequestBodyDecoder {
     /// Decodes the object of a create or update. Dropped fields are reported as warnings.
     ObjectNode object(ResourceCall call, WriteOptions options) {
         byte[] body = call.request().body().get();
-        if (body.length == 0) {
-            throw ApiErrors.badRequest("the request has no body, where an object is needed");
-        }
+
         DecodedObject decoded =
                 decoder.decode(format(call), body, kind(call), options.fieldValidation());
         decoded.warnings().forEach(call.exchange()::warn);

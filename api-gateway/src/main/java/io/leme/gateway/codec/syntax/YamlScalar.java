@@ -1,4 +1,4 @@
-package io.leme.gateway.codec;
+package io.leme.gateway.codec.syntax;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BigIntegerNode;

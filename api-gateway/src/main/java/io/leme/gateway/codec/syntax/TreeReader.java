@@ -1,4 +1,4 @@
-package io.leme.gateway.codec;
+package io.leme.gateway.codec.syntax;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
@@ -13,35 +13,42 @@ import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.leme.gateway.meta.status.GoText;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /// Builds a tree from the tokens of JSON, and reports fields that an object has twice. The last one
 /// wins, as in Go.
 ///
 /// Values nested deeper than [#MAX_DEPTH] are refused, so that later code can recurse into a tree
 /// safely.
-final class TreeReader {
+public final class TreeReader {
     /// Below the limit of the JSON writer, with room for the envelopes that objects are put into.
-    static final int MAX_DEPTH = 900;
+    public static final int MAX_DEPTH = 900;
 
     private final JsonParser parser;
-    private final List<String> duplicates = new ArrayList<>();
+    private final List<String> problems = new ArrayList<>();
 
     /// The field names and list indices that lead to the current value.
     private final List<Object> path = new ArrayList<>();
 
-    private TreeReader(JsonParser parser) {
+    private final Set<String> unknown;
+
+    private TreeReader(JsonParser parser, Set<String> unknown) {
+        this.unknown = unknown;
         this.parser = parser;
     }
 
-    /// A tree, and the paths of its duplicate fields.
-    record Read(JsonNode tree, List<String> duplicates) {}
+    /// A tree, and the messages about its fields.
+    public record Read(JsonNode tree, List<String> problems) {}
 
     /// Reads a text that consists of one value.
-    static Read read(JsonParser parser) throws IOException {
-        TreeReader reader = new TreeReader(parser);
+    ///
+    /// @param unknown paths of fields to report among the duplicate ones, in the order of the text
+    public static Read read(JsonParser parser, Set<String> unknown) throws IOException {
+        TreeReader reader = new TreeReader(parser, unknown);
         if (parser.nextToken() == null) {
             throw new IOException("unexpected end of JSON input");
         }
@@ -50,7 +57,11 @@ final class TreeReader {
         if (parser.currentToken() != null) {
             throw new IOException("invalid data after top-level value");
         }
-        return new Read(tree, List.copyOf(reader.duplicates));
+        return new Read(tree, List.copyOf(reader.problems));
+    }
+
+    public static String unknownField(String path) {
+        return "unknown field " + GoText.quoted(path);
     }
 
     private JsonNode value() throws IOException {
@@ -101,8 +112,11 @@ final class TreeReader {
             String name = parser.currentName();
             parser.nextToken();
             path.add(name);
-            if (object.replace(name, value()) != null) {
-                duplicates.add(text(path));
+            if (!unknown.isEmpty() && unknown.contains(text(path))) {
+                problems.add(unknownField(text(path)));
+                parser.skipChildren();
+            } else if (object.replace(name, value()) != null) {
+                problems.add("duplicate field " + GoText.quoted(text(path)));
             }
             path.removeLast();
         }
@@ -120,7 +134,7 @@ final class TreeReader {
     }
 
     /// A path in the form `spec.containers[0].name`.
-    static String text(List<Object> path) {
+    private static String text(List<Object> path) {
         StringBuilder text = new StringBuilder();
         for (Object step : path) {
             if (step instanceof Integer index) {

@@ -1,9 +1,10 @@
-package io.leme.gateway.codec;
+package io.leme.gateway.codec.syntax;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.meta.status.GoText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringReader;
@@ -25,20 +26,20 @@ import org.yaml.snakeyaml.reader.UnicodeReader;
 
 /// Reads YAML as kube-apiserver does: the first document, in UTF-8 or UTF-16, with anchors, aliases
 /// and merge keys. [YamlScalar] has the types of values.
-final class YamlReader {
+public final class YamlReader {
     private static final String MERGE_KEY = "<<";
 
     private final Parser parser;
     private final YamlAnchors anchors = new YamlAnchors();
     private final List<String> duplicates = new ArrayList<>();
-    private final List<Object> path = new ArrayList<>();
+    private int depth;
 
     private YamlReader(Parser parser) {
         this.parser = parser;
     }
 
     /// @throws IOException with the text of an error in Kubernetes
-    static TreeReader.Read read(byte[] body) throws IOException {
+    public static TreeReader.Read read(byte[] body) throws IOException {
         String text;
         try (var reader = new UnicodeReader(new ByteArrayInputStream(body))) {
             text = reader.readAllAsString();
@@ -77,7 +78,7 @@ final class YamlReader {
     private JsonNode value() throws IOException {
         Event event = parser.getEvent();
         if (event instanceof AliasEvent alias) {
-            return anchors.copy(alias.getAnchor(), path.size());
+            return anchors.copy(alias.getAnchor(), depth);
         }
         String anchor = event instanceof NodeEvent node ? node.getAnchor() : null;
         if (anchor != null) {
@@ -106,14 +107,16 @@ final class YamlReader {
                             && scalar.isPlain()
                             && scalar.getValue().equals(MERGE_KEY);
             String key = YamlScalar.key(value());
-            path.add(key);
+            depth++;
+            int line = parser.peekEvent().getStartMark().getLine() + 1;
             JsonNode value = value();
             if (merges) {
                 merged.add(value);
             } else if (object.replace(key, value) != null) {
-                duplicates.add(TreeReader.text(path));
+                duplicates.add(
+                        "line " + line + ": key " + GoText.quoted(key) + " already set in map");
             }
-            path.removeLast();
+            depth--;
         }
         parser.getEvent();
         for (JsonNode each : merged) {
@@ -126,16 +129,16 @@ final class YamlReader {
         requireDepth();
         ArrayNode array = JsonNodeFactory.instance.arrayNode();
         while (!parser.checkEvent(Event.ID.SequenceEnd)) {
-            path.add(array.size());
+            depth++;
             array.add(value());
-            path.removeLast();
+            depth--;
         }
         parser.getEvent();
         return array;
     }
 
     private void requireDepth() throws IOException {
-        if (path.size() >= TreeReader.MAX_DEPTH) {
+        if (depth >= TreeReader.MAX_DEPTH) {
             throw new IOException("exceeded max depth");
         }
     }

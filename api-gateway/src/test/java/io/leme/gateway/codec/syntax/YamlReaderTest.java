@@ -1,4 +1,4 @@
-package io.leme.gateway.codec;
+package io.leme.gateway.codec.syntax;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -123,7 +123,10 @@ class YamlReaderTest {
         TreeReader.Read read =
                 YamlReader.read("a:\n- b: 1\n  b: 2\n".getBytes(StandardCharsets.UTF_8));
 
-        assertThat(read.duplicates()).containsExactly("a[0].b");
+        assertThat(read.problems())
+                .singleElement()
+                .asString()
+                .matches("line \\d: key \"b\" already set in map");
         assertThat(read.tree()).hasToString("{\"a\":[{\"b\":2}]}");
     }
 

@@ -1,4 +1,4 @@
-package io.leme.gateway.codec;
+package io.leme.gateway.codec.syntax;
 
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
