@@ -142,6 +142,7 @@
 
   <!-- Calls the HTTPS servers of others. -->
   <subpackage name="webhook">
+    <allow pkg="io.leme.gateway.pki"/>
     <allow pkg="com.fasterxml.jackson"/>
     <allow pkg="io.leme.gateway.codec"/>
     <allow pkg="io.leme.gateway.webhook"/>

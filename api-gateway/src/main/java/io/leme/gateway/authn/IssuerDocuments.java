@@ -2,6 +2,7 @@ package io.leme.gateway.authn;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.leme.gateway.pki.ClientTls;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.URI;
@@ -9,12 +10,11 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 
 /// Reads documents of OpenID issuers over HTTPS.
 record IssuerDocuments(HttpClient client) implements IssuerKeys.Documents {
@@ -34,16 +34,7 @@ record IssuerDocuments(HttpClient client) implements IssuerKeys.Documents {
 
     private static SSLContext context(List<X509Certificate> authorities) {
         try {
-            KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-            trusted.load(null, null);
-            for (X509Certificate each : authorities) {
-                trusted.setCertificateEntry("authority-" + trusted.size(), each);
-            }
-            var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(trusted);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
-            return context;
+            return ClientTls.trusting(authorities, Optional.empty());
         } catch (GeneralSecurityException | IOException e) {
             throw new IllegalArgumentException("the issuer's authorities can't be used", e);
         }

@@ -1,19 +1,18 @@
 package io.leme.gateway.webhook;
 
+import io.leme.gateway.pki.ClientTls;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 
 /// The HTTP clients of all webhooks: one for each `caBundle`, because the authorities that a client
 /// trusts are fixed. Those that were not used for the longest time are closed when there are more
@@ -49,20 +48,11 @@ public final class WebhookConnections {
 
     private static SSLContext context(byte[] authorities)
             throws GeneralSecurityException, IOException {
-        KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
-        trusted.load(null, null);
         var source = new ByteArrayInputStream(authorities);
-        for (Certificate each :
-                CertificateFactory.getInstance("X.509").generateCertificates(source)) {
-            trusted.setCertificateEntry("authority-" + trusted.size(), each);
-        }
-        if (trusted.size() == 0) {
+        var trusted = CertificateFactory.getInstance("X.509").generateCertificates(source);
+        if (trusted.isEmpty()) {
             throw new CertificateException("there is no certificate in it");
         }
-        var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trust.init(trusted);
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, trust.getTrustManagers(), null);
-        return context;
+        return ClientTls.trusting(trusted, Optional.empty());
     }
 }
