@@ -9,10 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Reads the bootstrap roles from the table `standard-roles.txt` beside this class; the head of the
-/// table explains its syntax.
+/// Reads the bootstrap roles from two tables beside this class; the head of `standard-roles.txt`
+/// explains their syntax.
 final class BootstrapRoleTable {
-    private static final String TABLE = "standard-roles.txt";
     private static final String SYSTEM = "kube-system";
     private static final String CONTROLLER = "system:controller:";
 
@@ -20,11 +19,15 @@ final class BootstrapRoleTable {
 
     /// The roles and bindings to create.
     static List<ObjectNode> load() {
-        try (InputStream in = BootstrapRoleTable.class.getResourceAsStream(TABLE)) {
+        return parse(read("standard-roles.txt") + read("controller-roles.txt"));
+    }
+
+    private static String read(String table) {
+        try (InputStream in = BootstrapRoleTable.class.getResourceAsStream(table)) {
             if (in == null) {
-                throw new IllegalStateException("not built: " + TABLE);
+                throw new IllegalStateException("not built: " + table);
             }
-            return parse(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
