@@ -23,6 +23,7 @@
 
   <!-- Assembles the gateway, from the store's client up to the port. -->
   <subpackage name="server">
+    <allow pkg="com.fasterxml.jackson"/>
     <allow pkg="io.netty.handler.ssl"/>
     <allow pkg="io.leme.client"/>
     <allow pkg="io.leme.gateway"/>
@@ -42,6 +43,7 @@
   </subpackage>
 
   <subpackage name="config">
+    <allow class="io.leme.gateway.codec.GoDuration"/>
     <allow pkg="io.leme.gateway.meta"/>
     <allow pkg="io.leme.gateway.config"/>
   </subpackage>
@@ -109,6 +111,7 @@
   </subpackage>
 
   <subpackage name="authn">
+    <allow pkg="io.leme.gateway.webhook"/>
     <allow pkg="com.fasterxml.jackson"/>
     <allow pkg="io.leme.gateway.meta"/>
     <allow pkg="io.leme.gateway.pki"/>
@@ -119,6 +122,16 @@
     <allow pkg="io.leme.gateway.meta"/>
     <allow pkg="io.leme.gateway.authn"/>
     <allow pkg="io.leme.gateway.authz"/>
+
+    <subpackage name="node">
+      <allow pkg="com.fasterxml.jackson"/>
+      <allow pkg="io.leme.gateway.registry"/>
+    </subpackage>
+
+    <subpackage name="webhook">
+      <allow pkg="com.fasterxml.jackson"/>
+      <allow pkg="io.leme.gateway.webhook"/>
+    </subpackage>
 
     <!-- Roles and bindings are objects, which the engine reads and writes. -->
     <subpackage name="rbac">

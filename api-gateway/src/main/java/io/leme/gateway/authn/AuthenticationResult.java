@@ -1,6 +1,7 @@
 package io.leme.gateway.authn;
 
 import java.util.List;
+import java.util.Set;
 
 /// The result of an authentication.
 public sealed interface AuthenticationResult {
@@ -25,4 +26,12 @@ public sealed interface AuthenticationResult {
     ///
     /// @param reason for the log and for token reviews; never sent to the caller
     record Refused(String reason) implements AuthenticationResult {}
+
+    /// The request has no credentials. It is that of [User#ANONYMOUS] on these paths, and refused
+    /// on others.
+    record AnonymousOn(Set<String> paths) implements AuthenticationResult {
+        public AnonymousOn {
+            paths = Set.copyOf(paths);
+        }
+    }
 }

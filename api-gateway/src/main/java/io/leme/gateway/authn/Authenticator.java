@@ -5,7 +5,7 @@ import java.util.List;
 /// Verifies one kind of credentials. Implementations are thread-safe.
 @FunctionalInterface
 public interface Authenticator {
-    /// Verifies credentials. Only new keys of an OpenID issuer are waited for outside this process.
+    /// Verifies credentials. May wait for a webhook, or for new keys of an OpenID issuer.
     AuthenticationResult authenticate(Credentials credentials);
 
     /// Tries each authenticator until one accepts the credentials. If none does, the last refusal
@@ -21,6 +21,7 @@ public interface Authenticator {
                         return known;
                     }
                     case AuthenticationResult.Refused refused -> result = refused;
+                    case AuthenticationResult.AnonymousOn anonymous -> result = anonymous;
                     case AuthenticationResult.Absent _ -> {}
                 }
             }

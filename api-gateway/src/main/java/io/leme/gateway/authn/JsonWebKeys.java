@@ -25,7 +25,7 @@ import java.util.Optional;
 
 /// Public keys as JSON Web Keys (RFC 7517), by which tokens of the gateway and of OpenID issuers
 /// are verified.
-final class JsonWebKeys {
+public final class JsonWebKeys {
     private static final Base64.Encoder ENCODER = Base64.getUrlEncoder().withoutPadding();
 
     /// The names of curves in the JDK.
@@ -35,7 +35,7 @@ final class JsonWebKeys {
     private JsonWebKeys() {}
 
     /// The id that tokens name: the hash of the key's encoding, as in kube-apiserver.
-    static String id(PublicKey key) {
+    public static String id(PublicKey key) {
         try {
             return ENCODER.encodeToString(
                     MessageDigest.getInstance("SHA-256").digest(key.getEncoded()));
@@ -45,7 +45,7 @@ final class JsonWebKeys {
     }
 
     /// The key set of all keys.
-    static ObjectNode set(List<PublicKey> keys) {
+    public static ObjectNode set(List<PublicKey> keys) {
         ObjectNode set = JsonNodeFactory.instance.objectNode();
         var all = set.putArray("keys");
         keys.stream().distinct().forEach(key -> all.add(key(key)));
@@ -78,7 +78,7 @@ final class JsonWebKeys {
     /// Reads a key; empty if it is not for signatures, or of another kind.
     ///
     /// @throws GeneralSecurityException if its values make no key
-    static Optional<PublicKey> read(JsonNode json) throws GeneralSecurityException {
+    public static Optional<PublicKey> read(JsonNode json) throws GeneralSecurityException {
         if (!json.path("use").asText("sig").equals("sig")) {
             return Optional.empty();
         }

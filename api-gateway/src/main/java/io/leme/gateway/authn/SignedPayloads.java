@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /// takes longer than many requests. Tokens are known by their hash, so that none stays in memory.
 ///
 /// Threads: any.
-final class SignedPayloads {
+public final class SignedPayloads {
     private static final int MAX_CACHED = 4096;
     private static final Duration CACHE_DURATION = Duration.ofMinutes(1);
 
@@ -22,18 +22,18 @@ final class SignedPayloads {
     /// @param until time at which the signature is verified again
     private record Verified(JsonNode payload, Instant until) {}
 
-    SignedPayloads(InstantSource clock) {
+    public SignedPayloads(InstantSource clock) {
         this.clock = clock;
     }
 
     /// The payload of a token with a valid signature; empty if the signature is to be verified.
-    Optional<JsonNode> find(String token) {
+    public Optional<JsonNode> find(String token) {
         return Optional.ofNullable(verified.get(TokenDigest.of(token)))
                 .filter(known -> clock.instant().isBefore(known.until()))
                 .map(Verified::payload);
     }
 
-    void add(String token, JsonNode payload) {
+    public void add(String token, JsonNode payload) {
         if (verified.size() >= MAX_CACHED) {
             verified.clear();
         }

@@ -11,7 +11,7 @@ import java.security.spec.PSSParameterSpec;
 
 /// The algorithms of signed tokens (RFC 7518). The gateway signs with one for each kind of key, as
 /// Kubernetes does; other issuers use the rest too.
-enum SigningAlgorithm {
+public enum SigningAlgorithm {
     ES256("SHA256withECDSAinP1363Format", 0),
     ES384("SHA384withECDSAinP1363Format", 0),
     ES512("SHA512withECDSAinP1363Format", 0),
@@ -50,13 +50,13 @@ enum SigningAlgorithm {
     }
 
     /// Whether signatures of this algorithm can be made by the key.
-    boolean fits(Key key) {
+    public boolean fits(Key key) {
         SigningAlgorithm own = of(key);
         return own == this || (own == RS256 && !nameInJdk.contains("ECDSA"));
     }
 
     /// A signature that is neither initialized for signing nor for verifying.
-    Signature signature() throws GeneralSecurityException {
+    public Signature signature() throws GeneralSecurityException {
         Signature signature = Signature.getInstance(nameInJdk);
         if (saltBits > 0) {
             String hash = "SHA-" + saltBits;
@@ -72,7 +72,8 @@ enum SigningAlgorithm {
     }
 
     /// Whether `signed` is the signature of `text` by the owner of the key.
-    boolean verify(PublicKey key, byte[] text, byte[] signed) throws GeneralSecurityException {
+    public boolean verify(PublicKey key, byte[] text, byte[] signed)
+            throws GeneralSecurityException {
         Signature signature = signature();
         signature.initVerify(key);
         signature.update(text);

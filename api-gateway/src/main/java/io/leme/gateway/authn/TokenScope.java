@@ -24,7 +24,7 @@ public record TokenScope(List<String> issuers, List<String> audiences) {
     /// Those of a token's audiences that are accepted.
     ///
     /// @param accepted empty for the gateway itself
-    List<String> matching(List<String> ofToken, List<String> accepted) {
+    public List<String> matching(List<String> ofToken, List<String> accepted) {
         List<String> wanted = accepted.isEmpty() ? audiences : accepted;
         return ofToken.stream().filter(wanted::contains).toList();
     }

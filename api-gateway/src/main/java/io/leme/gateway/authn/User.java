@@ -24,6 +24,9 @@ public record User(
     /// The group whose members may do everything, regardless of policies.
     public static final String MASTERS = "system:masters";
 
+    /// The group of kubelets.
+    public static final String NODES = "system:nodes";
+
     /// The user of requests without credentials.
     public static final User ANONYMOUS = new User("system:anonymous", "", List.of(UNAUTHENTICATED));
 
@@ -49,8 +52,11 @@ public record User(
         return new User(name, uid, groups, all);
     }
 
-    /// An authenticated user.
+    /// A user with valid credentials. It is in [#AUTHENTICATED] unless they say the opposite.
     public static User authenticated(String name, String uid, List<String> groups) {
+        if (name.equals(ANONYMOUS.name()) || groups.contains(UNAUTHENTICATED)) {
+            return new User(name, uid, groups);
+        }
         return new User(
                 name,
                 uid,

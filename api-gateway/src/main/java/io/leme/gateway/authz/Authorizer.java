@@ -12,7 +12,12 @@ public interface Authorizer {
     /// @param namespace empty for the rules that apply to all namespaces
     List<Rule> rules(User user, String namespace);
 
-    /// Combines authorizers: the first one that allows an action decides.
+    /// The reasons why [#rules] may lack permissions of the user; empty if it has all.
+    default List<String> rulesErrors(User user) {
+        return List.of();
+    }
+
+    /// Combines authorizers: the first one that allows or denies an action decides.
     static Authorizer anyOf(List<Authorizer> authorizers) {
         return new UnionAuthorizer(authorizers);
     }

@@ -1,11 +1,13 @@
 package io.leme.gateway.config;
 
 import io.leme.gateway.config.ApiSettings.TokenNames;
+import io.leme.gateway.config.access.AnonymousAccess;
+import io.leme.gateway.config.access.AuthorizationMode;
+import io.leme.gateway.config.access.AuthorizationSettings;
 import io.leme.gateway.meta.format.IpAddress;
 import io.leme.gateway.meta.format.IpNetwork;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /// The options of `leme gateway` about what its API allows and provides.
 final class ApiOptions {
@@ -26,12 +28,6 @@ final class ApiOptions {
                     "CIDR",
                     ApiSettings.DEFAULT_SERVICE_NETWORK,
                     "IPv4 network of the services' addresses.");
-    private static final Option AUTHORIZATION =
-            new Option(
-                    "--authorization-mode",
-                    "MODE[,MODE...]",
-                    "RBAC",
-                    "RBAC, Node, AlwaysAllow or AlwaysDeny.");
     private static final Option ANONYMOUS =
             Option.ofSwitch(
                     "--anonymous-auth",
@@ -52,24 +48,24 @@ final class ApiOptions {
             Option.ofSwitch("--allow-privileged", "true", "Whether containers may be privileged.");
 
     static final List<Option> ALL =
-            List.of(ADVERTISED, SERVICES, AUTHORIZATION, ANONYMOUS, ENABLED, DISABLED, PRIVILEGED);
+            List.of(ADVERTISED, SERVICES, ANONYMOUS, ENABLED, DISABLED, PRIVILEGED);
 
     private ApiOptions() {}
 
     static ApiSettings settings(OptionValues values, List<String> problems, List<String> notices) {
-        Set<AuthorizationMode> modes =
-                AuthorizationMode.parse(values.list(AUTHORIZATION), problems);
+        var checks = new FlagChecks(problems);
+        AuthorizationSettings authorization = AccessOptions.authorization(values, checks);
         TokenNames tokens = TokenOptions.names(values, problems);
         return new ApiSettings(
                 advertisedAddress(values, problems),
                 serviceNetwork(values.list(SERVICES), problems, notices),
-                modes,
-                anonymous(values, modes, notices),
+                authorization,
+                anonymous(values, authorization, notices),
                 BuiltInPlugin.parse(values.list(ENABLED), values.list(DISABLED), problems, notices),
                 values.isOn(PRIVILEGED),
                 tokens,
                 TokenOptions.bootstrap(values),
-                OpenIdOptions.settings(values, new FlagChecks(problems), tokens.issuers()));
+                AccessOptions.providers(values, checks, tokens.issuers()));
     }
 
     private static Optional<String> advertisedAddress(OptionValues values, List<String> problems) {
@@ -107,14 +103,15 @@ final class ApiOptions {
 
     /// As in kube-apiserver, strangers never profit from `AlwaysAllow`.
     private static AnonymousAccess anonymous(
-            OptionValues values, Set<AuthorizationMode> modes, List<String> notices) {
+            OptionValues values, AuthorizationSettings authorization, List<String> notices) {
         if (!values.isGiven(ANONYMOUS)) {
             return AnonymousAccess.HEALTH_AND_VERSION;
         }
         if (!values.isOn(ANONYMOUS)) {
             return AnonymousAccess.NONE;
         }
-        if (modes.contains(AuthorizationMode.ALWAYS_ALLOW)) {
+        if (authorization instanceof AuthorizationSettings.ByFlags flags
+                && flags.modes().contains(AuthorizationMode.ALWAYS_ALLOW)) {
             notices.add(
                     ANONYMOUS.name() + " has no effect with the authorization mode AlwaysAllow");
             return AnonymousAccess.HEALTH_AND_VERSION;

@@ -1,5 +1,9 @@
 package io.leme.gateway.config;
 
+import io.leme.gateway.config.access.AnonymousAccess;
+import io.leme.gateway.config.access.AuthorizationMode;
+import io.leme.gateway.config.access.AuthorizationSettings;
+import io.leme.gateway.config.access.IdentityProviders;
 import io.leme.gateway.meta.format.IpNetwork;
 import java.util.List;
 import java.util.Optional;
@@ -16,17 +20,17 @@ import java.util.Set;
 /// @param privilegedPods whether containers may be privileged
 /// @param tokens names in service account tokens
 /// @param bootstrapTokens whether nodes may join by bootstrap tokens
-/// @param openId how users of OpenID Connect are known; empty if none are
+/// @param providers servers of others that vouch for users
 public record ApiSettings(
         Optional<String> advertisedAddress,
         IpNetwork serviceNetwork,
-        Set<AuthorizationMode> authorization,
+        AuthorizationSettings authorization,
         AnonymousAccess anonymous,
         Set<BuiltInPlugin> admission,
         boolean privilegedPods,
         TokenNames tokens,
         boolean bootstrapTokens,
-        Optional<OpenIdSettings> openId) {
+        IdentityProviders providers) {
     static final String DEFAULT_SERVICE_NETWORK = "10.96.0.0/16";
 
     /// The settings of a gateway that is told nothing else.
@@ -34,7 +38,8 @@ public record ApiSettings(
             new ApiSettings(
                     Optional.empty(),
                     IpNetwork.parse(DEFAULT_SERVICE_NETWORK).orElseThrow(),
-                    Set.of(AuthorizationMode.RBAC),
+                    new AuthorizationSettings.ByFlags(
+                            List.of(AuthorizationMode.RBAC), Optional.empty()),
                     AnonymousAccess.HEALTH_AND_VERSION,
                     BuiltInPlugin.STANDARD,
                     true,
@@ -68,11 +73,11 @@ public record ApiSettings(
         }
     }
 
-    /// Without users of OpenID Connect.
+    /// Without identity providers.
     public ApiSettings(
             Optional<String> advertisedAddress,
             IpNetwork serviceNetwork,
-            Set<AuthorizationMode> authorization,
+            AuthorizationSettings authorization,
             AnonymousAccess anonymous,
             Set<BuiltInPlugin> admission,
             boolean privilegedPods,
@@ -87,11 +92,10 @@ public record ApiSettings(
                 privilegedPods,
                 tokens,
                 bootstrapTokens,
-                Optional.empty());
+                IdentityProviders.NONE);
     }
 
     public ApiSettings {
-        authorization = Set.copyOf(authorization);
         admission = Set.copyOf(admission);
     }
 }

@@ -22,6 +22,7 @@ final class GatewayOptions {
                             StoreOptions.ALL,
                             PortOptions.ALL,
                             ApiOptions.ALL,
+                            AccessOptions.ALL,
                             TokenOptions.ALL,
                             OpenIdOptions.ALL,
                             FrontProxyOptions.ALL,

@@ -1,6 +1,7 @@
 package io.leme.gateway.config;
 
-import io.leme.gateway.config.OpenIdSettings.ClaimMapping;
+import io.leme.gateway.config.access.OpenIdSettings;
+import io.leme.gateway.config.access.OpenIdSettings.ClaimMapping;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,8 @@
 package io.leme.gateway.config;
 
+import io.leme.gateway.codec.GoDuration;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -106,6 +108,15 @@ final class OptionValues {
             problems.add(nameOf(option) + ": " + text(option) + " is not a number");
             return 0;
         }
+    }
+
+    /// A duration as Go writes it, such as `1m30s`.
+    Duration duration(Option option) {
+        Optional<Duration> duration = GoDuration.parse(text(option));
+        if (duration.isEmpty()) {
+            problems.add(nameOf(option) + ": " + text(option) + " is not a duration");
+        }
+        return duration.orElse(Duration.ZERO);
     }
 
     /// The value of a switch in one of the spellings that Go takes.

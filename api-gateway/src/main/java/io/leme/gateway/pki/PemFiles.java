@@ -34,7 +34,14 @@ public final class PemFiles {
 
     /// Reads the certificates of a file in their order; at least one.
     public static List<X509Certificate> certificates(Path file) {
-        byte[] text = read(file).getBytes(StandardCharsets.US_ASCII);
+        return certificates(file.toString(), read(file));
+    }
+
+    /// Like [#certificates(Path)], from a text.
+    ///
+    /// @param file names the text in errors
+    public static List<X509Certificate> certificates(String file, String pem) {
+        byte[] text = pem.getBytes(StandardCharsets.US_ASCII);
         List<X509Certificate> certificates = new ArrayList<>();
 
         try {
@@ -55,7 +62,14 @@ public final class PemFiles {
     /// Reads the first unencrypted private key of a file: PKCS #8, or the older format of its
     /// algorithm.
     public static PrivateKey privateKey(Path file) {
-        try (PEMParser parser = new PEMParser(new StringReader(read(file)))) {
+        return privateKey(file.toString(), read(file));
+    }
+
+    /// Like [#privateKey(Path)], from a text.
+    ///
+    /// @param file names the text in errors
+    public static PrivateKey privateKey(String file, String pem) {
+        try (PEMParser parser = new PEMParser(new StringReader(pem))) {
             for (Object each = parser.readObject(); each != null; each = parser.readObject()) {
                 if (each instanceof PrivateKeyInfo info) {
                     return converter().getPrivateKey(info);

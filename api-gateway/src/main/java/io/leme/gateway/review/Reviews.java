@@ -84,7 +84,8 @@ public final class Reviews {
             }
             case AuthenticationResult.Refused(String reason) ->
                     status.put("authenticated", false).put("error", reason);
-            case AuthenticationResult.Absent _ -> status.put("authenticated", false);
+            case AuthenticationResult.Absent _, AuthenticationResult.AnonymousOn _ ->
+                    status.put("authenticated", false);
         }
     }
 
@@ -107,7 +108,12 @@ public final class Reviews {
                     };
             rules.add(PolicyRules.toJson(rule));
         }
-        status.put("incomplete", false);
+        List<String> errors = authorizer.rulesErrors(user);
+        status.put("incomplete", !errors.isEmpty());
+        if (!errors.isEmpty()) {
+            status.put(
+                    "evaluationError", errors.size() == 1 ? errors.getFirst() : errors.toString());
+        }
     }
 
     private void subjectAccessReview(RequestContext context, ObjectNode review) {
@@ -187,6 +193,7 @@ public final class Reviews {
                             "exactly one of nonResourceAttributes or resourceAttributes must be"
                                     + " specified"));
         }
+        errors.addAll(SelectorAttributes.errors(review.at("/spec/resourceAttributes")));
         if (!errors.isEmpty()) {
             String kind = review.path("kind").asText("");
             throw ApiErrors.invalid(new GroupKind(AUTHORIZATION.group(), kind), "", errors);
@@ -195,15 +202,16 @@ public final class Reviews {
 
     private void setAccessStatus(User user, ObjectNode review) {
         ObjectNode status = review.putObject("status");
-        switch (authorizer.decide(user, action(review.path("spec")))) {
-            case Decision.Allowed(String reason) ->
-                    status.put("allowed", true).put("reason", reason);
-            case Decision.NoOpinion(String reason) -> {
-                status.put("allowed", false);
-                if (!reason.isEmpty()) {
-                    status.put("reason", reason);
-                }
-            }
+        Decision decision = authorizer.decide(user, action(review.path("spec")));
+        status.put("allowed", decision instanceof Decision.Allowed);
+        if (decision instanceof Decision.Denied
+                || (decision instanceof Decision.Failed failed && failed.denies())) {
+            status.put("denied", true);
+        }
+        if (!decision.reason().isEmpty()) {
+            status.put(
+                    decision instanceof Decision.Failed ? "evaluationError" : "reason",
+                    decision.reason());
         }
     }
 
@@ -219,7 +227,9 @@ public final class Reviews {
                 text(resource, "resource"),
                 text(resource, "subresource"),
                 text(resource, "namespace"),
-                text(resource, "name"));
+                text(resource, "name"),
+                text(resource, "version").isEmpty() ? Rule.ALL : text(resource, "version"),
+                SelectorAttributes.read(resource));
     }
 
     private static String text(JsonNode node, String field) {

@@ -5,16 +5,11 @@ import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.aggregation.RemoteServers;
 import io.leme.gateway.authn.Authenticator;
 import io.leme.gateway.authn.ServiceAccountTokens;
-import io.leme.gateway.authz.AlwaysAllowAuthorizer;
 import io.leme.gateway.authz.Authorizer;
-import io.leme.gateway.authz.BuiltInRules;
 import io.leme.gateway.authz.rbac.BootstrapRoles;
-import io.leme.gateway.authz.rbac.ClusterRoleAggregator;
-import io.leme.gateway.authz.rbac.RbacAuthorizer;
 import io.leme.gateway.cache.CacheSettings;
 import io.leme.gateway.cache.CachedObjectStores;
 import io.leme.gateway.codec.schema.KindSchemas;
-import io.leme.gateway.config.AuthorizationMode;
 import io.leme.gateway.config.BuiltInController;
 import io.leme.gateway.config.FrontProxySettings;
 import io.leme.gateway.controller.AuthenticationConfigMaps;
@@ -46,6 +41,7 @@ import io.leme.gateway.registry.kind.BuiltInKinds;
 import io.leme.gateway.registry.kind.core.TokenRequests;
 import io.leme.gateway.registry.kind.network.ServiceNetwork;
 import io.leme.gateway.review.Reviews;
+import io.leme.gateway.server.access.AccessFileException;
 import io.leme.gateway.storage.etcd.Compactor;
 import io.leme.gateway.storage.etcd.EtcdObjectStores;
 import java.io.IOException;
@@ -111,9 +107,12 @@ final class ApiWiring implements AutoCloseable {
             var wait = new StoreRetry(endpoints);
             wait.untilDone(store::requireWritable);
             return open(store, wait, settings, schemas, closer);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException | StartupException e) {
             closer.close();
             throw e;
+        } catch (AccessFileException e) {
+            closer.close();
+            throw new StartupException(String.valueOf(e.getMessage()), e);
         } catch (StoreException | ApiException e) {
             closer.close();
             throw new IOException(
@@ -136,12 +135,11 @@ final class ApiWiring implements AutoCloseable {
         closer.add(Compactor.start(store.client().kv(), stores::requestProgress));
         var catalog = new ServedCatalog();
         var lookup = new CatalogLookup(catalog);
-        AuthenticationWiring callers = AuthenticationWiring.of(settings, lookup);
+        AuthenticationWiring callers = AuthenticationWiring.of(settings, lookup, closer);
         var quotas = new ResourceQuotaController(catalog);
         closer.add(quotas);
-        var granted = new RbacAuthorizer();
-        closer.add(granted);
-        Authorizer authorizer = authorizer(settings.api().authorization(), granted);
+        var authorization = new AuthorizationWiring(settings.api().authorization(), closer);
+        Authorizer authorizer = authorization.authorizer();
         var services = new ServiceNetwork(settings.api().serviceNetwork());
         var random = new SecureRandom();
         var rules =
@@ -155,7 +153,7 @@ final class ApiWiring implements AutoCloseable {
                         stores,
                         services,
                         accountActions(settings, lookup, callers));
-        granted.follow(stored.catalog());
+        authorization.follow(stored.catalog());
         wait.untilDone(new SystemObjectsBootstrap(stored.catalog())::run);
         var reviews = new Reviews(authorizer, callers.authenticator());
         catalog.setComputed(computed(reviews, store));
@@ -175,7 +173,7 @@ final class ApiWiring implements AutoCloseable {
                     quotas.follow(all);
                     local.follow(catalog.local());
                 };
-        BootstrapRoles roles = startRoles(settings, stored.catalog(), granted, closer);
+        BootstrapRoles roles = authorization.startRoles(settings.controllers(), stored.catalog());
         startControllers(settings, stored, stores, catalog::local, published, closer);
         RemoteServers remote = followRemote(settings, lookup, catalog, closer);
         return new ApiWiring(
@@ -216,37 +214,10 @@ final class ApiWiring implements AutoCloseable {
         return remote;
     }
 
-    /// Starts to make the roles that Kubernetes has, and to gather the rules of aggregated ones.
-    private static BootstrapRoles startRoles(
-            GatewayServer.Settings settings,
-            ResourceCatalog catalog,
-            RbacAuthorizer granted,
-            Closer closer) {
-        Optional<ClusterRoleAggregator> aggregation =
-                settings.controllers().contains(BuiltInController.GATHERED_ROLES)
-                        ? Optional.of(ClusterRoleAggregator.start(catalog))
-                        : Optional.empty();
-        aggregation.ifPresent(closer::add);
-        var roles = BootstrapRoles.start(catalog, granted, aggregation);
-        closer.add(roles);
-        return roles;
-    }
-
     private static Map<String, SubresourceAction> accountActions(
             GatewayServer.Settings settings, CatalogLookup lookup, AuthenticationWiring callers) {
         var requests = new TokenRequests(lookup, callers.accounts(), Clock.systemUTC());
         return Map.of("token", AdmissionWiring.tokenRequests(settings.api(), lookup, requests));
-    }
-
-    private static Authorizer authorizer(Set<AuthorizationMode> modes, RbacAuthorizer roles) {
-        List<Authorizer> authorizers = new ArrayList<>(List.of(new BuiltInRules()));
-        if (modes.contains(AuthorizationMode.RBAC)) {
-            authorizers.add(roles);
-        }
-        if (modes.contains(AuthorizationMode.ALWAYS_ALLOW)) {
-            authorizers.add(new AlwaysAllowAuthorizer());
-        }
-        return Authorizer.anyOf(authorizers);
     }
 
     private static void publishKubernetesService(

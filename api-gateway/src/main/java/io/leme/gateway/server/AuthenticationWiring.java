@@ -5,23 +5,36 @@ import io.leme.gateway.authn.AuthenticationResult;
 import io.leme.gateway.authn.Authenticator;
 import io.leme.gateway.authn.BootstrapTokenAuthenticator;
 import io.leme.gateway.authn.CertificateAuthenticator;
-import io.leme.gateway.authn.OpenIdAuthenticator;
-import io.leme.gateway.authn.OpenIdClaims;
 import io.leme.gateway.authn.ServiceAccountTokens;
 import io.leme.gateway.authn.TokenFileAuthenticator;
 import io.leme.gateway.authn.TokenKeys;
 import io.leme.gateway.authn.TokenObjects;
 import io.leme.gateway.authn.TokenScope;
 import io.leme.gateway.authn.User;
-import io.leme.gateway.config.AnonymousAccess;
+import io.leme.gateway.authn.WebhookTokenAuthenticator;
+import io.leme.gateway.authn.openid.OpenIdAuthenticator;
+import io.leme.gateway.authn.openid.OpenIdClaims;
+import io.leme.gateway.authn.openid.OpenIdIssuer;
+import io.leme.gateway.authn.openid.TokenRule;
+import io.leme.gateway.authn.openid.UserMapping;
+import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.ApiSettings.TokenNames;
 import io.leme.gateway.config.GatewaySettings.TokenKeyFiles;
-import io.leme.gateway.config.OpenIdSettings;
+import io.leme.gateway.config.access.AnonymousAccess;
+import io.leme.gateway.config.access.IdentityProviders;
+import io.leme.gateway.config.access.OpenIdSettings;
+import io.leme.gateway.config.access.WebhookSettings;
 import io.leme.gateway.meta.GroupVersionResource;
 import io.leme.gateway.pki.PemFiles;
+import io.leme.gateway.server.access.AuthenticationFile;
+import io.leme.gateway.server.access.WebhookKubeconfig;
+import io.leme.gateway.webhook.ReviewCache;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
@@ -30,7 +43,12 @@ import java.util.UUID;
 /// @param authenticator tries all authenticators in turn
 /// @param accounts issues and verifies service account tokens
 record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens accounts) {
-    static AuthenticationWiring of(GatewayServer.Settings settings, ObjectLookup objects) {
+    /// Pause between two looks at the files of authentication and authorization.
+    static final Duration RELOAD_INTERVAL = Duration.ofSeconds(2);
+
+    /// @param closer receives all that is started
+    static AuthenticationWiring of(
+            GatewayServer.Settings settings, ObjectLookup objects, Closer closer) {
         GatewayServer.Trust trust = settings.trust();
         TokenScope scope = scope(settings.api().tokens());
         TokenObjects tokenObjects =
@@ -57,27 +75,59 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
             authenticators.add(
                     new BootstrapTokenAuthenticator(tokenObjects, scope, Clock.systemUTC()));
         }
-        settings.api().openId().map(openId -> openId(openId, scope)).ifPresent(authenticators::add);
-        authenticators.add(strangers(settings.api().anonymous()));
+        authenticators.addAll(providers(settings.api(), scope, closer));
         return new AuthenticationWiring(Authenticator.firstOf(authenticators), accounts);
     }
 
+    /// The identity providers, and after them the decision about requests without credentials.
+    private static List<Authenticator> providers(ApiSettings api, TokenScope scope, Closer closer) {
+        IdentityProviders providers = api.providers();
+        List<Authenticator> authenticators = new ArrayList<>();
+        providers.openId().map(each -> openId(each, scope)).ifPresent(authenticators::add);
+        Optional<AuthenticationResult> anonymous = Optional.empty();
+        if (providers.file().isPresent()) {
+            var file = new AuthenticationFile(providers.file().get(), scope, Clock.systemUTC());
+            closer.add(PeriodicTask.start("authentication-config", RELOAD_INTERVAL, file::reload));
+            authenticators.add(file);
+            anonymous = file.anonymous();
+        }
+        providers.webhook().map(each -> webhook(each, scope)).ifPresent(authenticators::add);
+        authenticators.add(strangers(api.anonymous(), anonymous));
+        return authenticators;
+    }
+
+    private static Authenticator webhook(WebhookSettings settings, TokenScope scope) {
+        return new WebhookTokenAuthenticator(
+                WebhookKubeconfig.webhook(settings),
+                new ReviewCache(Clock.systemUTC()),
+                settings.acceptedTtl(),
+                scope);
+    }
+
     private static Authenticator openId(OpenIdSettings settings, TokenScope scope) {
-        var claims =
-                new OpenIdClaims(
+        var issuer =
+                new OpenIdIssuer(
                         settings.issuer(),
-                        settings.clientId(),
-                        Set.copyOf(settings.algorithms()),
-                        settings.required(),
-                        new OpenIdClaims.Prefixed(
-                                settings.userName().claim(), settings.userName().prefix()),
-                        new OpenIdClaims.Prefixed(
-                                settings.groups().claim(), settings.groups().prefix()));
-        return OpenIdAuthenticator.start(
-                claims,
-                scope,
-                settings.authority().map(PemFiles::certificates).orElse(List.of()),
-                Clock.systemUTC());
+                        "",
+                        settings.authority().map(PemFiles::certificates).orElse(List.of()),
+                        Set.copyOf(settings.algorithms()));
+        List<TokenRule> required = new ArrayList<>();
+        settings.required()
+                .forEach((claim, value) -> required.add(TokenRule.requiredClaim(claim, value)));
+        var mapping =
+                new UserMapping(
+                        attribute(settings.userName()),
+                        Optional.empty(),
+                        Optional.of(settings.groups())
+                                .filter(groups -> !groups.claim().isEmpty())
+                                .map(AuthenticationWiring::attribute),
+                        Map.of());
+        var claims = new OpenIdClaims(Set.of(settings.clientId()), required, mapping, List.of());
+        return OpenIdAuthenticator.start(issuer, claims, scope, Clock.systemUTC());
+    }
+
+    private static UserMapping.Attribute attribute(OpenIdSettings.ClaimMapping mapping) {
+        return UserMapping.Attribute.ofClaim(mapping.claim(), mapping.prefix());
     }
 
     private static TokenKeys keys(TokenKeyFiles files) {
@@ -96,13 +146,19 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
 
     /// Decides about requests without credentials. [AuthenticationResult.Absent] lets them read
     /// what is open to all.
-    private static Authenticator strangers(AnonymousAccess access) {
-        AuthenticationResult result =
+    private static Authenticator strangers(
+            AnonymousAccess access, Optional<AuthenticationResult> ofFile) {
+        if (ofFile.isPresent() && access != AnonymousAccess.HEALTH_AND_VERSION) {
+            throw new StartupException(
+                    "--anonymous-auth and anonymous in --authentication-config exclude each other");
+        }
+        AuthenticationResult ofFlag =
                 switch (access) {
                     case HEALTH_AND_VERSION -> new AuthenticationResult.Absent();
                     case BY_ROLES -> new AuthenticationResult.Known(User.ANONYMOUS);
                     case NONE -> new AuthenticationResult.Refused("it shows no credentials");
                 };
+        AuthenticationResult result = ofFile.orElse(ofFlag);
         return credentials -> credentials.areAbsent() ? result : new AuthenticationResult.Absent();
     }
 }

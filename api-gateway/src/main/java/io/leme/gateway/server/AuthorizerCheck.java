@@ -27,9 +27,7 @@ record AuthorizerCheck(Authorizer authorizer) implements PermissionCheck {
     }
 
     private Answer answer(Requester user, Action action) {
-        return switch (authorizer.decide(user.user(), action)) {
-            case Decision.Allowed(String reason) -> new Answer(true, reason);
-            case Decision.NoOpinion(String reason) -> new Answer(false, reason);
-        };
+        Decision decision = authorizer.decide(user.user(), action);
+        return new Answer(decision instanceof Decision.Allowed, decision.reason());
     }
 }

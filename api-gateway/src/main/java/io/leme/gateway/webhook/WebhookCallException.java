@@ -4,11 +4,24 @@ package io.leme.gateway.webhook;
 public final class WebhookCallException extends Exception {
     private static final long serialVersionUID = 1L;
 
+    private final boolean temporary;
+
     WebhookCallException(String message, Throwable cause) {
         super(message, cause, false, false);
+        this.temporary = false;
+    }
+
+    WebhookCallException(String message, boolean temporary) {
+        super(message, null, false, false);
+        this.temporary = temporary;
     }
 
     public WebhookCallException(String message) {
-        super(message, null, false, false);
+        this(message, false);
+    }
+
+    /// Whether the status of the answer suggests another attempt.
+    boolean isTemporary() {
+        return temporary;
     }
 }

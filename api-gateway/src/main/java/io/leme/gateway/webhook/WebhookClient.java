@@ -17,6 +17,7 @@ import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertPathValidatorException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 
 /// Posts reviews to one webhook over HTTPS.
 ///
@@ -24,22 +25,48 @@ import java.util.Optional;
 public final class WebhookClient {
     private static final int SERVICE_PORT = 443;
     private static final int OK = 200;
+    private static final int LAST_SUCCESS = 206;
+    private static final Set<Integer> TEMPORARY = Set.of(429, 500, 504);
     private static final int NOT_FOUND = 404;
     private static final int PREFIX = 200;
 
-    private final WebhookConnections connections;
+    private final Connector connector;
     private final String address;
-    private final String authority;
+    private final AuthorizationHeader authorization;
     private final long maxAnswerBytes;
+
+    @FunctionalInterface
+    private interface Connector {
+        HttpClient client() throws GeneralSecurityException, IOException;
+    }
+
+    /// The credentials that the gateway sends with each call.
+    @FunctionalInterface
+    public interface AuthorizationHeader {
+        /// Empty for no header.
+        String value() throws IOException;
+    }
+
+    /// A webhook with an HTTP client of its own.
+    ///
+    /// @param maxAnswerBytes of one answer
+    public WebhookClient(
+            HttpClient client, String url, AuthorizationHeader authorization, long maxAnswerBytes) {
+        this.connector = () -> client;
+        this.address = withoutDoubledSlashes(url);
+        this.authorization = authorization;
+        this.maxAnswerBytes = maxAnswerBytes;
+    }
 
     /// @param clientConfig as in definitions and webhook configurations; if it is invalid, each
     ///   call fails
     /// @param maxAnswerBytes of one answer
     public WebhookClient(
             WebhookConnections connections, JsonNode clientConfig, long maxAnswerBytes) {
-        this.connections = connections;
+        String authority = clientConfig.path("caBundle").asText("");
+        this.connector = () -> connections.trusting(authority);
         this.address = address(clientConfig);
-        this.authority = clientConfig.path("caBundle").asText("");
+        this.authorization = () -> "";
         this.maxAnswerBytes = maxAnswerBytes;
     }
 
@@ -68,21 +95,24 @@ public final class WebhookClient {
     /// Posts a review and returns the answer.
     ///
     /// @param query appended to the address; may be empty
-    /// @throws WebhookCallException if there is no answer in time, or it is no JSON object with
-    ///   status 200
+    /// @throws WebhookCallException if there is no answer in time, or it is no JSON object with a
+    ///   status of success
     public ObjectNode post(ObjectNode review, String query, Duration timeout)
             throws WebhookCallException, InterruptedException {
         String target = query.isEmpty() ? address : address + "?" + query;
         HttpResponse<byte[]> answer;
         try {
-            HttpRequest request =
+            HttpRequest.Builder request =
                     HttpRequest.newBuilder(URI.create(target))
                             .timeout(timeout)
                             .header("content-type", "application/json")
                             .header("accept", "application/json")
-                            .POST(HttpRequest.BodyPublishers.ofByteArray(JsonText.compact(review)))
-                            .build();
-            answer = send(connections.trusting(authority), request);
+                            .POST(HttpRequest.BodyPublishers.ofByteArray(JsonText.compact(review)));
+            String credentials = authorization.value();
+            if (!credentials.isEmpty()) {
+                request.header("authorization", credentials);
+            }
+            answer = send(connector.client(), request.build());
         } catch (IOException | IllegalArgumentException unreachable) {
             throw new WebhookCallException(
                     "Post \"" + target + "\": " + reason(target, unreachable), unreachable);
@@ -113,14 +143,15 @@ public final class WebhookClient {
     }
 
     private static ObjectNode read(HttpResponse<byte[]> answer) throws WebhookCallException {
-        if (answer.statusCode() != OK) {
+        if (answer.statusCode() < OK || answer.statusCode() > LAST_SUCCESS) {
             throw new WebhookCallException(
                     answer.statusCode() == NOT_FOUND
                             ? "the server could not find the requested resource"
                             : "an error on the server (\""
                                     + text(answer.body())
                                     + "\") has prevented the request from succeeding: status "
-                                    + answer.statusCode());
+                                    + answer.statusCode(),
+                    TEMPORARY.contains(answer.statusCode()));
         }
         try {
             return JsonText.parseStored(answer.body());

@@ -1,6 +1,8 @@
-/// Calls webhooks: HTTPS servers of others that convert objects, change them or refuse them.
+/// Calls webhooks: HTTPS servers of others that convert, change or refuse objects, or review tokens
+/// and permissions.
 ///
-/// Called by `admission.webhook` and `registry.custom`. Threads: any; callers block.
+/// Called by `admission.webhook`, `registry.custom`, `authn` and `authz.webhook`. Threads: any;
+/// callers block.
 @NullMarked
 package io.leme.gateway.webhook;
 

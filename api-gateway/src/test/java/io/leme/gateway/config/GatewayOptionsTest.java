@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.leme.gateway.config.GatewaySettings.KeyPairFiles;
 import io.leme.gateway.config.GatewaySettings.StoreAccess;
 import io.leme.gateway.config.GatewaySettings.TokenKeyFiles;
+import io.leme.gateway.config.access.AnonymousAccess;
+import io.leme.gateway.config.access.AuthorizationMode;
+import io.leme.gateway.config.access.AuthorizationSettings;
+import io.leme.gateway.config.access.OpenIdSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,7 +74,8 @@ class GatewayOptionsTest {
                 "--service-cluster-ip-range=fd00::/108 | is not an IPv4 network",
                 "--service-account-key-file=/none | is not a file that can be read",
                 "--service-account-signing-key-file=/none | is not a file that can be read",
-                "--authorization-mode=Webhook | --authorization-mode: there is no mode Webhook",
+                "--authorization-mode=ABAC | --authorization-mode: there is no mode ABAC",
+                "--authorization-mode=Webhook | needs --authorization-webhook-config-file",
                 "--authorization-mode= | --authorization-mode needs a mode",
                 "--service-account-jwks-uri=http://keys | --service-account-jwks-uri: http://keys"
                         + " is not an https URL",
@@ -171,8 +176,8 @@ class GatewayOptionsTest {
         String issuer = "--oidc-issuer-url=https://login";
         String client = "--oidc-client-id=kube";
 
-        assertThat(gateway(STORE).api().openId()).isEmpty();
-        assertThat(gateway(STORE, issuer, client).api().openId())
+        assertThat(gateway(STORE).api().providers().openId()).isEmpty();
+        assertThat(gateway(STORE, issuer, client).api().providers().openId())
                 .contains(
                         new OpenIdSettings(
                                 "https://login",
@@ -193,6 +198,7 @@ class GatewayOptionsTest {
                                         "--oidc-required-claim=a=1,b=2=3",
                                         "--oidc-required-claim=c=")
                                 .api()
+                                .providers()
                                 .openId()
                                 .orElseThrow()
                                 .required())
@@ -212,7 +218,13 @@ class GatewayOptionsTest {
     private static String userPrefix(String... arguments) {
         List<String> all = new ArrayList<>(List.of(arguments));
         all.add(STORE);
-        return gateway(all.toArray(String[]::new)).api().openId().orElseThrow().userName().prefix();
+        return gateway(all.toArray(String[]::new))
+                .api()
+                .providers()
+                .openId()
+                .orElseThrow()
+                .userName()
+                .prefix();
     }
 
     @Test
@@ -235,12 +247,17 @@ class GatewayOptionsTest {
     }
 
     @Test
-    void severalModesOfAuthorizationAddUp() {
-        assertThat(gateway(STORE).api().authorization()).containsExactly(AuthorizationMode.RBAC);
-        assertThat(gateway(STORE, "--authorization-mode=Node,RBAC").api().authorization())
-                .containsExactlyInAnyOrder(AuthorizationMode.NODE, AuthorizationMode.RBAC);
-        assertThat(gateway(STORE, "--authorization-mode=AlwaysAllow").api().authorization())
-                .containsExactly(AuthorizationMode.ALWAYS_ALLOW);
+    void modesOfAuthorizationKeepTheirOrder() {
+        assertThat(modes(STORE)).containsExactly(AuthorizationMode.RBAC);
+        assertThat(modes(STORE, "--authorization-mode=RBAC,Node,AlwaysAllow"))
+                .containsExactly(
+                        AuthorizationMode.RBAC,
+                        AuthorizationMode.NODE,
+                        AuthorizationMode.ALWAYS_ALLOW);
+    }
+
+    private static List<AuthorizationMode> modes(String... arguments) {
+        return ((AuthorizationSettings.ByFlags) gateway(arguments).api().authorization()).modes();
     }
 
     @Test
@@ -314,7 +331,7 @@ class GatewayOptionsTest {
                                 "--requestheader-username-headers=X-Remote-User",
                                 "--requestheader-group-headers",
                                 "X-Remote-Group",
-                                "--authentication-token-webhook-version=v1")
+                                "--kubelet-timeout=1s")
                         .notices();
 
         assertThat(notices)
@@ -323,9 +340,8 @@ class GatewayOptionsTest {
                         assertThat(notice)
                                 .contains("--requestheader-username-headers")
                                 .contains("--requestheader-group-headers"))
-                .anySatisfy(notice ->
-                        assertThat(notice)
-                                .startsWith("No effect of --authentication-token-webhook-version"));
+                .anySatisfy(
+                        notice -> assertThat(notice).startsWith("No effect of --kubelet-timeout"));
     }
 
     private static GatewaySettings gateway(String... arguments) {

@@ -9,9 +9,9 @@ import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.admission.Requester;
 import io.leme.gateway.authn.User;
 import io.leme.gateway.authz.Action;
-import io.leme.gateway.authz.AlwaysAllowAuthorizer;
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.Decision;
+import io.leme.gateway.authz.PrivilegedGroupAuthorizer;
 import io.leme.gateway.authz.Rule;
 import io.leme.gateway.codec.patch.PatchReader;
 import io.leme.gateway.codec.patch.PatchType;
@@ -74,7 +74,7 @@ class AdmissionWiringTest extends EngineFixture {
             new AdmissionRules(
                     lookup,
                     new CatalogTypes(current::get, new KindSchemas(schemas)),
-                    new AlwaysAllowAuthorizer(),
+                    PrivilegedGroupAuthorizer.ALWAYS_ALLOW,
                     new Random(7));
     private String nodeUid = "";
 

@@ -55,6 +55,7 @@ public final class BootstrapRoles implements AutoCloseable {
     private final ResourceCatalog catalog;
     private final RbacAuthorizer granted;
     private final Optional<ClusterRoleAggregator> aggregation;
+    private final NodeBinding nodes;
     private final CountDownLatch done = new CountDownLatch(1);
     private final Thread thread;
     private volatile boolean closed;
@@ -62,7 +63,9 @@ public final class BootstrapRoles implements AutoCloseable {
     private BootstrapRoles(
             ResourceCatalog catalog,
             RbacAuthorizer granted,
-            Optional<ClusterRoleAggregator> aggregation) {
+            Optional<ClusterRoleAggregator> aggregation,
+            NodeBinding nodes) {
+        this.nodes = nodes;
         this.catalog = catalog;
         this.granted = granted;
         this.aggregation = aggregation;
@@ -76,8 +79,9 @@ public final class BootstrapRoles implements AutoCloseable {
     public static BootstrapRoles start(
             ResourceCatalog catalog,
             RbacAuthorizer granted,
-            Optional<ClusterRoleAggregator> aggregation) {
-        BootstrapRoles roles = new BootstrapRoles(catalog, granted, aggregation);
+            Optional<ClusterRoleAggregator> aggregation,
+            NodeBinding nodes) {
+        BootstrapRoles roles = new BootstrapRoles(catalog, granted, aggregation, nodes);
         roles.thread.start();
         return roles;
     }
@@ -128,7 +132,8 @@ public final class BootstrapRoles implements AutoCloseable {
     }
 
     private void createAndAwait() throws InterruptedException {
-        createAll(catalog);
+        createAll(catalog, nodes);
+        nodes.check(catalog);
         if (aggregation.isPresent()) {
             aggregation.get().awaitCurrent();
         }
@@ -137,8 +142,9 @@ public final class BootstrapRoles implements AutoCloseable {
     }
 
     /// @throws ApiException when the store can't be reached
-    static void createAll(ResourceCatalog catalog) {
+    static void createAll(ResourceCatalog catalog, NodeBinding nodes) {
         List<ObjectNode> standard = BootstrapRoleTable.load();
+        nodes.applyTo(standard);
         for (GroupVersionResource kind : KINDS) {
             Resource resource = catalog.find(kind).orElseThrow();
             String name = resource.definition().kind().kind();

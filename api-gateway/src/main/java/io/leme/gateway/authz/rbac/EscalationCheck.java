@@ -88,12 +88,15 @@ public final class EscalationCheck implements AdmissionPlugin {
         requirePermissions(request, PolicyRules.of(role));
     }
 
+    /// Only rules count. What webhooks and the node authorizer allow depends on the single request,
+    /// and can't be handed on.
     private void requirePermissions(AdmissionRequest request, List<Rule> rules) {
-        User user = author(request);
+        User user = request.requester().user();
+        List<Rule> held = authorizer.rules(user, request.namespace());
         List<Action> missing =
                 rules.stream()
                         .flatMap(rule -> PolicyRules.actions(rule, request.namespace()).stream())
-                        .filter(action -> !isAllowed(user, action))
+                        .filter(action -> held.stream().noneMatch(rule -> rule.allows(action)))
                         .toList();
         if (!missing.isEmpty()) {
             String groups =
@@ -112,19 +115,10 @@ public final class EscalationCheck implements AdmissionPlugin {
     /// Whether the author may use a verb that replaces the permissions themselves.
     private boolean mayBypass(
             AdmissionRequest request, String verb, GroupVersionResource kind, String role) {
-        return isAllowed(
-                author(request),
+        var action =
                 new Action.OnResource(
-                        verb, RbacResources.GROUP, kind.resource(), "", request.namespace(), role));
-    }
-
-    private boolean isAllowed(User user, Action action) {
-        return authorizer.decide(user, action) instanceof Decision.Allowed;
-    }
-
-    private static User author(AdmissionRequest request) {
-        var requester = request.requester();
-        return new User(requester.name(), requester.uid(), requester.groups());
+                        verb, RbacResources.GROUP, kind.resource(), "", request.namespace(), role);
+        return authorizer.decide(request.requester().user(), action) instanceof Decision.Allowed;
     }
 
     /// Describes the missing permissions, with one line for all verbs on the same resource.

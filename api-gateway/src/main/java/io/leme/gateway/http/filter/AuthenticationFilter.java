@@ -30,7 +30,10 @@ final class AuthenticationFilter implements Filter {
             case AuthenticationResult.Known(var user, _) -> exchange.setUser(user);
             case AuthenticationResult.Absent _
                     when credentials.areAbsent() && isOpen(exchange) -> {}
-            case AuthenticationResult.Absent _ -> throw ApiErrors.unauthorized();
+            case AuthenticationResult.AnonymousOn(var paths)
+                    when paths.contains(exchange.request().path()) -> {}
+            case AuthenticationResult.Absent _, AuthenticationResult.AnonymousOn _ ->
+                    throw ApiErrors.unauthorized();
             case AuthenticationResult.Refused(String reason) -> {
                 LOG.info("Refused a caller from {}: {}", exchange.request().remote(), reason);
                 throw ApiErrors.unauthorized();

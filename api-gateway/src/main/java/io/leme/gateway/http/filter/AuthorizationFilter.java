@@ -4,17 +4,22 @@ import io.leme.gateway.authn.User;
 import io.leme.gateway.authz.Action;
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.Decision;
+import io.leme.gateway.authz.Selectors;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
+import io.leme.gateway.http.request.Query;
 import io.leme.gateway.http.request.RequestInfo;
 import io.leme.gateway.meta.GroupResource;
 import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.meta.status.ApiException;
 import io.leme.gateway.meta.status.StatusReason;
+import java.util.Set;
 
 /// Authorizes requests; refuses with 403 and the message of Kubernetes.
 final class AuthorizationFilter implements Filter {
+    private static final Set<String> SELECTING_VERBS = Set.of("list", "watch", "deletecollection");
+
     private final Authorizer authorizer;
 
     AuthorizationFilter(Authorizer authorizer) {
@@ -23,7 +28,7 @@ final class AuthorizationFilter implements Filter {
 
     @Override
     public Reply handle(Exchange exchange, Handler next) {
-        Action action = action(exchange.info());
+        Action action = action(exchange.info(), exchange.request().query());
         require(exchange.user(), action);
         if (action instanceof Action.OnResource resource) {
             exchange.setCreateCheck(() -> require(exchange.user(), resource.as("create")));
@@ -32,12 +37,21 @@ final class AuthorizationFilter implements Filter {
     }
 
     private void require(User user, Action action) {
-        if (authorizer.decide(user, action) instanceof Decision.NoOpinion(String reason)) {
-            throw forbidden(user.name(), action, reason);
+        Decision decision = authorizer.decide(user, action);
+        switch (decision) {
+            case Decision.Allowed _ -> {}
+            case Decision.NoOpinion _, Decision.Denied _ ->
+                    throw forbidden(user.name(), action, decision.reason());
+            case Decision.Failed _ -> throw ApiErrors.internal(decision.reason());
         }
     }
 
+    /// The action of a request, without its selectors.
     static Action action(RequestInfo info) {
+        return action(info, Query.EMPTY);
+    }
+
+    private static Action action(RequestInfo info, Query query) {
         return switch (info) {
             case RequestInfo.OfPath path -> new Action.OnPath(path.verb(), path.path());
             case RequestInfo.OfResource resource ->
@@ -47,8 +61,17 @@ final class AuthorizationFilter implements Filter {
                             resource.resource(),
                             resource.subresource(),
                             resource.namespace(),
-                            resource.name());
+                            resource.name(),
+                            resource.version(),
+                            selectors(resource, query));
         };
+    }
+
+    /// Selectors count only where they limit the objects that the request reaches.
+    private static Selectors selectors(RequestInfo.OfResource resource, Query query) {
+        return resource.depth() == 1 && SELECTING_VERBS.contains(resource.verb())
+                ? new Selectors.OfText(query.text("fieldSelector"), query.text("labelSelector"))
+                : Selectors.NONE;
     }
 
     static ApiException forbidden(String user, Action action, String reason) {

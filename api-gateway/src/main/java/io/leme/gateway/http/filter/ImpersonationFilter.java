@@ -22,9 +22,10 @@ final class ImpersonationFilter implements Filter {
         Optional<ImpersonationHeaders> headers = ImpersonationHeaders.of(exchange.request());
         if (headers.isPresent()) {
             for (Action action : headers.get().actions()) {
-                if (authorizer.decide(exchange.user(), action)
-                        instanceof Decision.NoOpinion(String reason)) {
-                    throw AuthorizationFilter.forbidden(exchange.user().name(), action, reason);
+                Decision decision = authorizer.decide(exchange.user(), action);
+                if (!(decision instanceof Decision.Allowed)) {
+                    throw AuthorizationFilter.forbidden(
+                            exchange.user().name(), action, decision.reason());
                 }
             }
             exchange.setUser(headers.get().user());

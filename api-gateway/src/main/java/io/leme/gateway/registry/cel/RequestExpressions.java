@@ -90,8 +90,7 @@ public final class RequestExpressions implements AdmissionExpressions {
         };
     }
 
-    private static void requireType(CelType actual, ResultType required)
-            throws EvaluationException {
+    static void requireType(CelType actual, ResultType required) throws EvaluationException {
         boolean fits =
                 actual.equals(SimpleType.DYN)
                         || switch (required) {

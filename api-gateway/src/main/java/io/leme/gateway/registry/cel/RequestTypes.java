@@ -11,7 +11,7 @@ import io.leme.gateway.registry.cel.schema.RuleSchema;
 import io.leme.gateway.registry.cel.schema.SchemaTypes;
 import java.util.List;
 
-/// The types of `request` and `namespaceObject`, so that an expression with a misspelled field does
+/// The types of the variables about a request, so that an expression with a misspelled field does
 /// not compile.
 final class RequestTypes {
     private static final String TEXT = "string";
@@ -24,7 +24,7 @@ final class RequestTypes {
         return TYPES.provider();
     }
 
-    /// @param variable `request` or `namespaceObject`
+    /// @param variable `request`, `namespaceObject`, `user` or `accessReview`
     static CelType of(String variable) {
         return ((StructType) TYPES.self()).findField(variable).orElseThrow().type();
     }
@@ -66,7 +66,29 @@ final class RequestTypes {
         list(property(metadata, "finalizers"));
         list(property(object(property(namespace, "spec")), "finalizers"));
         texts(object(property(namespace, "status")), "phase");
+        property(variables, "user").setAll(user);
+        accessReview(object(property(variables, "accessReview")));
         return variables;
+    }
+
+    private static void accessReview(ObjectNode spec) {
+        texts(spec, "user", "uid");
+        list(property(spec, "groups"));
+        list(map(property(spec, "extra")));
+        texts(object(property(spec, "nonResourceAttributes")), "path", "verb");
+        ObjectNode resource = object(property(spec, "resourceAttributes"));
+        texts(resource, "namespace", "verb", "group", "version", "resource", "subresource", "name");
+        for (String field : List.of("fieldSelector", "labelSelector")) {
+            ObjectNode selector = object(property(resource, field));
+            texts(selector, "rawSelector");
+            ObjectNode requirement =
+                    object(
+                            property(selector, "requirements")
+                                    .put("type", "array")
+                                    .putObject("items"));
+            texts(requirement, "key", "operator");
+            list(property(requirement, "values"));
+        }
     }
 
     private static ObjectNode property(ObjectNode object, String name) {

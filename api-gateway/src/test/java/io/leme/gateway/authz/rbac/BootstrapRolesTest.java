@@ -27,7 +27,7 @@ class BootstrapRolesTest {
 
     @Test
     void componentsMayDoTheirWork() {
-        BootstrapRoles.createAll(cluster.catalog());
+        BootstrapRoles.createAll(cluster.catalog(), NodeBinding.ALL_NODES);
 
         eventually(() -> cluster.may(SCHEDULER, "list", "nodes", ""));
         eventually(() -> cluster.may(NODE, "update", "nodes", ""));
@@ -36,6 +36,18 @@ class BootstrapRolesTest {
                         new NamespacedName("kube-system", "deployment-controller"), "");
         eventually(() -> cluster.may(deployments, "update", "pods", "default"));
         assertThat(cluster.may(SCHEDULER, "list", "secrets", "")).isFalse();
+    }
+
+    @Test
+    void besideTheNodeAuthorizerKubeletsGetNoRole() {
+        BootstrapRoles.createAll(cluster.catalog(), NodeBinding.NOBODY);
+        assertThat(cluster.get("ClusterRoleBinding", "system:node").path("subjects")).isEmpty();
+
+        BootstrapRoles.createAll(cluster.catalog(), NodeBinding.ALL_NODES);
+        BootstrapRoles.createAll(cluster.catalog(), NodeBinding.NOBODY);
+        assertThat(cluster.get("ClusterRoleBinding", "system:node").path("subjects"))
+                .as("what was granted before stays")
+                .hasSize(1);
     }
 
     /// Nothing is awaited here but that the roles are said to be made.
@@ -50,7 +62,10 @@ class BootstrapRolesTest {
         try (var gathered = ClusterRoleAggregator.start(cluster.catalog());
                 var roles =
                         BootstrapRoles.start(
-                                cluster.catalog(), cluster.granted(), Optional.of(gathered))) {
+                                cluster.catalog(),
+                                cluster.granted(),
+                                Optional.of(gathered),
+                                NodeBinding.ALL_NODES)) {
             roles.awaitDone();
 
             User cleaner =
@@ -61,22 +76,27 @@ class BootstrapRolesTest {
             assertThat(cluster.may(NODE, "update", "nodes", "")).isTrue();
             assertThat(cluster.may(cleaner, "delete", "pods", "default")).isTrue();
             assertThat(cluster.may(jane, "create", "secrets", "default")).isTrue();
+            assertThat(cluster.may(account("token-cleaner"), "delete", "secrets", "kube-system"))
+                    .isTrue();
+            assertThat(cluster.may(account("bootstrap-signer"), "get", "configmaps", "kube-public"))
+                    .isTrue();
+            assertThat(cluster.may(account("service-controller"), "list", "services", "")).isTrue();
             assertThat(roles.isDone()).isTrue();
         }
     }
 
     @Test
     void whatIsThereIsCompletedAndKeepsWhatWasAdded() {
-        BootstrapRoles.createAll(cluster.catalog());
+        BootstrapRoles.createAll(cluster.catalog(), NodeBinding.ALL_NODES);
         String role = "system:kube-dns";
         String version = version(role);
-        BootstrapRoles.createAll(cluster.catalog());
+        BootstrapRoles.createAll(cluster.catalog(), NodeBinding.ALL_NODES);
         assertThat(version(role)).isEqualTo(version);
 
         String added = "{'apiGroups':[''],'resources':['pods'],'verbs':['get']}";
         cluster.set("ClusterRole", role, "/rules", "{'value':[" + added + "]}");
         cluster.set("ClusterRoleBinding", role, "/subjects", "{'value':[]}");
-        BootstrapRoles.createAll(cluster.catalog());
+        BootstrapRoles.createAll(cluster.catalog(), NodeBinding.ALL_NODES);
 
         assertThat(cluster.get("ClusterRole", role).path("rules"))
                 .containsExactly(
@@ -93,7 +113,7 @@ class BootstrapRolesTest {
 
     @Test
     void whatIsNotToBeUpdatedStaysAsItIs() {
-        BootstrapRoles.createAll(cluster.catalog());
+        BootstrapRoles.createAll(cluster.catalog(), NodeBinding.ALL_NODES);
         cluster.set(
                 "ClusterRole",
                 "system:kube-dns",
@@ -101,7 +121,7 @@ class BootstrapRolesTest {
                 "{'value':{'rbac.authorization.kubernetes.io/autoupdate':'false'}}");
         cluster.set("ClusterRole", "system:kube-dns", "/rules", "{'value':[]}");
 
-        BootstrapRoles.createAll(cluster.catalog());
+        BootstrapRoles.createAll(cluster.catalog(), NodeBinding.ALL_NODES);
 
         assertThat(cluster.get("ClusterRole", "system:kube-dns").path("rules")).isEmpty();
     }
@@ -109,7 +129,7 @@ class BootstrapRolesTest {
     @Test
     void rolesGatherTheRulesOfOthers() {
         try (var _ = ClusterRoleAggregator.start(cluster.catalog())) {
-            BootstrapRoles.createAll(cluster.catalog());
+            BootstrapRoles.createAll(cluster.catalog(), NodeBinding.ALL_NODES);
             cluster.create(
                     """
                     {'kind':'ClusterRoleBinding','metadata':{'name':'b'},
@@ -133,5 +153,9 @@ class BootstrapRolesTest {
 
     private String version(String role) {
         return cluster.get("ClusterRole", role).path("metadata").path("resourceVersion").asText();
+    }
+
+    private static User account(String name) {
+        return ServiceAccountTokens.user(new NamespacedName("kube-system", name), "");
     }
 }

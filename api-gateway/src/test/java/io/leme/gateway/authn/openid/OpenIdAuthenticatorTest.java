@@ -1,10 +1,16 @@
-package io.leme.gateway.authn;
+package io.leme.gateway.authn.openid;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.authn.AuthenticationResult;
+import io.leme.gateway.authn.Credentials;
+import io.leme.gateway.authn.JsonWebKeys;
+import io.leme.gateway.authn.SigningAlgorithm;
+import io.leme.gateway.authn.TokenScope;
+import io.leme.gateway.authn.User;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -32,12 +38,16 @@ class OpenIdAuthenticatorTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final OpenIdClaims CLAIMS =
             new OpenIdClaims(
-                    ISSUER,
-                    "kube",
-                    Set.of("RS256", "ES256", "PS384"),
-                    Map.of("tenant", "a"),
-                    new OpenIdClaims.Prefixed("email", "oidc:"),
-                    new OpenIdClaims.Prefixed("groups", "g:"));
+                    Set.of("kube"),
+                    List.of(TokenRule.requiredClaim("tenant", "a")),
+                    new UserMapping(
+                            UserMapping.Attribute.ofClaim("email", "oidc:"),
+                            Optional.empty(),
+                            Optional.of(UserMapping.Attribute.ofClaim("groups", "g:")),
+                            Map.of()),
+                    List.of());
+    private static final OpenIdIssuer SOURCE =
+            new OpenIdIssuer(ISSUER, "", List.of(), Set.of("RS256", "ES256", "PS384"));
     private static final KeyPair RSA = newKeys("RSA", 2048);
     private static final KeyPair CURVE = newKeys("EC", 256);
 
@@ -46,7 +56,12 @@ class OpenIdAuthenticatorTest {
     private JsonNode published = JsonWebKeys.set(List.of(RSA.getPublic(), CURVE.getPublic()));
     private String namedIssuer = ISSUER;
     private final OpenIdAuthenticator authenticator =
-            new OpenIdAuthenticator(CLAIMS, TokenScope.STANDARD, this::document, now::get);
+            new OpenIdAuthenticator(
+                    SOURCE,
+                    CLAIMS,
+                    TokenScope.STANDARD,
+                    new IssuerKeys(SOURCE, this::document, now::get),
+                    now::get);
 
     @ParameterizedTest
     @CsvSource({"RS256", "ES256", "PS384"})

@@ -1,20 +1,25 @@
-package io.leme.gateway.authn;
+package io.leme.gateway.authn.openid;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.leme.gateway.authn.AccessRuleException;
+import io.leme.gateway.authn.AuthenticationResult;
+import io.leme.gateway.authn.Authenticator;
+import io.leme.gateway.authn.Credentials;
+import io.leme.gateway.authn.SignedPayloads;
+import io.leme.gateway.authn.SigningAlgorithm;
+import io.leme.gateway.authn.TokenScope;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
-/// Authenticates the users of an OpenID Connect issuer by their ID tokens, as kube-apiserver does
-/// with its `--oidc-*` flags.
+/// Authenticates the users of an OpenID Connect issuer by their ID tokens.
 ///
 /// Threads: any. One that brings a token with an unknown key waits for the issuer.
 public final class OpenIdAuthenticator implements Authenticator {
@@ -22,6 +27,7 @@ public final class OpenIdAuthenticator implements Authenticator {
     private static final Duration CLOCK_LEEWAY = Duration.ofMinutes(5);
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
+    private final OpenIdIssuer issuer;
     private final OpenIdClaims claims;
     private final TokenScope scope;
     private final IssuerKeys keys;
@@ -29,13 +35,15 @@ public final class OpenIdAuthenticator implements Authenticator {
     private final SignedPayloads signed;
 
     OpenIdAuthenticator(
+            OpenIdIssuer issuer,
             OpenIdClaims claims,
             TokenScope scope,
-            IssuerKeys.Documents documents,
+            IssuerKeys keys,
             InstantSource clock) {
+        this.issuer = issuer;
         this.claims = claims;
         this.scope = scope;
-        this.keys = new IssuerKeys(claims.issuer(), documents, clock);
+        this.keys = keys;
         this.clock = clock;
         this.signed = new SignedPayloads(clock);
     }
@@ -43,17 +51,16 @@ public final class OpenIdAuthenticator implements Authenticator {
     /// Begins to fetch the keys of the issuer. If that fails, it is repeated when a token comes.
     ///
     /// @param scope has the names of the gateway as an audience, for which alone the tokens are
-    /// @param authorities verify the issuer's server; empty for those of the platform
     public static OpenIdAuthenticator start(
-            OpenIdClaims claims,
-            TokenScope scope,
-            List<X509Certificate> authorities,
-            InstantSource clock) {
-        var made =
-                new OpenIdAuthenticator(
-                        claims, scope, IssuerDocuments.trusting(authorities), clock);
-        var _ = Thread.ofVirtual().name("openid-keys").start(() -> made.keys.find(""));
-        return made;
+            OpenIdIssuer issuer, OpenIdClaims claims, TokenScope scope, InstantSource clock) {
+        var keys = new IssuerKeys(issuer, IssuerDocuments.trusting(issuer.authorities()), clock);
+        var _ = Thread.ofVirtual().name("openid-keys").start(() -> keys.find(""));
+        return new OpenIdAuthenticator(issuer, claims, scope, keys, clock);
+    }
+
+    /// An authenticator with other rules, and with the keys that this one has fetched.
+    public OpenIdAuthenticator with(OpenIdClaims other) {
+        return new OpenIdAuthenticator(issuer, other, scope, keys, clock);
     }
 
     @Override
@@ -67,7 +74,7 @@ public final class OpenIdAuthenticator implements Authenticator {
         try {
             Optional<JsonNode> known = signed.find(token);
             JsonNode payload = known.isPresent() ? known.get() : decoded(parts[1]);
-            if (!payload.path("iss").asText("").equals(claims.issuer())) {
+            if (!payload.path("iss").asText("").equals(issuer.url())) {
                 return new AuthenticationResult.Absent();
             }
             if (!isTimely(payload)) {
@@ -80,7 +87,9 @@ public final class OpenIdAuthenticator implements Authenticator {
                 }
                 signed.add(token, payload);
             }
-            return claims.result(payload, audiences);
+            return new AuthenticationResult.Known(claims.user(payload), audiences);
+        } catch (AccessRuleException e) {
+            return new AuthenticationResult.Refused("oidc: " + e.getMessage());
         } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
             return new AuthenticationResult.Refused("the ID token can't be read: " + e);
         }
@@ -95,7 +104,7 @@ public final class OpenIdAuthenticator implements Authenticator {
     private boolean isSigned(String[] parts) throws GeneralSecurityException, IOException {
         JsonNode header = decoded(parts[0]);
         String name = header.path("alg").asText("");
-        if (!claims.algorithms().contains(name)) {
+        if (!issuer.algorithms().contains(name)) {
             return false;
         }
         SigningAlgorithm algorithm = SigningAlgorithm.valueOf(name);

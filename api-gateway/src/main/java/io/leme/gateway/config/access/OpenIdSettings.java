@@ -1,4 +1,4 @@
-package io.leme.gateway.config;
+package io.leme.gateway.config.access;
 
 import java.nio.file.Path;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.leme.gateway.authn;
+package io.leme.gateway.authn.openid;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

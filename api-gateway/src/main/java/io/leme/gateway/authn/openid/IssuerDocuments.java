@@ -1,4 +1,4 @@
-package io.leme.gateway.authn;
+package io.leme.gateway.authn.openid;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;

@@ -1,4 +1,4 @@
-package io.leme.gateway.config;
+package io.leme.gateway.config.access;
 
 /// What requests without credentials may do (`--anonymous-auth`).
 public enum AnonymousAccess {

@@ -1,6 +1,7 @@
-package io.leme.gateway.authn;
+package io.leme.gateway.authn.openid;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.gateway.authn.JsonWebKeys;
 import java.io.IOException;
 import java.net.URI;
 import java.security.GeneralSecurityException;
@@ -24,6 +25,7 @@ final class IssuerKeys {
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
     private final String issuer;
+    private final URI discoveryUrl;
     private final Documents documents;
     private final InstantSource clock;
     private final ReentrantLock fetching = new ReentrantLock();
@@ -40,8 +42,9 @@ final class IssuerKeys {
     /// @param id empty if the issuer gives it none
     private record IssuerKey(String id, PublicKey key) {}
 
-    IssuerKeys(String issuer, Documents documents, InstantSource clock) {
-        this.issuer = issuer;
+    IssuerKeys(OpenIdIssuer issuer, Documents documents, InstantSource clock) {
+        this.issuer = issuer.url();
+        this.discoveryUrl = issuer.discovery();
         this.documents = documents;
         this.clock = clock;
     }
@@ -75,8 +78,7 @@ final class IssuerKeys {
 
     private List<IssuerKey> fetch() throws IOException {
         nextFetch = clock.instant().plus(PAUSE);
-        String base = issuer.endsWith("/") ? issuer.substring(0, issuer.length() - 1) : issuer;
-        JsonNode discovery = documents.get(URI.create(base + "/.well-known/openid-configuration"));
+        JsonNode discovery = documents.get(discoveryUrl);
         String named = discovery.path("issuer").asText("");
         if (!named.equals(issuer)) {
             throw new IOException("its discovery document is that of '" + named + "'");

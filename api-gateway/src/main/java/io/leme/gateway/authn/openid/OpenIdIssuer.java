@@ -1,0 +1,30 @@
+package io.leme.gateway.authn.openid;
+
+import java.net.URI;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Set;
+
+/// An issuer of ID tokens, and where its keys come from.
+///
+/// @param url exactly as in its tokens
+/// @param discoveryUrl of its discovery document; empty for the standard one below `url`
+/// @param authorities verify its server; empty for those of the platform
+/// @param algorithms with which tokens may be signed
+public record OpenIdIssuer(
+        String url,
+        String discoveryUrl,
+        List<X509Certificate> authorities,
+        Set<String> algorithms) {
+    public OpenIdIssuer {
+        authorities = List.copyOf(authorities);
+        algorithms = Set.copyOf(algorithms);
+    }
+
+    URI discovery() {
+        return URI.create(
+                discoveryUrl.isEmpty()
+                        ? url.replaceFirst("/$", "") + "/.well-known/openid-configuration"
+                        : discoveryUrl);
+    }
+}

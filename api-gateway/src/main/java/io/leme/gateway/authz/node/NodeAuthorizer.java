@@ -1,0 +1,113 @@
+package io.leme.gateway.authz.node;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.authn.User;
+import io.leme.gateway.authz.Action;
+import io.leme.gateway.authz.Authorizer;
+import io.leme.gateway.authz.Decision;
+import io.leme.gateway.authz.Rule;
+import io.leme.gateway.authz.node.NodeGraph.Edge;
+import io.leme.gateway.authz.node.NodeGraph.Vertex;
+import io.leme.gateway.meta.GroupVersionResource;
+import io.leme.gateway.meta.NamespacedName;
+import io.leme.gateway.meta.status.GoText;
+import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.gateway.registry.ResourceInformer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiFunction;
+
+/// Authorizes kubelets, which are the users `system:node:NAME` in the group `system:nodes`.
+///
+/// Threads: any. While the graph is being read for the first time, kubelets wait for a few seconds.
+public final class NodeAuthorizer implements Authorizer, AutoCloseable {
+    private static final String USER_PREFIX = "system:node:";
+    private static final Duration FIRST_READ = Duration.ofSeconds(3);
+
+    private final NodeGraph graph = new NodeGraph();
+    private final List<ResourceInformer> informers = new CopyOnWriteArrayList<>();
+
+    /// Starts to watch the objects from which the graph follows.
+    public void follow(ResourceCatalog catalog) {
+        watch(catalog, "", "pods", NodeEdges::ofPod);
+        watch(catalog, "", "persistentvolumes", NodeEdges::ofPersistentVolume);
+        watch(catalog, "storage.k8s.io", "volumeattachments", NodeEdges::ofAssigned);
+        watch(catalog, "resource.k8s.io", "resourceslices", NodeEdges::ofAssigned);
+    }
+
+    private void watch(
+            ResourceCatalog catalog,
+            String group,
+            String resource,
+            BiFunction<Vertex, JsonNode, Set<Edge>> edges) {
+        informers.add(
+                ResourceInformer.start(
+                        catalog.find(new GroupVersionResource(group, "v1", resource)).orElseThrow(),
+                        new GraphUpdater(graph, resource, edges)));
+    }
+
+    @Override
+    public Decision decide(User user, Action action) {
+        if (!isKubelet(user) || !(action instanceof Action.OnResource asked)) {
+            return new Decision.NoOpinion("");
+        }
+        String node = user.name().substring(USER_PREFIX.length());
+        if (node.isEmpty()) {
+            return new Decision.NoOpinion("unknown node for user " + GoText.quoted(user.name()));
+        }
+        awaitSynced();
+        return new KubeletAction(node, asked, graph).decide();
+    }
+
+    /// An incomplete graph allows less, never more, so the decision is made in any case.
+    private void awaitSynced() {
+        try {
+            for (ResourceInformer each : informers) {
+                if (!each.awaitSynced(FIRST_READ)) {
+                    return;
+                }
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public List<Rule> rules(User user, String namespace) {
+        return List.of();
+    }
+
+    @Override
+    public List<String> rulesErrors(User user) {
+        return isKubelet(user)
+                ? List.of("node authorizer does not support user rule resolution")
+                : List.of();
+    }
+
+    private static boolean isKubelet(User user) {
+        return user.name().startsWith(USER_PREFIX) && user.groups().contains(User.NODES);
+    }
+
+    @Override
+    public void close() {
+        informers.forEach(ResourceInformer::close);
+    }
+
+    private record GraphUpdater(
+            NodeGraph graph, String resource, BiFunction<Vertex, JsonNode, Set<Edge>> edges)
+            implements ResourceInformer.Listener {
+        @Override
+        public void put(NamespacedName name, ObjectNode object) {
+            var source = new Vertex(resource, name.namespace(), name.name());
+            graph.set(source, edges.apply(source, object));
+        }
+
+        @Override
+        public void remove(NamespacedName name) {
+            graph.set(new Vertex(resource, name.namespace(), name.name()), Set.of());
+        }
+    }
+}

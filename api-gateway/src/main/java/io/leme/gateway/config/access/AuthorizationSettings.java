@@ -1,0 +1,22 @@
+package io.leme.gateway.config.access;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/// Where the authorizers are configured.
+public sealed interface AuthorizationSettings {
+    /// By flags.
+    ///
+    /// @param modes in the order in which they are asked
+    /// @param webhook of the mode `Webhook`
+    record ByFlags(List<AuthorizationMode> modes, Optional<WebhookSettings> webhook)
+            implements AuthorizationSettings {
+        public ByFlags {
+            modes = List.copyOf(modes);
+        }
+    }
+
+    /// By an AuthorizationConfiguration.
+    record ByFile(Path file) implements AuthorizationSettings {}
+}

@@ -1,0 +1,65 @@
+package io.leme.gateway.server.access;
+
+import io.leme.gateway.authz.Authorizer;
+import io.leme.gateway.authz.BuiltInRules;
+import io.leme.gateway.authz.PrivilegedGroupAuthorizer;
+import io.leme.gateway.authz.webhook.WebhookAuthorizer;
+import io.leme.gateway.config.access.AuthorizationMode;
+import io.leme.gateway.config.access.AuthorizationSettings;
+import io.leme.gateway.config.access.WebhookSettings;
+import io.leme.gateway.webhook.ReviewCache;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+
+/// The configured authorizers, between the permissions that no configuration has to grant.
+///
+/// @param modes in the order in which they are asked
+public record AuthorizerChain(List<AuthorizationMode> modes, Authorizer authorizer) {
+    /// The authorizers that watch objects, and so outlast a change of the configuration.
+    public record Watching(Authorizer roles, Authorizer nodes) {}
+
+    public AuthorizerChain {
+        modes = List.copyOf(modes);
+    }
+
+    /// @throws AccessFileException if the kubeconfig of the webhook can't be used
+    public static AuthorizerChain of(
+            AuthorizationSettings.ByFlags flags, Watching watching, InstantSource clock) {
+        return of(
+                flags.modes(),
+                flags.webhook().map(each -> webhook(each, clock)).stream().toList(),
+                watching);
+    }
+
+    /// Where webhooks can deny, the built-in rules come after them.
+    ///
+    /// @param webhooks one for each mode `Webhook`
+    static AuthorizerChain of(
+            List<AuthorizationMode> modes, List<Authorizer> webhooks, Watching watching) {
+        Iterator<Authorizer> webhook = webhooks.iterator();
+        List<Authorizer> chain = new ArrayList<>(List.of(PrivilegedGroupAuthorizer.ADMINISTRATORS));
+        for (AuthorizationMode mode : modes) {
+            switch (mode) {
+                case RBAC -> chain.add(watching.roles());
+                case NODE -> chain.add(watching.nodes());
+                case WEBHOOK -> chain.add(webhook.next());
+                case ALWAYS_ALLOW -> chain.add(PrivilegedGroupAuthorizer.ALWAYS_ALLOW);
+                case ALWAYS_DENY -> {}
+            }
+        }
+        chain.add(webhooks.isEmpty() ? 1 : chain.size(), new BuiltInRules());
+        return new AuthorizerChain(modes, Authorizer.anyOf(chain));
+    }
+
+    private static Authorizer webhook(WebhookSettings settings, InstantSource clock) {
+        return new WebhookAuthorizer(
+                WebhookKubeconfig.webhook(settings),
+                new ReviewCache(clock),
+                settings.acceptedTtl(),
+                settings.refusedTtl(),
+                List.of(),
+                false);
+    }
+}

@@ -1,0 +1,160 @@
+package io.leme.gateway.server.access;
+
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.leme.gateway.config.access.WebhookSettings;
+import io.leme.gateway.pki.ClientTls;
+import io.leme.gateway.pki.Identity;
+import io.leme.gateway.pki.PemFiles;
+import io.leme.gateway.pki.PkiException;
+import io.leme.gateway.webhook.ReviewWebhook;
+import io.leme.gateway.webhook.WebhookClient;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+
+/// Creates the client of a webhook from the current context of a kubeconfig. Its cluster is the
+/// webhook, its user is the gateway, and its paths are relative to itself.
+public final class WebhookKubeconfig {
+    private static final long MAX_ANSWER_BYTES = 1 << 20;
+
+    private final Path file;
+    private final ConfigField cluster;
+    private final ConfigField user;
+
+    private WebhookKubeconfig(Path file, ConfigField top) {
+        ConfigField context = named(top, "context", top.at("current-context"));
+        this.file = file;
+        this.cluster = named(top, "cluster", context.at("cluster"));
+        this.user = named(top, "user", context.at("user"));
+    }
+
+    /// The webhook that flags describe.
+    ///
+    /// @throws AccessFileException if its kubeconfig can't be used
+    public static ReviewWebhook webhook(WebhookSettings settings) {
+        return new ReviewWebhook(
+                read(settings.kubeconfig()), settings.version(), ReviewWebhook.MAX_TIMEOUT);
+    }
+
+    static WebhookClient read(Path file) {
+        return new WebhookKubeconfig(file, ConfigField.parse(file, ReloadedFile.read(file)))
+                .client();
+    }
+
+    private static ConfigField named(ConfigField top, String kind, ConfigField name) {
+        for (ConfigField each : top.at(kind + "s").elements()) {
+            if (each.at("name").text().equals(name.text())) {
+                return each.at(kind);
+            }
+        }
+        if (name.hasText()) {
+            name.invalid("there is no such " + kind);
+        }
+        return new ConfigField(kind, MissingNode.getInstance(), top.errors());
+    }
+
+    private WebhookClient client() {
+        Stream.of(
+                        cluster.at("proxy-url"),
+                        cluster.at("tls-server-name"),
+                        user.at("exec"),
+                        user.at("auth-provider"),
+                        user.at("as"))
+                .filter(ConfigField::isPresent)
+                .forEach(each -> each.forbidden("not supported"));
+        String server = cluster.at("server").requiredText();
+        cluster.requireValid(file);
+        try {
+            URI address = URI.create(server);
+            boolean secure = "https".equals(address.getScheme());
+            if (address.getHost() == null || !(secure || "http".equals(address.getScheme()))) {
+                cluster.at("server").invalid("must be an http or https URL");
+            }
+            SSLContext tls = tls();
+            // As in Kubernetes, credentials are sent over TLS only.
+            WebhookClient.AuthorizationHeader authorization = secure ? authorization() : () -> "";
+            cluster.requireValid(file);
+            HttpClient client =
+                    HttpClient.newBuilder()
+                            .sslContext(tls)
+                            .version(
+                                    secure
+                                            ? HttpClient.Version.HTTP_2
+                                            : HttpClient.Version.HTTP_1_1)
+                            .build();
+            return new WebhookClient(client, server, authorization, MAX_ANSWER_BYTES);
+        } catch (GeneralSecurityException
+                | IOException
+                | PkiException
+                | IllegalArgumentException e) {
+            throw new AccessFileException(file, e);
+        }
+    }
+
+    private SSLContext tls() throws GeneralSecurityException, IOException {
+        var authorities = pem(cluster, "certificate-authority", PemFiles::certificates);
+        ConfigField insecure = cluster.at("insecure-skip-tls-verify");
+        if (!insecure.flag(false)) {
+            return ClientTls.trusting(authorities.orElse(List.of()), identity());
+        }
+        if (authorities.isPresent()) {
+            insecure.forbidden("not allowed with a certificate authority");
+        }
+        return ClientTls.trustingAll(identity());
+    }
+
+    private Optional<Identity> identity() {
+        var chain = pem(user, "client-certificate", PemFiles::certificates);
+        var key = pem(user, "client-key", PemFiles::privateKey);
+        Optional<Identity> identity =
+                chain.flatMap(all -> key.map(own -> new Identity(all.getFirst(), own)));
+        if (chain.isPresent() && identity.filter(Identity::isPair).isEmpty()) {
+            user.at("client-key").required("the key of the client certificate");
+        }
+        return identity;
+    }
+
+    /// Reads the field `NAME-data`, or else the file in the field `NAME`.
+    private <T> Optional<T> pem(
+            ConfigField parent, String name, BiFunction<String, String, T> parser) {
+        ConfigField data = parent.at(name + "-data");
+        if (data.hasText()) {
+            byte[] text = Base64.getMimeDecoder().decode(data.text());
+            return Optional.of(parser.apply(data.path(), new String(text, StandardCharsets.UTF_8)));
+        }
+        return path(parent.at(name))
+                .map(each -> parser.apply(each.toString(), ReloadedFile.read(each)));
+    }
+
+    /// A file with a token is read for each call, because such tokens are rotated.
+    private WebhookClient.AuthorizationHeader authorization() {
+        Optional<Path> tokenFile = path(user.at("tokenFile"));
+        if (tokenFile.isPresent()) {
+            if (!Files.isReadable(tokenFile.get())) {
+                user.at("tokenFile").invalid("can't be read");
+            }
+            return () -> "Bearer " + Files.readString(tokenFile.get()).strip();
+        }
+        String token = user.at("token").text().strip();
+        if (!token.isEmpty()) {
+            return () -> "Bearer " + token;
+        }
+        String name = user.at("username").text();
+        byte[] basic = (name + ":" + user.at("password").text()).getBytes(StandardCharsets.UTF_8);
+        return () -> name.isEmpty() ? "" : "Basic " + Base64.getEncoder().encodeToString(basic);
+    }
+
+    private Optional<Path> path(ConfigField field) {
+        return field.hasText() ? Optional.of(file.resolveSibling(field.text())) : Optional.empty();
+    }
+}

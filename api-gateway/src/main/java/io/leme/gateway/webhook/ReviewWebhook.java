@@ -1,0 +1,75 @@
+package io.leme.gateway.webhook;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+
+/// Asks a webhook for the status of token reviews or access reviews. After a temporary failure it
+/// tries again, with the pauses of kube-apiserver.
+///
+/// Thread-safe.
+public final class ReviewWebhook {
+    /// The longest time that a review may take.
+    public static final Duration MAX_TIMEOUT = Duration.ofSeconds(30);
+
+    private static final int MAX_ATTEMPTS = 5;
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
+
+    /// Tokens are reviewed before the limit of concurrent requests applies.
+    private static final int MAX_CALLS = 1024;
+
+    private final Semaphore calls = new Semaphore(MAX_CALLS);
+    private final WebhookClient client;
+    private final String version;
+    private final Duration timeout;
+
+    /// @param version of the reviews, `v1` or `v1beta1`
+    /// @param timeout for all attempts together
+    public ReviewWebhook(WebhookClient client, String version, Duration timeout) {
+        this.client = client;
+        this.version = version;
+        this.timeout = timeout;
+    }
+
+    public String version() {
+        return version;
+    }
+
+    /// Posts a review, and returns the `status` of the answer.
+    public JsonNode status(String group, String kind, ObjectNode spec) throws WebhookCallException {
+        ObjectNode review =
+                spec.objectNode().put("kind", kind).put("apiVersion", group + "/" + version);
+        review.putObject("metadata");
+        review.set("spec", spec);
+        if (!calls.tryAcquire()) {
+            throw new WebhookCallException("too many reviews wait for the webhook");
+        }
+        try {
+            return post(review).path("status");
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            throw new WebhookCallException("context canceled", stopped);
+        } finally {
+            calls.release();
+        }
+    }
+
+    private ObjectNode post(ObjectNode review) throws WebhookCallException, InterruptedException {
+        long start = System.nanoTime();
+        Duration left = timeout;
+        Duration pause = FIRST_PAUSE;
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return client.post(review, "", left);
+            } catch (WebhookCallException failure) {
+                left = timeout.minusNanos(System.nanoTime() - start).minus(pause);
+                if (!failure.isTemporary() || attempt == MAX_ATTEMPTS || !left.isPositive()) {
+                    throw failure;
+                }
+            }
+            Thread.sleep(pause);
+            pause = pause.plus(pause.dividedBy(2));
+        }
+    }
+}
