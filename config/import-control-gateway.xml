@@ -209,6 +209,7 @@
 
   <!-- Controllers change objects through the registry, as clients do. -->
   <subpackage name="controller">
+    <allow pkg="io.leme.gateway.pki"/>
     <allow pkg="com.fasterxml.jackson"/>
     <allow pkg="io.leme.gateway.meta"/>
     <allow pkg="io.leme.gateway.codec"/>

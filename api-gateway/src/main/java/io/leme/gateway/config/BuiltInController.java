@@ -17,6 +17,10 @@ public enum BuiltInController {
     QUOTAS("resourcequota-controller", "resourcequota"),
     /// Fills the rules of aggregated cluster roles.
     GATHERED_ROLES("clusterrole-aggregation-controller", "clusterrole-aggregation"),
+    /// Writes type errors into the status of admission policies.
+    POLICY_STATUS(
+            "validatingadmissionpolicy-status-controller",
+            "validatingadmissionpolicy-status-controller"),
     /// Deletes objects whose owners are gone.
     GARBAGE("garbage-collector-controller", "garbagecollector");
 

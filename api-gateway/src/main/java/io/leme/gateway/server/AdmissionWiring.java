@@ -2,9 +2,7 @@ package io.leme.gateway.server;
 
 import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.admission.AdmissionPlugin;
-import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.ClientRequests;
-import io.leme.gateway.admission.ObjectLookup;
 import io.leme.gateway.admission.certificate.CertificateSubjects;
 import io.leme.gateway.admission.certificate.SignerPermissions;
 import io.leme.gateway.admission.node.NewNodeTaint;
@@ -39,10 +37,7 @@ import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.BuiltInPlugin;
 import io.leme.gateway.controller.NamespaceProvisioner;
 import io.leme.gateway.controller.ResourceQuotaController;
-import io.leme.gateway.meta.GroupVersionKind;
-import io.leme.gateway.meta.GroupVersionResource;
 import io.leme.gateway.registry.CatalogLookup;
-import io.leme.gateway.registry.SubresourceAction;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,31 +90,6 @@ final class AdmissionWiring {
                 new ResourceQuotaAdmission(lookup, lookup, quotas::recount));
         wiring.addForClients(BuiltInPlugin.ALWAYS_DENY, new AlwaysDeny());
         return new AdmissionChain(wiring.plugins);
-    }
-
-    /// Puts the plugin for kubelets before the requests for tokens, which create no object and so
-    /// do not pass the chain.
-    static SubresourceAction tokenRequests(
-            ApiSettings api, ObjectLookup lookup, SubresourceAction requests) {
-        if (!api.admission().contains(BuiltInPlugin.NODE_RESTRICTION)) {
-            return requests;
-        }
-        var restriction = new NodeRestriction(lookup);
-        return (context, account, body, options) -> {
-            restriction.mutate(
-                    new AdmissionRequest(
-                            AdmissionRequest.Operation.CREATE,
-                            new GroupVersionResource("", "v1", "serviceaccounts"),
-                            new GroupVersionKind("authentication.k8s.io", "v1", "TokenRequest"),
-                            account.namespace(),
-                            account.name(),
-                            "token",
-                            body,
-                            null,
-                            context.requester(),
-                            options.dryRun()));
-            return requests.perform(context, account, body, options);
-        };
     }
 
     private void addForPods(RandomGenerator random) {

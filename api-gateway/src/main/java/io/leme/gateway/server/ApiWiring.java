@@ -18,6 +18,7 @@ import io.leme.gateway.controller.KubernetesServiceController;
 import io.leme.gateway.controller.LocalApiServices;
 import io.leme.gateway.controller.NamespaceController;
 import io.leme.gateway.controller.NamespaceControllerSettings;
+import io.leme.gateway.controller.PolicyStatusController;
 import io.leme.gateway.controller.ReadyNodeController;
 import io.leme.gateway.controller.ResourceQuotaController;
 import io.leme.gateway.controller.StorageProtectionController;
@@ -152,7 +153,7 @@ final class ApiWiring implements AutoCloseable {
                         new ResourceDependencies(schemas, admission, Clock.systemUTC(), random),
                         stores,
                         services,
-                        accountActions(settings, lookup, callers));
+                        accountActions(lookup, callers));
         authorization.follow(stored.catalog());
         wait.untilDone(new SystemObjectsBootstrap(stored.catalog())::run);
         var reviews = new Reviews(authorizer, callers.authenticator());
@@ -174,7 +175,7 @@ final class ApiWiring implements AutoCloseable {
                     local.follow(catalog.local());
                 };
         BootstrapRoles roles = authorization.startRoles(settings.controllers(), stored.catalog());
-        startControllers(settings, stored, stores, catalog::local, published, closer);
+        startControllers(settings, stored, stores, catalog, published, closer);
         RemoteServers remote = followRemote(settings, lookup, catalog, closer);
         return new ApiWiring(
                 closer, schemas, catalog, remote, callers, authorizer, store, stores, roles);
@@ -215,9 +216,9 @@ final class ApiWiring implements AutoCloseable {
     }
 
     private static Map<String, SubresourceAction> accountActions(
-            GatewayServer.Settings settings, CatalogLookup lookup, AuthenticationWiring callers) {
+            CatalogLookup lookup, AuthenticationWiring callers) {
         var requests = new TokenRequests(lookup, callers.accounts(), Clock.systemUTC());
-        return Map.of("token", AdmissionWiring.tokenRequests(settings.api(), lookup, requests));
+        return Map.of("token", requests);
     }
 
     private static void publishKubernetesService(
@@ -247,6 +248,9 @@ final class ApiWiring implements AutoCloseable {
                         namespaceChores(settings),
                         NamespaceController.DELETION_DELAY,
                         Clock.systemUTC()));
+        if (enabled.contains(BuiltInController.POLICY_STATUS)) {
+            closer.add(PolicyStatusController.start(catalog, stored.dependencies().schemas()));
+        }
         Consumer<ResourceCatalog> follower = published;
         if (enabled.contains(BuiltInController.GARBAGE)) {
             GarbageCollector collector = GarbageCollector.start(stored.catalog());

@@ -80,12 +80,15 @@ class CommandLinesTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "*|NAMESPACE SERVICE_ACCOUNT ROOT_AUTHORITY QUOTAS GATHERED_ROLES GARBAGE",
+                "*|NAMESPACE SERVICE_ACCOUNT ROOT_AUTHORITY QUOTAS GATHERED_ROLES"
+                        + " POLICY_STATUS GARBAGE",
                 "*,-namespace,-garbagecollector"
-                        + "|SERVICE_ACCOUNT ROOT_AUTHORITY QUOTAS GATHERED_ROLES",
+                        + "|SERVICE_ACCOUNT ROOT_AUTHORITY QUOTAS GATHERED_ROLES"
+                        + " POLICY_STATUS",
                 "resourcequota-controller,namespace|NAMESPACE QUOTAS",
                 "*,-namespace,namespace-controller,-resourcequota"
-                        + "|NAMESPACE SERVICE_ACCOUNT ROOT_AUTHORITY GATHERED_ROLES GARBAGE",
+                        + "|NAMESPACE SERVICE_ACCOUNT ROOT_AUTHORITY GATHERED_ROLES"
+                        + " POLICY_STATUS GARBAGE",
                 "-namespace|''"
             })
     void controllersAreChosenAsInKubeControllerManager(String words, String chosen) {

@@ -3,16 +3,25 @@ package io.leme.gateway.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.admission.AdmissionChain;
+import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.Requester;
+import io.leme.gateway.admission.node.NodeRestriction;
 import io.leme.gateway.config.ApiSettings;
-import io.leme.gateway.config.BuiltInPlugin;
+import io.leme.gateway.meta.GroupVersionResource;
 import io.leme.gateway.meta.option.WriteOptions;
 import io.leme.gateway.registry.CatalogLookup;
 import io.leme.gateway.registry.RequestContext;
+import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.SubresourceAction;
+import io.leme.gateway.registry.generic.ResourceDependencies;
+import io.leme.gateway.registry.kind.BuiltInKinds;
 import io.leme.gateway.registry.kind.EngineFixture;
+import io.leme.gateway.registry.kind.network.ServiceNetwork;
+import java.time.InstantSource;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +34,8 @@ class KubeletTokenTest extends EngineFixture {
             new RequestContext(
                     new Requester("system:node:n1", "", List.of("system:nodes")), _ -> {});
 
+    private final List<AdmissionPlugin> restriction =
+            List.of(new NodeRestriction(new CatalogLookup(() -> catalog)));
     private String ownUid = "";
     private String otherUid = "";
 
@@ -64,7 +75,7 @@ class KubeletTokenTest extends EngineFixture {
         assertRefused(
                 403,
                 "serviceaccounts \"default\" is forbidden: " + why,
-                () -> request(Set.of(BuiltInPlugin.NODE_RESTRICTION), spec));
+                () -> request(restriction, spec));
     }
 
     @Test
@@ -72,33 +83,37 @@ class KubeletTokenTest extends EngineFixture {
         String spec =
                 "{'boundObjectRef':{'apiVersion':'v1','kind':'Pod','name':'own','uid':'OWN'}}";
 
-        assertThat(request(Set.of(BuiltInPlugin.NODE_RESTRICTION), spec).has("issued")).isTrue();
+        assertThat(request(restriction, spec).has("issued")).isTrue();
     }
 
     @Test
     void withoutThePluginEveryTokenIsIssued() {
-        assertThat(request(Set.of(), "{}").has("issued")).isTrue();
+        assertThat(request(List.of(), "{}").has("issued")).isTrue();
     }
 
-    private ObjectNode request(Set<BuiltInPlugin> plugins, String spec) {
-        ApiSettings standard = ApiSettings.STANDARD;
-        var api =
-                new ApiSettings(
-                        standard.advertisedAddress(),
-                        standard.serviceNetwork(),
-                        standard.authorization(),
-                        standard.anonymous(),
-                        plugins,
-                        true,
-                        standard.tokens(),
-                        standard.bootstrapTokens());
+    private ObjectNode request(List<AdmissionPlugin> plugins, String spec) {
         SubresourceAction issue = (_, _, _, _) -> tree("{'issued':true}");
         String body = spec.replace("OWN", ownUid).replace("OTHER", otherUid);
-        return AdmissionWiring.tokenRequests(api, new CatalogLookup(() -> catalog), issue)
-                .perform(
-                        KUBELET,
-                        name("default", "default"),
-                        tree("{'spec':" + body + "}"),
-                        WriteOptions.DEFAULT);
+        var dependencies =
+                new ResourceDependencies(
+                        served.dependencies().schemas(),
+                        new AdmissionChain(plugins),
+                        InstantSource.fixed(NOW),
+                        new Random(7));
+        Resource accounts =
+                BuiltInKinds.serve(
+                                dependencies,
+                                stores,
+                                new ServiceNetwork(ApiSettings.STANDARD.serviceNetwork()),
+                                Map.of("token", issue))
+                        .catalog()
+                        .find(new GroupVersionResource("", "v1", "serviceaccounts"))
+                        .orElseThrow();
+        return accounts.act(
+                KUBELET,
+                name("default", "default"),
+                "token",
+                tree("{'spec':" + body + "}"),
+                WriteOptions.DEFAULT);
     }
 }
