@@ -128,8 +128,7 @@ public final class WebhookClient {
     private HttpResponse<byte[]> send(HttpClient client, HttpRequest request)
             throws IOException, InterruptedException {
         HttpResponse.BodyHandler<byte[]> body =
-                HttpResponse.BodyHandlers.limiting(
-                        HttpResponse.BodyHandlers.ofByteArray(), maxAnswerBytes);
+                BoundedBody.handler(maxAnswerBytes, request.timeout().orElseThrow());
         try {
             return client.send(request, body);
         } catch (HttpTimeoutException | ConnectException settled) {

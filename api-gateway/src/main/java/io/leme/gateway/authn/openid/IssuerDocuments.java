@@ -3,6 +3,7 @@ package io.leme.gateway.authn.openid;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.leme.gateway.pki.ClientTls;
+import io.leme.gateway.webhook.BoundedBody;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.URI;
@@ -45,10 +46,7 @@ record IssuerDocuments(HttpClient client) implements IssuerKeys.Documents {
         HttpRequest request = HttpRequest.newBuilder(address).timeout(TIMEOUT).build();
         try {
             HttpResponse<byte[]> answer =
-                    client.send(
-                            request,
-                            HttpResponse.BodyHandlers.limiting(
-                                    HttpResponse.BodyHandlers.ofByteArray(), MAX_BYTES));
+                    client.send(request, BoundedBody.handler(MAX_BYTES, TIMEOUT));
             if (answer.statusCode() != OK) {
                 throw new IOException(address + " answers with status " + answer.statusCode());
             }
