@@ -4,6 +4,8 @@ import io.leme.gateway.config.access.AuthorizationMode;
 import io.leme.gateway.config.access.AuthorizationSettings;
 import io.leme.gateway.config.access.IdentityProviders;
 import io.leme.gateway.config.access.WebhookSettings;
+import io.leme.gateway.config.option.Option;
+import io.leme.gateway.config.option.OptionValues;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashSet;

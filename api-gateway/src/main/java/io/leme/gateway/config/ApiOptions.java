@@ -4,6 +4,8 @@ import io.leme.gateway.config.ApiSettings.TokenNames;
 import io.leme.gateway.config.access.AnonymousAccess;
 import io.leme.gateway.config.access.AuthorizationMode;
 import io.leme.gateway.config.access.AuthorizationSettings;
+import io.leme.gateway.config.option.Option;
+import io.leme.gateway.config.option.OptionValues;
 import io.leme.gateway.meta.format.IpAddress;
 import io.leme.gateway.meta.format.IpNetwork;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.leme.gateway.config;
 
+import io.leme.gateway.config.option.OptionValues;
 import java.util.ArrayList;
 import java.util.List;
 

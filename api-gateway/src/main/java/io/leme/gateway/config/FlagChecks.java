@@ -1,6 +1,8 @@
 package io.leme.gateway.config;
 
 import io.leme.gateway.config.GatewaySettings.KeyPairFiles;
+import io.leme.gateway.config.option.Option;
+import io.leme.gateway.config.option.OptionValues;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;

@@ -1,6 +1,8 @@
 package io.leme.gateway.config;
 
 import io.leme.gateway.config.GatewaySettings.KeyPairFiles;
+import io.leme.gateway.config.option.Option;
+import io.leme.gateway.config.option.OptionValues;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,8 @@
 package io.leme.gateway.config;
 
+import io.leme.gateway.config.option.Option;
+import io.leme.gateway.config.option.OptionHelpText;
+import io.leme.gateway.config.option.OptionValues;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

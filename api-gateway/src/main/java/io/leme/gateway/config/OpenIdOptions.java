@@ -2,6 +2,8 @@ package io.leme.gateway.config;
 
 import io.leme.gateway.config.access.OpenIdSettings;
 import io.leme.gateway.config.access.OpenIdSettings.ClaimMapping;
+import io.leme.gateway.config.option.Option;
+import io.leme.gateway.config.option.OptionValues;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,8 @@
 package io.leme.gateway.config;
 
 import io.leme.gateway.config.GatewaySettings.StoreAccess;
+import io.leme.gateway.config.option.Option;
+import io.leme.gateway.config.option.OptionValues;
 import java.util.List;
 
 /// The options of `leme gateway` about its store.

@@ -2,6 +2,8 @@ package io.leme.gateway.config;
 
 import io.leme.gateway.config.ApiSettings.TokenNames;
 import io.leme.gateway.config.GatewaySettings.TokenKeyFiles;
+import io.leme.gateway.config.option.Option;
+import io.leme.gateway.config.option.OptionValues;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

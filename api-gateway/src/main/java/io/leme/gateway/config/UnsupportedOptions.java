@@ -1,6 +1,9 @@
 package io.leme.gateway.config;
 
-import io.leme.gateway.config.UnsupportedOption.Treatment;
+import io.leme.gateway.config.option.Option;
+import io.leme.gateway.config.option.OptionValues;
+import io.leme.gateway.config.option.UnsupportedOption;
+import io.leme.gateway.config.option.UnsupportedOption.Treatment;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

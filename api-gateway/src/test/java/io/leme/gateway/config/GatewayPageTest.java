@@ -2,7 +2,9 @@ package io.leme.gateway.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.gateway.config.UnsupportedOption.Treatment;
+import io.leme.gateway.config.option.Option;
+import io.leme.gateway.config.option.UnsupportedOption;
+import io.leme.gateway.config.option.UnsupportedOption.Treatment;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

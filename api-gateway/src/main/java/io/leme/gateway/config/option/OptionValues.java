@@ -1,4 +1,4 @@
-package io.leme.gateway.config;
+package io.leme.gateway.config.option;
 
 import io.leme.gateway.codec.GoDuration;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /// It does not use picocli, as other commands do, because that needs a tenth of the processor time
 /// in which `leme up` starts: it reads annotations by reflection, and its classes are too old for
 /// the JVM's AOT cache.
-final class OptionValues {
+public final class OptionValues {
     private final Map<String, Given> given = new TreeMap<>();
     private final List<String> problems;
     private boolean help;
@@ -29,13 +29,14 @@ final class OptionValues {
     }
 
     /// @param problems receives the problems found
-    static OptionValues parse(List<Option> known, List<String> arguments, List<String> problems) {
+    public static OptionValues parse(
+            List<Option> known, List<String> arguments, List<String> problems) {
         return parse(known, _ -> Optional.empty(), arguments, problems);
     }
 
     /// @param others finds options that are not among the known ones
     /// @param problems receives the problems found
-    static OptionValues parse(
+    public static OptionValues parse(
             List<Option> known,
             Function<String, Optional<Option>> others,
             List<String> arguments,
@@ -77,31 +78,31 @@ final class OptionValues {
     }
 
     /// Whether the help text was requested.
-    boolean isHelp() {
+    public boolean isHelp() {
         return help;
     }
 
-    boolean isGiven(Option option) {
+    public boolean isGiven(Option option) {
         return given.containsKey(option.name());
     }
 
     /// The name of an option for messages: as it was typed.
-    String nameOf(Option option) {
+    public String nameOf(Option option) {
         Given typed = given.get(option.name());
         return typed == null ? option.name() : typed.typedName();
     }
 
     /// The last value, or the default.
-    String text(Option option) {
+    public String text(Option option) {
         return all(option).getLast();
     }
 
     /// Empty if the option was not given.
-    Optional<Path> path(Option option) {
+    public Optional<Path> path(Option option) {
         return Optional.of(text(option)).filter(value -> !value.isEmpty()).map(Path::of);
     }
 
-    int number(Option option) {
+    public int number(Option option) {
         try {
             return Integer.parseInt(text(option));
         } catch (NumberFormatException e) {
@@ -111,7 +112,7 @@ final class OptionValues {
     }
 
     /// A duration as Go writes it, such as `1m30s`.
-    Duration duration(Option option) {
+    public Duration duration(Option option) {
         Optional<Duration> duration = GoDuration.parse(text(option));
         if (duration.isEmpty()) {
             problems.add(nameOf(option) + ": " + text(option) + " is not a duration");
@@ -120,7 +121,7 @@ final class OptionValues {
     }
 
     /// The value of a switch in one of the spellings that Go takes.
-    boolean isOn(Option option) {
+    public boolean isOn(Option option) {
         return switch (text(option)) {
             case "1", "t", "T", "true", "TRUE", "True" -> true;
             case "0", "f", "F", "false", "FALSE", "False" -> false;
@@ -132,7 +133,7 @@ final class OptionValues {
     }
 
     /// All values, each split at its commas.
-    List<String> list(Option option) {
+    public List<String> list(Option option) {
         return all(option).stream()
                 .flatMap(value -> Stream.of(value.split(",", -1)))
                 .filter(value -> !value.isEmpty())
@@ -140,7 +141,7 @@ final class OptionValues {
     }
 
     /// All values of an option that may be repeated, in their order.
-    List<String> all(Option option) {
+    public List<String> all(Option option) {
         Given typed = given.get(option.name());
         return typed == null ? List.of(option.defaultValue()) : typed.values();
     }

@@ -1,9 +1,9 @@
-package io.leme.gateway.config;
+package io.leme.gateway.config.option;
 
 import java.util.List;
 
 /// The output of `--help`.
-final class OptionHelpText {
+public final class OptionHelpText {
     private static final int WIDTH = 80;
     private static final String INDENT = " ".repeat(28);
 
@@ -11,7 +11,7 @@ final class OptionHelpText {
 
     /// @param usage the command with its arguments
     /// @param description whole lines
-    static String of(String usage, String description, List<Option> options) {
+    public static String of(String usage, String description, List<Option> options) {
         StringBuilder text = new StringBuilder("Usage: " + usage + "\n" + description + "\n");
         options.forEach(option -> append(text, "      " + usage(option), help(option)));
         append(text, "  -h, --help", "Print this text.");

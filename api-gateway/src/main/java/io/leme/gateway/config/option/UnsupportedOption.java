@@ -1,4 +1,4 @@
-package io.leme.gateway.config;
+package io.leme.gateway.config.option;
 
 import java.util.List;
 
@@ -8,14 +8,15 @@ import java.util.List;
 /// @param harmless values that ask for what the gateway does anyway
 /// @param treatment what happens for other values
 /// @param reason what the gateway lacks, or does instead
-record UnsupportedOption(Option option, List<String> harmless, Treatment treatment, String reason) {
+public record UnsupportedOption(
+        Option option, List<String> harmless, Treatment treatment, String reason) {
     /// The reaction to a value that asks for something else.
-    enum Treatment {
+    public enum Treatment {
         IGNORE,
         REFUSE
     }
 
-    UnsupportedOption {
+    public UnsupportedOption {
         harmless = List.copyOf(harmless);
     }
 }
