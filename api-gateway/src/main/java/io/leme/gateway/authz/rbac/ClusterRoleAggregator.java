@@ -4,8 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.codec.patch.ObjectPatch;
 import io.leme.gateway.meta.NamespacedName;
+import io.leme.gateway.meta.ObjectMeta;
+import io.leme.gateway.meta.option.FieldValidation;
 import io.leme.gateway.meta.option.WriteOptions;
 import io.leme.gateway.meta.selector.LabelSelector;
 import io.leme.gateway.meta.status.ApiException;
@@ -70,7 +71,7 @@ public final class ClusterRoleAggregator implements AutoCloseable {
                     JsonNode present = role.path("rules");
                     boolean bothEmpty = rules.isEmpty() && present.isEmpty();
                     if (!bothEmpty && !rules.equals(present)) {
-                        write(name, rules);
+                        write(name, ObjectMeta.of(role).uid(), rules);
                     }
                 }
             });
@@ -89,17 +90,24 @@ public final class ClusterRoleAggregator implements AutoCloseable {
             return JsonNodeFactory.instance.arrayNode().addAll(rules);
         }
 
-        private void write(NamespacedName name, ArrayNode rules) {
-            ObjectPatch patch =
-                    current -> {
-                        ObjectNode filled = current.deepCopy();
-                        filled.set("rules", rules.deepCopy());
-                        return filled;
-                    };
+        /// The uid keeps the apply from creating a role that was deleted meanwhile.
+        private void write(NamespacedName name, String uid, ArrayNode rules) {
+            ObjectNode role =
+                    rules.objectNode()
+                            .put("apiVersion", RbacResources.GROUP + "/v1")
+                            .put("kind", "ClusterRole");
+            role.putObject("metadata").put("name", name.name()).put("uid", uid);
+            role.set("rules", rules.deepCopy());
+            var options =
+                    new WriteOptions(
+                            false,
+                            "clusterrole-aggregation-controller",
+                            FieldValidation.WARN,
+                            true);
             try {
-                var _ = roles.patch(RequestContext.GATEWAY, name, "", patch, WriteOptions.DEFAULT);
+                var _ = roles.apply(RequestContext.GATEWAY, name, "", role, options);
             } catch (ApiException failure) {
-                if (!failure.is(StatusReason.NOT_FOUND)) {
+                if (!failure.is(StatusReason.CONFLICT)) {
                     throw failure;
                 }
             }

@@ -148,6 +148,11 @@ class BootstrapRolesTest {
                     'rules':[{'apiGroups':[''],'resources':['things'],'verbs':['create']}]}
                     """);
             eventually(() -> cluster.may(jane, "create", "things", "default"));
+            assertThat(cluster.get("ClusterRole", "admin").findValuesAsText("manager"))
+                    .contains("clusterrole-aggregation-controller");
+
+            cluster.delete("ClusterRole", new NamespacedName("", "system:aggregate-to-view"));
+            eventually(() -> cluster.get("ClusterRole", "view").path("rules").isEmpty());
         }
     }
 
