@@ -52,7 +52,12 @@ public record NegotiatedMediaType(Encoding encoding, Representation representati
     public static NegotiatedMediaType negotiate(
             String acceptHeader, ResponseKind kind, boolean hasProtobuf) {
         List<Encoding> encodings = encodings(kind, hasProtobuf);
-        for (MediaRange range : MediaRange.parse(acceptHeader)) {
+        List<String> offered = encodings.stream().map(Encoding::mediaType).toList();
+        List<MediaRange> ranges = MediaRange.parse(acceptHeader);
+        if (hasProtobuf && ranges.stream().noneMatch(range -> isRouted(range, offered))) {
+            throw RouteErrors.notAcceptable(offered);
+        }
+        for (MediaRange range : ranges) {
             for (Encoding encoding : encodings) {
                 Optional<Representation> form = form(range, kind);
                 boolean fits = form.isPresent() && fits(encoding, form.get());
@@ -61,12 +66,12 @@ public record NegotiatedMediaType(Encoding encoding, Representation representati
                 }
             }
         }
-        List<String> offered = encodings.stream().map(Encoding::mediaType).toList();
-        boolean routed =
-                !hasProtobuf
-                        || MediaRange.parse(acceptHeader).stream()
-                                .anyMatch(range -> offered.stream().anyMatch(range::accepts));
-        throw routed ? ApiErrors.notAcceptable(offered) : RouteErrors.notAcceptable(offered);
+        throw ApiErrors.notAcceptable(offered);
+    }
+
+    /// The router of built-in kinds in kube-apiserver knows no wildcard but `*/*`.
+    private static boolean isRouted(MediaRange range, List<String> offered) {
+        return range.type().equals("*") || offered.contains(range.type() + "/" + range.subtype());
     }
 
     private static List<Encoding> encodings(ResponseKind kind, boolean hasProtobuf) {

@@ -22,7 +22,7 @@ final class ObjectListEncoder {
     /// @param custom whether the items include their kind
     static JsonListSource source(ResourceDefinition definition, ResourceList list, boolean custom) {
         return new JsonListSource(
-                JsonText.compact(head(list)),
+                JsonText.compact(head(list, custom)),
                 custom ? NOTHING_LEFT_OUT : itemHead(definition),
                 list.items());
     }
@@ -42,7 +42,7 @@ final class ObjectListEncoder {
 
     /// @param custom whether the items include their kind
     static ObjectNode tree(ResourceList list, boolean custom) {
-        ObjectNode tree = head(list);
+        ObjectNode tree = head(list, custom);
         ArrayNode items = tree.putArray("items");
         for (ApiObject item : list.items()) {
             ObjectNode copy = item.tree().deepCopy();
@@ -65,10 +65,12 @@ final class ObjectListEncoder {
         return metadata;
     }
 
-    private static ObjectNode head(ResourceList list) {
+    private static ObjectNode head(ResourceList list, boolean custom) {
         ObjectNode head = JsonNodeFactory.instance.objectNode();
         head.put("kind", list.listKind()).put("apiVersion", list.groupVersion().toString());
-        head.set("metadata", metadata(list));
+        ObjectNode metadata = metadata(list);
+        // As in Kubernetes, a list of a custom kind has the token even if it is empty.
+        head.set("metadata", custom ? metadata.put("continue", list.continueToken()) : metadata);
         return head;
     }
 

@@ -80,6 +80,13 @@ class NegotiatedMediaTypeTest {
         assertNotAcceptable(many, ResponseKind.OBJECT);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"application/*", "image/png", "text/*,application/toml"})
+    void builtInKindsNeedATypeThatIsOffered(String header) {
+        assertThatThrownBy(() -> NegotiatedMediaType.negotiate(header, ResponseKind.OBJECT, true))
+                .hasMessageStartingWith("406: Not Acceptable");
+    }
+
     @Test
     void nothingElseIsAcceptable() {
         assertNotAcceptable("application/xml", ResponseKind.OBJECT);
