@@ -6,8 +6,10 @@ import dev.cel.bundle.CelFactory;
 import dev.cel.common.CelOptions;
 import dev.cel.common.CelValidationException;
 import dev.cel.extensions.CelExtensions;
+import dev.cel.extensions.CelListsExtensions;
 import dev.cel.parser.CelStandardMacro;
 import io.leme.gateway.registry.cel.library.FunctionLibrary;
+import java.util.EnumSet;
 import java.util.regex.Pattern;
 
 /// The expression language of Kubernetes: CEL with its extensions and limits.
@@ -47,6 +49,10 @@ public final class CelLanguage {
 
     /// The language without variables.
     public static CelBuilder builder() {
+        // The library has a bounded `lists.range`.
+        CelListsExtensions lists =
+                CelExtensions.lists(
+                        EnumSet.complementOf(EnumSet.of(CelListsExtensions.Function.RANGE)));
         CelBuilder builder =
                 CelFactory.plannerCelBuilder()
                         .setOptions(OPTIONS)
@@ -54,11 +60,13 @@ public final class CelLanguage {
                         .addCompilerLibraries(
                                 CelExtensions.strings(),
                                 CelExtensions.sets(),
+                                lists,
                                 CelExtensions.optional(),
                                 CelExtensions.comprehensions())
                         .addRuntimeLibraries(
                                 CelExtensions.strings(),
                                 CelExtensions.sets(),
+                                lists,
                                 CelExtensions.optional(),
                                 CelExtensions.comprehensions());
         FunctionLibrary.addTo(builder);

@@ -133,6 +133,7 @@ record CallEstimate(long steps, @Nullable SizeEstimate result, @Nullable Entries
                 case "ip", "isIP", "cidr", "isCIDR" -> steps(size(0).traversalCost(TEXT));
                 case "quantity", "isQuantity", "semver", "isSemver" ->
                         steps(size(0).traversalCost(TEXT));
+                case "lists.range" -> range();
                 case "ip.isCanonical" -> steps(size(0).traversalCost(2 * TEXT));
                 case "sets.contains", "sets.intersects" ->
                         steps(SizeEstimate.sum(1, size(0).times(size(1)).max()));
@@ -142,6 +143,15 @@ record CallEstimate(long steps, @Nullable SizeEstimate result, @Nullable Entries
                                         1, size(0).times(size(1)).times(SizeEstimate.of(2)).max()));
                 default -> steps(1);
             };
+        }
+
+        private CallEstimate range() {
+            CelExpr end = call.args().getFirst();
+            SizeEstimate size =
+                    end.getKind() == CelExpr.ExprKind.Kind.CONSTANT
+                            ? SizeEstimate.of(Math.max(0, end.constant().int64Value()))
+                            : SizeEstimate.UNKNOWN;
+            return making(size.max(), size);
         }
 
         /// The cost of `==`, which is fixed for parsed texts. In Kubernetes that of `!=` is not.
@@ -174,6 +184,13 @@ record CallEstimate(long steps, @Nullable SizeEstimate result, @Nullable Entries
                         steps(traversalCost(target, size));
                 case "lowerAscii", "upperAscii", "substring", "trim" ->
                         making(size.traversalCost(TEXT), size);
+                case "slice", "reverse", "flatten" ->
+                        new CallEstimate(size.max(), size, target.entries());
+                case "distinct", "sort" ->
+                        new CallEstimate(
+                                size.times(size).times(SizeEstimate.of(2)).max(),
+                                size,
+                                target.entries());
                 case "replace" -> making(size.traversalCost(2 * TEXT), replaced(size));
                 case "split" ->
                         making(size.traversalCost(2 * TEXT), SizeEstimate.upTo(pieces(size)));

@@ -12,11 +12,16 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BiPredicate;
+import java.util.stream.LongStream;
 
-/// Kubernetes' list library: `isSorted`, `sum`, `min`, `max`, `indexOf`, `lastIndexOf`.
+/// Kubernetes' list library: `isSorted`, `sum`, `min`, `max`, `indexOf`, `lastIndexOf`; and
+/// `lists.range`.
 final class ListFunctions {
     private static final CelType ELEMENT = TypeParamType.create("T");
     private static final CelType LIST = ListType.create(ELEMENT);
+
+    /// The cost limit of an expression; in Kubernetes each element of a range costs one.
+    private static final long MAX_RANGE = 1_000_000;
 
     private ListFunctions() {}
 
@@ -26,6 +31,11 @@ final class ListFunctions {
                 ofList("sum", ELEMENT, ListFunctions::sum),
                 ofList("min", ELEMENT, list -> extreme("min", list, (a, b) -> compare(a, b) < 0)),
                 ofList("max", ELEMENT, list -> extreme("max", list, (a, b) -> compare(a, b) > 0)),
+                LibraryFunction.global(
+                        "lists.range",
+                        new OperandType<>("int", SimpleType.INT, Long.class),
+                        ListType.create(SimpleType.INT),
+                        ListFunctions::range),
                 position("indexOf", List::indexOf),
                 position("lastIndexOf", List::lastIndexOf));
     }
@@ -60,6 +70,13 @@ final class ListFunctions {
                                 List.class,
                                 Object.class,
                                 (list, element) -> (long) function.of(list, element))));
+    }
+
+    private static List<Long> range(long size) {
+        if (size > MAX_RANGE) {
+            throw new CallFailedException("operation cancelled: actual cost limit exceeded");
+        }
+        return LongStream.range(0, size).boxed().toList();
     }
 
     private static boolean isSorted(List<?> list) {
