@@ -26,6 +26,16 @@ public interface AdmissionExpressions {
         Object evaluate(Map<String, Object> variables) throws EvaluationException;
     }
 
+    /// Checks the expressions of a policy or webhook that is written: they may use only what it
+    /// declares, and the type of their result has to be known.
+    interface Scope {
+        /// Adds a variable. If its expression does not compile, it has any type.
+        void declare(String name, String expression);
+
+        /// @throws EvaluationException if it does not compile, or has another type
+        void check(String expression, ResultType type) throws EvaluationException;
+    }
+
     /// An expression does not compile, or its evaluation failed.
     final class EvaluationException extends Exception {
         private static final long serialVersionUID = 1L;
@@ -37,4 +47,6 @@ public interface AdmissionExpressions {
 
     /// @throws EvaluationException if it does not compile, or has another type
     Expression compile(String text, ResultType type) throws EvaluationException;
+
+    Scope scope(boolean hasParameters);
 }

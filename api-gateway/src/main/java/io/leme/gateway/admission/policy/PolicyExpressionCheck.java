@@ -11,6 +11,10 @@ import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.meta.status.FieldError;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Refuses webhook configurations and policies whose expressions don't compile. kube-apiserver does
 /// so when it validates them.
@@ -24,7 +28,13 @@ public final class PolicyExpressionCheck implements AdmissionPlugin {
     }
 
     /// Compiles the expressions of one object.
-    private record Check(AdmissionExpressions language, List<FieldError> errors) {
+    ///
+    /// @param stored expressions that it has already, which may be from a less strict version
+    private record Check(
+            AdmissionExpressions language,
+            AdmissionExpressions.Scope scope,
+            Set<String> stored,
+            List<FieldError> errors) {
         /// @param field of each element that has the expression
         void each(String path, JsonNode list, String field, ResultType type) {
             for (int i = 0; i < list.size(); i++) {
@@ -45,7 +55,13 @@ public final class PolicyExpressionCheck implements AdmissionPlugin {
                 return;
             }
             try {
-                var _ = language.compile(text, type);
+                if (type == ResultType.CONFIGURATION
+                        || type == ResultType.PATCH
+                        || stored.contains(text)) {
+                    var _ = language.compile(text, type);
+                } else {
+                    scope.check(text, type);
+                }
             } catch (EvaluationException wrong) {
                 errors.add(FieldError.invalid(path, text, String.valueOf(wrong.getMessage())));
             }
@@ -60,14 +76,25 @@ public final class PolicyExpressionCheck implements AdmissionPlugin {
                 || !request.subresource().isEmpty()) {
             return;
         }
-        Check check = new Check(language, new ArrayList<>());
+        JsonNode spec = object.path("spec");
+        Check check =
+                new Check(
+                        language,
+                        language.scope(spec.has("paramKind")),
+                        expressions(request.oldObject()),
+                        new ArrayList<>());
         JsonNode webhooks = object.path("webhooks");
         for (int i = 0; i < webhooks.size(); i++) {
             conditions("webhooks[" + i + "].matchConditions", webhooks.get(i), check);
         }
-        JsonNode spec = object.path("spec");
+
         conditions("spec.matchConditions", spec, check);
-        check.each("spec.variables", spec.path("variables"), "expression", ResultType.ANY);
+        JsonNode variables = spec.path("variables");
+        for (int i = 0; i < variables.size(); i++) {
+            String text = variables.get(i).path("expression").asText("");
+            check.one("spec.variables[" + i + "].expression", text, ResultType.ANY);
+            check.scope().declare(variables.get(i).path("name").asText(""), text);
+        }
         JsonNode validations = spec.path("validations");
         check.each("spec.validations", validations, "expression", ResultType.BOOLEAN);
         check.each("spec.validations", validations, "messageExpression", ResultType.TEXT);
@@ -90,5 +117,13 @@ public final class PolicyExpressionCheck implements AdmissionPlugin {
 
     private static void conditions(String path, JsonNode holder, Check check) {
         check.each(path, holder.path("matchConditions"), "expression", ResultType.BOOLEAN);
+    }
+
+    private static Set<String> expressions(@Nullable ObjectNode object) {
+        return object == null
+                ? Set.of()
+                : Stream.of("expression", "messageExpression", "valueExpression")
+                        .flatMap(field -> object.findValuesAsText(field).stream())
+                        .collect(Collectors.toSet());
     }
 }

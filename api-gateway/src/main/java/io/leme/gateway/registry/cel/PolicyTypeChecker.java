@@ -3,13 +3,8 @@ package io.leme.gateway.registry.cel;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.google.common.collect.ImmutableList;
-import dev.cel.bundle.Cel;
-import dev.cel.bundle.CelBuilder;
-import dev.cel.common.CelValidationException;
-import dev.cel.common.types.CelType;
-import dev.cel.common.types.CelTypeProvider;
 import dev.cel.common.types.SimpleType;
+import io.leme.gateway.admission.AdmissionExpressions.EvaluationException;
 import io.leme.gateway.admission.match.RequestRule;
 import io.leme.gateway.codec.schema.ObjectSchema;
 import io.leme.gateway.codec.schema.SchemaCatalog;
@@ -21,12 +16,10 @@ import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.cel.schema.KindTypes;
 import io.leme.gateway.registry.cel.schema.SchemaTypes;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.StringJoiner;
 
 /// Checks the expressions of a `ValidatingAdmissionPolicy` against the schemas of the kinds that it
@@ -36,16 +29,16 @@ public record PolicyTypeChecker(ResourceCatalog catalog, SchemaCatalog schemas) 
 
     /// Returns the `status.typeChecking` for the `spec` of a policy.
     public ObjectNode check(JsonNode spec) {
-        Map<GroupVersionKind, Cel> languages = new LinkedHashMap<>();
+        Map<GroupVersionKind, PolicyScope> scopes = new LinkedHashMap<>();
         for (GroupVersionKind kind : kinds(spec.at("/matchConstraints/resourceRules"))) {
-            schemas.find(kind).ifPresent(schema -> languages.put(kind, language(schema, spec)));
+            schemas.find(kind).ifPresent(schema -> scopes.put(kind, scope(schema, spec)));
         }
         ObjectNode result = JsonNodeFactory.instance.objectNode();
         JsonNode validations = spec.path("validations");
         for (int i = 0; i < validations.size(); i++) {
             for (String field : List.of("expression", "messageExpression")) {
                 String text = validations.get(i).path(field).asText("");
-                String warning = text.isEmpty() ? "" : warning(text, languages);
+                String warning = text.isEmpty() ? "" : warning(text, scopes);
                 if (!warning.isEmpty()) {
                     result.withArrayProperty("expressionWarnings")
                             .addObject()
@@ -77,59 +70,31 @@ public record PolicyTypeChecker(ResourceCatalog catalog, SchemaCatalog schemas) 
                 && rule.resources().contains(resource.resource());
     }
 
-    private Cel language(ObjectSchema kind, JsonNode spec) {
+    private PolicyScope scope(ObjectSchema kind, JsonNode spec) {
         SchemaTypes.Typed object = KindTypes.of(kind);
         Optional<SchemaTypes.Typed> parameters =
                 spec.path("paramKind") instanceof ObjectNode named
                         ? schemas.find(GroupVersionKind.of(named)).map(KindTypes::of)
                         : Optional.empty();
-        ImmutableList.Builder<CelTypeProvider> types = ImmutableList.builder();
-        types.add(RequestTypes.provider(), object.provider());
-        parameters.ifPresent(each -> types.add(each.provider()));
-        CelBuilder builder =
-                RequestExpressions.builder()
-                        .setTypeProvider(new CelTypeProvider.CombinedCelTypeProvider(types.build()))
-                        .addVar("object", object.self())
-                        .addVar("oldObject", object.self())
-                        .addVar(
-                                "params",
-                                parameters.map(SchemaTypes.Typed::self).orElse(SimpleType.DYN))
-                        .addVar("variables", SimpleType.DYN);
-        Set<String> declared = new HashSet<>();
+        var scope =
+                new PolicyScope(
+                        object.self(),
+                        Optional.of(parameters.map(SchemaTypes.Typed::self).orElse(SimpleType.DYN)),
+                        List.of(object.provider(), parameters.orElse(object).provider()));
         for (JsonNode each : spec.path("variables")) {
-            String name = "variables." + each.path("name").asText("");
-            if (declared.add(name)) {
-                builder.addVar(name, type(builder.build(), each.path("expression").asText("")));
-            }
+            scope.declare(each.path("name").asText(""), each.path("expression").asText(""));
         }
-        return builder.build();
+        return scope;
     }
 
-    /// Kubernetes does not warn of errors in variables.
-    private static CelType type(Cel language, String expression) {
-        try {
-            return language.compile(expression).getAst().getResultType();
-        } catch (CelValidationException _) {
-            return SimpleType.DYN;
-        }
-    }
-
-    private static String warning(String expression, Map<GroupVersionKind, Cel> languages) {
+    private static String warning(String expression, Map<GroupVersionKind, PolicyScope> scopes) {
         StringJoiner warning = new StringJoiner("\n");
-        languages.forEach((kind, language) -> {
+        scopes.forEach((kind, scope) -> {
             try {
-                var _ = language.compile(expression).getAst();
-            } catch (CelValidationException wrong) {
-                String problem = CelLanguage.problem(language, expression, wrong);
-                warning.add(
-                        kind.group()
-                                + "/"
-                                + kind.version()
-                                + ", Kind="
-                                + kind.kind()
-                                + ": "
-                                + problem
-                                + "\n");
+                var _ = scope.type(expression);
+            } catch (EvaluationException wrong) {
+                String type = kind.group() + "/" + kind.version() + ", Kind=" + kind.kind();
+                warning.add(type + ": " + wrong.getMessage() + "\n");
             }
         });
         return warning.toString();

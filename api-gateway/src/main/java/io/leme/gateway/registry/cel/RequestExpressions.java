@@ -20,6 +20,7 @@ import io.leme.gateway.registry.cel.library.FunctionLibrary;
 import io.leme.gateway.registry.cel.schema.CelValueToJson;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /// Compiles the expressions of webhooks and policies, whose variables are known at run time only.
@@ -55,6 +56,14 @@ public final class RequestExpressions implements AdmissionExpressions {
     }
 
     @Override
+    public AdmissionExpressions.Scope scope(boolean hasParameters) {
+        return new PolicyScope(
+                SimpleType.DYN,
+                hasParameters ? Optional.of(SimpleType.DYN) : Optional.empty(),
+                List.of());
+    }
+
+    @Override
     public Expression compile(String text, ResultType type) throws EvaluationException {
         try {
             return switch (type) {
@@ -72,7 +81,9 @@ public final class RequestExpressions implements AdmissionExpressions {
     private Compiled compile(Cel cel, String text, ResultType type)
             throws CelValidationException, CelEvaluationException, EvaluationException {
         CelAbstractSyntaxTree tree = cel.compile(text).getAst();
-        requireType(tree.getResultType(), type);
+        if (!tree.getResultType().equals(SimpleType.DYN)) {
+            requireType(tree.getResultType(), type);
+        }
         return new Compiled(cel.createProgram(tree), nanoClock);
     }
 
@@ -92,14 +103,13 @@ public final class RequestExpressions implements AdmissionExpressions {
 
     static void requireType(CelType actual, ResultType required) throws EvaluationException {
         boolean fits =
-                actual.equals(SimpleType.DYN)
-                        || switch (required) {
-                            case BOOLEAN -> actual.equals(SimpleType.BOOL);
-                            case TEXT -> actual.equals(SimpleType.STRING);
-                            case CONFIGURATION -> actual.name().equals(ConfigurationTypes.OBJECT);
-                            case PATCH -> actual.kind() == CelKind.LIST;
-                            case ANY -> true;
-                        };
+                switch (required) {
+                    case BOOLEAN -> actual.equals(SimpleType.BOOL);
+                    case TEXT -> actual.equals(SimpleType.STRING);
+                    case CONFIGURATION -> actual.name().equals(ConfigurationTypes.OBJECT);
+                    case PATCH -> actual.kind() == CelKind.LIST;
+                    case ANY -> true;
+                };
         if (!fits) {
             throw new EvaluationException(
                     "must evaluate to " + name(required) + " but got " + CelTypes.format(actual));

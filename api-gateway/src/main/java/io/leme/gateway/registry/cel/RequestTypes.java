@@ -65,7 +65,12 @@ final class RequestTypes {
         map(property(metadata, "annotations")).put("type", TEXT);
         list(property(metadata, "finalizers"));
         list(property(object(property(namespace, "spec")), "finalizers"));
-        texts(object(property(namespace, "status")), "phase");
+        ObjectNode status = object(property(namespace, "status"));
+        texts(status, "phase");
+        ObjectNode condition =
+                object(property(status, "conditions").put("type", "array").putObject("items"));
+        texts(condition, "type", "status", "reason", "message");
+        property(condition, "lastTransitionTime").put("type", TEXT).put("format", "date-time");
         property(variables, "user").setAll(user);
         accessReview(object(property(variables, "accessReview")));
         return variables;

@@ -3,14 +3,18 @@ package io.leme.gateway.admission.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.leme.gateway.admission.AdmissionExpressions.EvaluationException;
+import io.leme.gateway.admission.AdmissionExpressions.ResultType;
 import io.leme.gateway.admission.AdmissionFixture;
 import io.leme.gateway.admission.OnlyPods;
 import io.leme.gateway.codec.ApiObject;
 import io.leme.gateway.registry.cel.RequestExpressions;
+import java.util.HashMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Admission policies that are evaluated for requests to the resource engine.
 class AdmissionPoliciesTest extends AdmissionFixture {
@@ -180,12 +184,53 @@ class AdmissionPoliciesTest extends AdmissionFixture {
         assertThat(warnings).hasSize(matches ? 1 : 0);
     }
 
+    @Test
+    void variablesHaveTheTypesOfTheirExpressions() {
+        ApiObject policy =
+                create(
+                        "validatingadmissionpolicies",
+                        "{'metadata':{'name':'p'},'spec':{"
+                                + CONFIG_MAPS
+                                + ",'variables':[{'name':'a','expression':'size(object.data)'},"
+                                + "{'name':'b','expression':'variables.a > 1'}],"
+                                + "'validations':[{'expression':'variables.b'}]}}");
+
+        assertThat(policy.meta().generation()).isOne();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "[3, 1, 2].sort() == [1, 2, 3] && [1, 2].sortBy(n, -n) == [2, 1]",
+                "[[1], [1, 2]].flatten().distinct().reverse() == [2, 1]",
+                "lists.range(4).slice(1, 3) == [1, 2]"
+            })
+    void expressionsHaveTheExtensionForLists(String text) throws EvaluationException {
+        assertThat(language.compile(text, ResultType.BOOLEAN).evaluate(new HashMap<>()))
+                .isEqualTo(true);
+    }
+
+    @Test
+    void aRangeIsBounded() throws EvaluationException {
+        var range = language.compile("lists.range(2000000000)", ResultType.ANY);
+
+        assertThatThrownBy(() -> range.evaluate(new HashMap<>()))
+                .hasMessageContaining("cost limit");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             quoteCharacter = '`',
             value = {
                 "validatingadmissionpolicies|'validations':[{'expression':'object.x <=== 3 ('}]"
+                        + "|spec.validations[0].expression",
+                "validatingadmissionpolicies|'validations':[{'expression':'object.immutable'}]"
+                        + "|spec.validations[0].expression",
+                "validatingadmissionpolicies|'validations':[{'expression':'params.x == 1'}]"
+                        + "|spec.validations[0].expression",
+                "validatingadmissionpolicies|'validations':[{'expression':'variables.b'}]"
+                        + ",'variables':[{'name':'a','expression':'true'}]"
                         + "|spec.validations[0].expression",
                 "validatingadmissionpolicies|'validations':[{'expression':'1 + 1'}]"
                         + "|spec.validations[0].expression",

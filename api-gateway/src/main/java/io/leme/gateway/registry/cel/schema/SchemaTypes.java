@@ -75,7 +75,7 @@ public final class SchemaTypes {
     }
 
     /// The structure types of a schema.
-    private record Known(ImmutableMap<String, CelType> all) implements CelTypeProvider {
+    public record Known(ImmutableMap<String, CelType> all) implements CelTypeProvider {
         @Override
         public ImmutableCollection<CelType> types() {
             return all.values();
