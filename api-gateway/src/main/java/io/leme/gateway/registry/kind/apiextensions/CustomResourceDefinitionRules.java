@@ -136,8 +136,7 @@ public record CustomResourceDefinitionRules(InstantSource clock) implements Kind
 
     @Override
     public void validateCreate(ObjectNode definition, List<FieldError> errors) {
-        CustomResourceDefinitionValidation.checkNew(
-                definition, ValidatedField.root(definition, errors));
+        CustomResourceDefinitionValidation.checkNew(ValidatedField.root(definition, errors));
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.leme.gateway.registry.kind.apiextensions;
 
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.meta.ObjectMeta;
 import io.leme.gateway.meta.format.NameRules;
 import io.leme.gateway.registry.custom.DefinitionNames;
 import io.leme.gateway.registry.kind.validation.ValidatedField;
@@ -12,11 +11,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /// Validates the parts of custom resource definitions other than schemas: names, versions, printer
 /// columns, the scale subresource and immutable fields.
 final class CustomResourceDefinitionValidation {
     private static final String APPROVAL = "api-approved.kubernetes.io";
+    private static final Pattern APPROVAL_TEXT =
+            Pattern.compile("unapproved|[a-zA-Z][a-zA-Z0-9+.-]*://[^/?]");
     private static final Set<String> COLUMN_TYPES =
             Set.of("boolean", "date", "integer", "number", "string");
 
@@ -57,7 +59,7 @@ final class CustomResourceDefinitionValidation {
 
     /// A new definition needs a storage version, and in an API group of Kubernetes an approval
     /// annotation.
-    static void checkNew(ObjectNode definition, ValidatedField root) {
+    static void checkNew(ValidatedField root) {
         ValidatedField stored = root.at("status").at("storedVersions");
         if (!stored.isNonEmpty()) {
             stored.invalid(NullNode.instance, "must have at least one stored version");
@@ -66,15 +68,14 @@ final class CustomResourceDefinitionValidation {
         boolean own =
                 List.of("k8s.io", "kubernetes.io").stream()
                         .anyMatch(each -> group.equals(each) || group.endsWith("." + each));
-        if (own && !ObjectMeta.of(definition).annotations().containsKey(APPROVAL)) {
-            root.at("metadata")
-                    .at("annotations")
-                    .key(APPROVAL)
-                    .required(
-                            "protected groups must have approval annotation \""
-                                    + APPROVAL
-                                    + "\", see "
-                                    + "https://github.com/kubernetes/enhancements/pull/1111");
+        ValidatedField approval = root.at("metadata").at("annotations").key(APPROVAL);
+        String rule = "protected groups must have approval annotation \"" + APPROVAL + "\"";
+        String source = ", see https://github.com/kubernetes/enhancements/pull/1111";
+        if (own && !approval.isNonEmpty()) {
+            approval.required(rule + source);
+        } else if (own && !APPROVAL_TEXT.matcher(approval.text()).lookingAt()) {
+            approval.invalid(
+                    rule + " with either a URL or a reason starting with \"unapproved\"" + source);
         }
     }
 

@@ -14,8 +14,7 @@ import java.util.stream.Stream;
 public final class StructuralSchemaValidation {
     private static final List<String> TYPES =
             List.of("array", "boolean", "integer", "number", "object", "string");
-    private static final List<String> SCALARS = List.of("boolean", "integer", "number", "string");
-    private static final List<String> LIST_TYPES = List.of("atomic", "set", "map");
+
     private static final Map<String, String> NOT_SUPPORTED =
             Map.of(
                     "id", "id is not supported",
@@ -38,8 +37,6 @@ public final class StructuralSchemaValidation {
     private static final String PRESERVES = "x-kubernetes-preserve-unknown-fields";
     private static final String EMBEDS = "x-kubernetes-embedded-resource";
     private static final String INT_OR_STRING = "x-kubernetes-int-or-string";
-    private static final String LIST_TYPE = "x-kubernetes-list-type";
-    private static final String LIST_KEYS = "x-kubernetes-list-map-keys";
 
     private StructuralSchemaValidation() {}
 
@@ -62,25 +59,26 @@ public final class StructuralSchemaValidation {
                                     + "metadata is implicitly specified");
         }
         identity(root);
+        junctors(root).forEach(each -> requireDeclared(each, root));
     }
 
     /// @param untyped error text for a missing type
     private static void value(ValidatedField schema, String untyped) {
         supported(schema);
         type(schema, untyped);
-        list(schema);
+        MergeTypeValidation.check(schema);
         boolean intOrString = schema.at(INT_OR_STRING).isTrue();
         for (String kind : List.of("allOf", "anyOf", "oneOf")) {
             List<ValidatedField> conditions = schema.at(kind).elements();
             for (int i = 0; i < conditions.size(); i++) {
                 boolean ofIntOrString = intOrString && isIntOrStringNotation(schema, kind, i);
                 if (!ofIntOrString) {
-                    condition(conditions.get(i), schema);
+                    condition(conditions.get(i));
                 }
             }
         }
         if (schema.at("not").isPresent()) {
-            condition(schema.at("not"), schema);
+            condition(schema.at("not"));
         }
         for (ValidatedField property : schema.at("properties").entries()) {
             value(property, "must not be empty for specified object fields");
@@ -108,10 +106,11 @@ public final class StructuralSchemaValidation {
                                     + "becomes quadratic");
         }
         ValidatedField others = schema.at("additionalProperties");
-        if (others.value().isBoolean() && !others.isTrue()) {
-            others.forbidden("additionalProperties cannot be set to false");
-        } else if (others.isPresent() && schema.at("properties").isNonEmpty()) {
+        if (others.isPresent() && !others.isTrue() && schema.at("properties").isNonEmpty()) {
             others.forbidden("additionalProperties and properties are mutual exclusive");
+        }
+        if (schema.at("items").value().isArray()) {
+            schema.at("items").forbidden("items must be a schema object and not an array");
         }
         ValidatedField preserves = schema.at(PRESERVES);
         if (preserves.isPresent() && !preserves.isTrue()) {
@@ -167,94 +166,44 @@ public final class StructuralSchemaValidation {
         }
     }
 
-    private static void list(ValidatedField schema) {
-        ValidatedField listType = schema.at(LIST_TYPE);
-        ValidatedField keys = schema.at(LIST_KEYS);
-        if (listType.isPresent() && !LIST_TYPES.contains(listType.text())) {
-            listType.notSupported(LIST_TYPES);
-        }
-        if (listType.isPresent() && !schema.at("type").text().equals("array")) {
-            schema.at("type")
-                    .invalid(
-                            schema.at("type").text(),
-                            "must be array if x-kubernetes-list-type is specified");
-        }
-        if (keys.isNonEmpty() && !listType.isPresent()) {
-            listType.required("must be map if x-kubernetes-list-map-keys is non-empty");
-        }
-        if (!listType.text().equals("map")) {
-            return;
-        }
-        ValidatedField items = schema.at("items");
-        if (!keys.isNonEmpty()) {
-            keys.required("must not be empty if x-kubernetes-list-type is map");
-        }
-        if (!items.isPresent()) {
-            items.required("must have a schema if x-kubernetes-list-type is map");
-        } else if (!items.at("type").text().equals("object")) {
-            items.at("type")
-                    .invalid(
-                            items.at("type").text(),
-                            "must be object if parent array's x-kubernetes-list-type is map");
-        } else {
-            keys.elements().forEach(key -> key(items, key));
-        }
-    }
-
-    private static void key(ValidatedField items, ValidatedField key) {
-        ValidatedField property = items.at("properties").key(key.text());
-        if (!property.isPresent()) {
-            key.invalid("entries must all be names of item properties");
-        } else if (!SCALARS.contains(property.at("type").text())) {
-            property.at("type")
-                    .invalid(
-                            property.at("type").text(),
-                            "must be a scalar type if parent array's x-kubernetes-list-type is "
-                                    + "map");
-        }
-        boolean required =
-                items.at("required").elements().stream()
-                        .anyMatch(each -> each.text().equals(key.text()));
-        if (property.isPresent() && !required && !property.at("default").isPresent()) {
-            property.at("default")
-                    .required(
-                            "this property is in x-kubernetes-list-map-keys, so it must have a "
-                                    + "default or be a required property");
-        }
-    }
-
-    /// Validates a part of `allOf`, `anyOf` or `oneOf`, or a `not`: fields that it names have to be
-    /// declared outside too.
-    private static void condition(ValidatedField condition, ValidatedField schema) {
+    /// Validates a part of `allOf`, `anyOf` or `oneOf`, or a `not`.
+    private static void condition(ValidatedField condition) {
         NOT_IN_CONDITIONS.forEach((field, why) -> {
             ValidatedField place = condition.at(field);
             if (place.isPresent() && (!place.value().isBoolean() || place.isTrue())) {
                 place.forbidden(why);
             }
         });
-        for (ValidatedField property : condition.at("properties").entries()) {
-            String name = property.path().substring(condition.path().length() + 12);
-            ValidatedField outside =
-                    schema.at("properties").key(name.substring(0, name.length() - 1));
-            known(property, outside);
-        }
+        condition.at("properties").entries().forEach(StructuralSchemaValidation::condition);
         if (condition.at("items").isPresent()) {
-            known(condition.at("items"), schema.at("items"));
+            condition(condition.at("items"));
         }
-        Stream.of("allOf", "anyOf", "oneOf")
-                .flatMap(each -> condition.at(each).elements().stream())
-                .forEach(each -> condition(each, schema));
-        if (condition.at("not").isPresent()) {
-            condition(condition.at("not"), schema);
-        }
+        junctors(condition).forEach(StructuralSchemaValidation::condition);
     }
 
-    private static void known(ValidatedField condition, ValidatedField outside) {
-        if (outside.isPresent()) {
-            condition(condition, outside);
-        } else {
+    private static Stream<ValidatedField> junctors(ValidatedField schema) {
+        return Stream.concat(
+                Stream.of("allOf", "anyOf", "oneOf")
+                        .flatMap(each -> schema.at(each).elements().stream()),
+                Stream.of(schema.at("not")).filter(ValidatedField::isPresent));
+    }
+
+    /// What a junctor names has to be declared outside too. Kubernetes checks that at the root
+    /// only.
+    private static void requireDeclared(ValidatedField condition, ValidatedField outside) {
+        if (!outside.isPresent()) {
             outside.required("because it is defined in " + condition.path());
+            return;
         }
+        ValidatedField named = condition.at("properties");
+        named.value()
+                .fieldNames()
+                .forEachRemaining(name ->
+                        requireDeclared(named.key(name), outside.at("properties").key(name)));
+        if (condition.at("items").isPresent()) {
+            requireDeclared(condition.at("items"), outside.at("items"));
+        }
+        junctors(condition).forEach(each -> requireDeclared(each, outside));
     }
 
     /// Whether this is the notation of int-or-string values, the only junctor that may declare

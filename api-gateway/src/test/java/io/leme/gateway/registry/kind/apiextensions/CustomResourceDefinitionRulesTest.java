@@ -2,9 +2,11 @@ package io.leme.gateway.registry.kind.apiextensions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.meta.status.FieldError;
+import io.leme.gateway.registry.kind.validation.ValidatedField;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,5 +52,32 @@ class CustomResourceDefinitionRulesTest {
                         assertThat(error.toString())
                                 .startsWith("spec.conversion.webhookClientConfig.url: Invalid")
                                 .endsWith(problem));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "'additionalProperties':true,'properties':{'a':{'type':'string'}}|",
+                "'properties':{'a':{'type':'object','additionalProperties':false}}|",
+                "'properties':{'a':{'type':'object','anyOf':[{'properties':{'b':{}}}]}}|",
+                "'anyOf':[{'properties':{'b':{}}}]|because it is defined in",
+                "'x-kubernetes-map-type':'set'|Unsupported value",
+                "'properties':{'a':{'type':'array','items':[{}]}}|not an array",
+                "'properties':{'a':{'type':'array','x-kubernetes-list-type':'set',"
+                        + "'items':{'type':'object'}}}|must be atomic",
+                "'properties':{'a':{'type':'array','x-kubernetes-list-type':'set',"
+                        + "'items':{'type':'string','nullable':true}}}|cannot be nullable"
+            })
+    void schemasAreStructuralAsInKubernetes(String keywords, String problem) throws Exception {
+        JsonNode schema = JSON.readTree(("{'type':'object'," + keywords + "}").replace('\'', '"'));
+        List<FieldError> errors = new ArrayList<>();
+
+        StructuralSchemaValidation.check(new ValidatedField("schema", schema, errors));
+
+        assertThat(errors)
+                .hasSize(problem == null ? 0 : 1)
+                .allMatch(error -> error.toString().contains(problem));
     }
 }
