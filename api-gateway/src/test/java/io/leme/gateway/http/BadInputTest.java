@@ -241,7 +241,7 @@ class BadInputTest {
             quoteCharacter = '`',
             value = {
                 "json-patch | {} | 400 | error decoding patch",
-                "json-patch | [5] | 422 | rejected our request",
+                "json-patch | [5] | 400 | unmarshal number",
                 "json-patch | [{'op':'add','path':'x','value':1}] | 422 | rejected",
                 "json-patch | [{'op':'add','path':'','value':1}] | 422 | rejected",
                 "json-patch | [{'op':'remove','path':'/nowhere'}] | 422 | rejected",

@@ -2,6 +2,7 @@ package io.leme.gateway.codec.patch;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.JsonText;
 import io.leme.gateway.codec.syntax.JsonSyntax;
@@ -43,6 +44,10 @@ record JsonPatch(List<Operation> operations) implements ObjectPatch {
 
     /// @throws io.leme.gateway.meta.status.ApiException BadRequest, Invalid, RequestEntityTooLarge
     static JsonPatch of(JsonNode tree) {
+        // Go writes a list without operations as null.
+        if (tree.isNull()) {
+            return new JsonPatch(List.of());
+        }
         if (!(tree instanceof ArrayNode list)) {
             throw ApiErrors.badRequest(
                     PatchReader.UNREADABLE + JsonSyntax.wrongType(tree, "[]handlers.jsonPatchOp"));
@@ -129,6 +134,10 @@ record JsonPatch(List<Operation> operations) implements ObjectPatch {
     }
 
     private static Operation operation(JsonNode json) {
+        if (!json.isObject() && !json.isNull()) {
+            throw ApiErrors.badRequest(
+                    PatchReader.UNREADABLE + JsonSyntax.wrongType(json, "handlers.jsonPatchOp"));
+        }
         String name = json.path("op").asText("unknown");
         return switch (name) {
             case "add" -> new Operation.Add(path(json, "path"), value(json));
@@ -149,11 +158,8 @@ record JsonPatch(List<Operation> operations) implements ObjectPatch {
         return JsonPointer.parse(path.asText());
     }
 
+    /// Go clients omit a value that is null.
     private static JsonNode value(JsonNode json) {
-        JsonNode value = json.get("value");
-        if (value == null) {
-            throw ApiErrors.notApplicable();
-        }
-        return value;
+        return json.has("value") ? json.get("value") : NullNode.instance;
     }
 }

@@ -43,8 +43,9 @@ public final class PatchReader {
     public ObjectPatch read(PatchType type, byte[] body, GroupVersionKind kind) {
         return switch (type) {
             case JSON_PATCH -> readJsonPatch(body);
-            case MERGE_PATCH -> new MergePatch(object(body, UNREADABLE));
-            case STRATEGIC_MERGE_PATCH -> new StrategicMergePatch(object(body, ""), schema(kind));
+            case MERGE_PATCH -> mergePatch(parse(body, UNREADABLE));
+            case STRATEGIC_MERGE_PATCH ->
+                    new StrategicMergePatch(object(parse(body, ""), ""), schema(kind));
             case APPLY -> throw new IllegalArgumentException("a configuration is no patch");
         };
     }
@@ -80,8 +81,15 @@ public final class PatchReader {
         }
     }
 
-    private static ObjectNode object(byte[] body, String prefix) {
-        return switch (parse(body, prefix)) {
+    private static MergePatch mergePatch(JsonNode tree) {
+        if (tree.isNull()) {
+            throw ApiErrors.badRequest("Invalid JSON Patch");
+        }
+        return new MergePatch(object(tree, UNREADABLE));
+    }
+
+    private static ObjectNode object(JsonNode tree, String prefix) {
+        return switch (tree) {
             case ObjectNode object -> object;
             case NullNode _ -> MAPPER.createObjectNode();
             case JsonNode other ->

@@ -24,6 +24,9 @@ class JsonPatchTest {
                 "{'op':'add','path':'/a/b/3','value':9}|/a/b|[1,2,3,9]",
                 "{'op':'add','path':'/a/b/-1','value':9}|/a/b|[1,2,3,9]",
                 "{'op':'add','path':'/a','value':{}}|/a|{}",
+                "{'op':'add','path':'/a'}|/a|null",
+                "{'op':'replace','path':'/a'}|/a|null",
+                "{'op':'test','path':'/c'}|/c|null",
                 "{'op':'remove','path':'/a/b/-1'}|/a/b|[1,2]",
                 "{'op':'replace','path':'/a/b/0','value':{'x':1}}|/a/b/0|{'x':1}",
                 "{'op':'replace','path':'/a/b/-3','value':7}|/a/b|[7,2,3]",
@@ -67,7 +70,7 @@ class JsonPatchTest {
     @ValueSource(
             strings = {
                 "{'op':'add','path':'a','value':9}",
-                "{'op':'add','path':'/a'}",
+                "{'op':'move','path':'/a'}",
                 "{'path':'/a'}"
             })
     void whatIsNoOperationIsRejected(String operation) {
