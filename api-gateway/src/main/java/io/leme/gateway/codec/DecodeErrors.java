@@ -6,8 +6,10 @@ import io.leme.gateway.codec.syntax.JsonSyntax;
 import io.leme.gateway.meta.GroupVersionKind;
 import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.meta.status.ApiException;
+import io.leme.gateway.meta.status.FieldError;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.List;
 
 /// The error texts of Kubernetes' decoder.
 final class DecodeErrors {
@@ -76,23 +78,53 @@ final class DecodeErrors {
 
     /// The configuration of a server-side apply is of another kind or version.
     static ApiException notConfiguration(GroupVersionKind actual) {
-        return ApiErrors.badRequest(
-                "invalid object type: %s/%s, Kind=%s"
-                        .formatted(actual.group(), actual.version(), actual.kind()));
+        return ApiErrors.badRequest("invalid object type: " + type(actual));
     }
 
-    /// The configuration of a server-side apply has a field that the kind does not have.
-    static ApiException notDeclared(ObjectNode object, GroupVersionKind kind, String path) {
-        JsonNode metadata = object.path("metadata");
+    /// The configuration of a server-side apply has an unknown field, or one of a wrong type.
+    static ApiException notTyped(ObjectNode object, String problem) {
         return ApiErrors.unknown(
-                ("failed to create typed patch object (%s/%s; %s, Kind=%s): .%s: field not declared"
-                                + " in schema")
-                        .formatted(
-                                metadata.path("namespace").asText(""),
-                                metadata.path("name").asText(""),
-                                kind.group() + "/" + kind.version(),
-                                kind.kind(),
-                                path));
+                "failed to create typed patch object (" + identity(object) + "): " + problem);
+    }
+
+    /// The configuration of a server-side apply has a value that can't be parsed, such as a time.
+    static ApiException notConverted(ObjectNode object, String problem) {
+        return ApiErrors.unknown(
+                "failed to convert new object (%s) to proper version: ".formatted(identity(object))
+                        + "unable to convert unstructured object to %s: %s"
+                                .formatted(type(GroupVersionKind.of(object)), problem));
+    }
+
+    private static String identity(ObjectNode object) {
+        return "%s/%s; %s"
+                .formatted(
+                        object.at("/metadata/namespace").asText(""),
+                        object.at("/metadata/name").asText(""),
+                        type(GroupVersionKind.of(object)));
+    }
+
+    private static String type(GroupVersionKind kind) {
+        return kind.group() + "/" + kind.version() + ", Kind=" + kind.kind();
+    }
+
+    /// The body of a custom kind has another type than the path, or none.
+    static ApiException otherCustomType(ObjectNode object, GroupVersionKind expected, byte[] body) {
+        GroupVersionKind actual = GroupVersionKind.of(object);
+        if (actual.kind().isEmpty()) {
+            return unrecognized(
+                    expected,
+                    "Object 'Kind' is missing in '"
+                            + new String(body, StandardCharsets.UTF_8)
+                            + "'",
+                    body);
+        }
+        if (!actual.groupVersion().equals(expected.groupVersion())) {
+            return otherVersion(actual, expected);
+        }
+        return ApiErrors.invalid(
+                actual.groupKind(),
+                object.at("/metadata/name").asText(""),
+                List.of(FieldError.invalid("kind", actual.kind(), "must be " + expected.kind())));
     }
 
     /// The configuration of a server-side apply can't be read.

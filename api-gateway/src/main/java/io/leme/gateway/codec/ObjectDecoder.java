@@ -61,7 +61,8 @@ public final class ObjectDecoder {
 
     /// Decodes the body of a create or update.
     ///
-    /// @param expected kind of the written resource; replaces an absent `apiVersion` or `kind`
+    /// @param expected kind of the written resource; replaces an absent `apiVersion` or `kind` of a
+    ///   built-in kind
     /// @param validation treatment of unknown and duplicate fields
     /// @throws io.leme.gateway.meta.status.ApiException BadRequest, with the text of Kubernetes'
     ///   decoder
@@ -83,8 +84,8 @@ public final class ObjectDecoder {
     /// kept, because the applier owns every field that it names. For the same reason unknown fields
     /// are refused, whatever the validation.
     ///
-    /// @throws io.leme.gateway.meta.status.ApiException BadRequest, or for an unknown field one
-    ///   with code 500, as in Kubernetes
+    /// @throws io.leme.gateway.meta.status.ApiException BadRequest, or for a wrong field one with
+    ///   code 500, as in Kubernetes
     public DecodedObject decodeConfiguration(
             byte[] body, GroupVersionKind expected, FieldValidation validation) {
         TreeReader.Read read;
@@ -102,7 +103,8 @@ public final class ObjectDecoder {
         try {
             List<String> unknown = prune(object, expected);
             if (!unknown.isEmpty()) {
-                throw DecodeErrors.notDeclared(object, expected, unknown.getFirst());
+                throw DecodeErrors.notTyped(
+                        object, "." + unknown.getFirst() + ": field not declared in schema");
             }
             if (validation == FieldValidation.STRICT && !read.problems().isEmpty()) {
                 throw DecodeErrors.notYaml(
@@ -110,7 +112,10 @@ public final class ObjectDecoder {
             }
             return reported(object, new FieldProblems(read.problems(), List.of()), validation);
         } catch (ObjectMismatchException mismatch) {
-            throw DecodeErrors.cannotBeHandled(mismatch.actual(), expected, mismatch.reason());
+            throw schemas.find(expected)
+                    .flatMap(schema -> ConfigurationTypeCheck.firstProblem(object, schema))
+                    .map(problem -> DecodeErrors.notTyped(object, problem))
+                    .orElseGet(() -> DecodeErrors.notConverted(object, mismatch.reason()));
         }
     }
 
@@ -118,19 +123,25 @@ public final class ObjectDecoder {
             BodyFormat format, byte[] body, GroupVersionKind expected, FieldValidation validation) {
         TreeReader.Read read = readTree(format, body, expected);
         ObjectNode object = asObject(read, expected, body);
-        fillEnvelope(object, expected);
-        requireKind(GroupVersionKind.of(object), expected);
+        if (!GroupVersionKind.of(object).equals(expected)) {
+            if (isCustom(expected)) {
+                throw DecodeErrors.otherCustomType(object, expected, body);
+            }
+            fillEnvelope(object, expected);
+            requireKind(GroupVersionKind.of(object), expected);
+        }
         List<String> unknown = prune(object, expected);
-        boolean inOrder =
-                !unknown.isEmpty()
-                        && format == BodyFormat.JSON
-                        && schemas.find(expected).flatMap(ObjectSchema::openApi).isEmpty();
+        boolean inOrder = !unknown.isEmpty() && format == BodyFormat.JSON && !isCustom(expected);
         return reported(
                 object,
                 inOrder
                         ? inOrder(body, read.problems(), unknown)
                         : FieldProblems.sorted(format, read.problems(), unknown),
                 validation);
+    }
+
+    private boolean isCustom(GroupVersionKind kind) {
+        return schemas.find(kind).flatMap(ObjectSchema::openApi).isPresent();
     }
 
     /// The problems in the order of the text, which is read again if there are both sorts.

@@ -120,7 +120,9 @@ class ObjectDecoderTest {
                                 "Boat",
                                 JsonText.parseAny(schema.getBytes(StandardCharsets.UTF_8)),
                                 metadata)));
-        String text = "{\"metadata\":{\"name\":\"b\",\"labels\":{}},\"crew\":0,\"ports\":[]}";
+        String text =
+                "{\"kind\":\"Boat\",\"apiVersion\":\"a.example/v1\","
+                        + "\"metadata\":{\"name\":\"b\",\"labels\":{}},\"crew\":0,\"ports\":[]}";
 
         ObjectNode read =
                 new ObjectDecoder(kinds)

@@ -1,6 +1,7 @@
 package io.leme.gateway.registry.kind;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.BodyFormat;
@@ -124,8 +125,25 @@ class CustomValuesTest extends EngineFixture {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "'apiVersion':'cases.example/v1'|Object 'Kind' is missing",
+                "'kind':'Value'|the API version in the data () does not match",
+                "'apiVersion':'cases.example/v1','kind':'Other'|must be Value"
+            })
+    void anObjectNamesItsType(String type, String message) {
+        assertThatThrownBy(() -> write(type, "")).hasMessageContaining(message);
+    }
+
     private ObjectNode write(String spec) {
-        String body = "{'metadata':{'name':'a'},'spec':{" + spec + "}}";
+        return write("'apiVersion':'cases.example/v1','kind':'Value'", spec);
+    }
+
+    private ObjectNode write(String type, String spec) {
+        String body = "{" + type + ",'metadata':{'name':'a'},'spec':{" + spec + "}}";
         ObjectNode object =
                 new ObjectDecoder(served.dependencies().schemas())
                         .decode(
