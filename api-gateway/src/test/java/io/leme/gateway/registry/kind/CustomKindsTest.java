@@ -161,10 +161,11 @@ class CustomKindsTest extends EngineFixture {
         eventually(() -> !current.get().equals(before));
     }
 
+    /// Waits for the version, because the last catalog may be that of a change of the status.
     private Resource boats(String version) {
-        return current.get()
-                .find(new GroupVersionResource("a.example", version, "boats"))
-                .orElseThrow();
+        var boats = new GroupVersionResource("a.example", version, "boats");
+        eventually(() -> current.get().find(boats).isPresent());
+        return current.get().find(boats).orElseThrow();
     }
 
     private static void change(Resource resource, NamespacedName name, ObjectPatch change) {
