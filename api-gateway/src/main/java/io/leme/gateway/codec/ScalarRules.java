@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.leme.gateway.codec.SchemaPruning.MistypedException;
 import io.leme.gateway.codec.schema.FieldType;
 import io.leme.gateway.codec.schema.ObjectSchema;
+import io.leme.gateway.codec.syntax.GoTimeError;
 import io.leme.gateway.meta.KubernetesTime;
 import io.leme.gateway.meta.format.Quantity;
 import java.time.Instant;
@@ -125,14 +126,7 @@ final class ScalarRules {
         Optional<Instant> time = KubernetesTime.parse(value.asText());
         if (time.isEmpty()) {
             boolean micro = type == FieldType.Scalar.MICRO_TIME;
-            throw new MistypedException(
-                    "parsing time \""
-                            + value.asText()
-                            + "\" as \"2006-01-02T15:04:05"
-                            + (micro ? ".000000" : "")
-                            + "Z07:00\": cannot parse \""
-                            + value.asText()
-                            + "\" as \"2006\"");
+            throw new MistypedException(GoTimeError.of(value.asText(), micro));
         }
         return TextNode.valueOf(
                 type == FieldType.Scalar.TIME
