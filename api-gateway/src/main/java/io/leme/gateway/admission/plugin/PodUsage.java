@@ -14,7 +14,7 @@ import java.util.TreeSet;
 ///
 /// Containers run at the same time, so their amounts are added. Init containers run one after the
 /// other before them, beside the sidecars started earlier, and count where they need more.
-final class PodUsage {
+public final class PodUsage {
     private static final Set<String> ENDED = Set.of("Succeeded", "Failed");
 
     /// Requests of these resources count under their plain name too.
@@ -64,7 +64,7 @@ final class PodUsage {
     /// The most that the containers of a pod need at a time.
     ///
     /// @param field `requests` or `limits`
-    static Map<String, BigDecimal> ofContainers(JsonNode spec, String field) {
+    public static Map<String, BigDecimal> ofContainers(JsonNode spec, String field) {
         Map<String, BigDecimal> running = new TreeMap<>();
         Map<String, BigDecimal> preparing = new TreeMap<>();
         for (JsonNode container : spec.path("initContainers")) {

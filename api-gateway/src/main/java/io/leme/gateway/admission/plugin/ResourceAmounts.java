@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
 /// Maps from resource names to quantities, as in requests, limits and quotas.
-final class ResourceAmounts {
+public final class ResourceAmounts {
     private static final BigDecimal KIBI = BigDecimal.valueOf(1024);
 
     private ResourceAmounts() {}
@@ -34,7 +34,7 @@ final class ResourceAmounts {
     }
 
     /// Formats an amount with the suffixes, binary or decimal, of another quantity.
-    static String text(BigDecimal amount, String like) {
+    public static String text(BigDecimal amount, String like) {
         String plain = amount.toPlainString();
         return (like.endsWith("i")
                         ? Quantity.canonical(amount.divide(KIBI).toPlainString() + "Ki")

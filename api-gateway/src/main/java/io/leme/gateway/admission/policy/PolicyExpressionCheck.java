@@ -76,13 +76,22 @@ public final class PolicyExpressionCheck implements AdmissionPlugin {
                 || !request.subresource().isEmpty()) {
             return;
         }
+        List<FieldError> errors = errors(object, expressions(request.oldObject()));
+        if (!errors.isEmpty()) {
+            throw ApiErrors.invalid(request.kind().groupKind(), request.name(), errors);
+        }
+    }
+
+    /// The errors in the expressions of a new policy or webhook configuration.
+    public List<FieldError> errors(ObjectNode object) {
+        return errors(object, Set.of());
+    }
+
+    private List<FieldError> errors(ObjectNode object, Set<String> stored) {
         JsonNode spec = object.path("spec");
         Check check =
                 new Check(
-                        language,
-                        language.scope(spec.has("paramKind")),
-                        expressions(request.oldObject()),
-                        new ArrayList<>());
+                        language, language.scope(spec.has("paramKind")), stored, new ArrayList<>());
         JsonNode webhooks = object.path("webhooks");
         for (int i = 0; i < webhooks.size(); i++) {
             conditions("webhooks[" + i + "].matchConditions", webhooks.get(i), check);
@@ -110,9 +119,7 @@ public final class PolicyExpressionCheck implements AdmissionPlugin {
                 "applyConfiguration.expression",
                 ResultType.CONFIGURATION);
         check.each("spec.mutations", mutations, "jsonPatch.expression", ResultType.PATCH);
-        if (!check.errors().isEmpty()) {
-            throw ApiErrors.invalid(request.kind().groupKind(), request.name(), check.errors());
-        }
+        return check.errors();
     }
 
     private static void conditions(String path, JsonNode holder, Check check) {
