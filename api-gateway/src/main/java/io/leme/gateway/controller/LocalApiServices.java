@@ -12,21 +12,21 @@ import io.leme.gateway.meta.status.StatusReason;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.gateway.registry.ResourceInformer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps an `RESOURCEervice` for each group and version that the gateway serves itself, as
+/// Keeps an `APIService` for each group and version that the gateway serves itself, as
 /// kube-apiserver does.
 ///
-/// Threads: one does the work, whenever the served kinds have changed.
+/// Threads: one does the work, whenever the served kinds have changed or an object was deleted.
 public final class LocalApiServices implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LocalApiServices.class);
 
@@ -36,23 +36,50 @@ public final class LocalApiServices implements AutoCloseable {
 
     private static final String MANAGED = "kube-aggregator.kubernetes.io/automanaged";
     private static final String WHILE_SERVED = "true";
-    private static final int FIRST_PRIORITY = 18_000;
-    private static final int STEP = 100;
-    private static final int VERSION_PRIORITY = 15;
-    private static final int CUSTOM_PRIORITY = 1000;
-    private static final int CUSTOM_VERSION_PRIORITY = 100;
+
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final IdempotentCreator ensuring;
     private final List<GroupVersion> builtIn;
-    private final AtomicReference<@Nullable ResourceCatalog> wanted = new AtomicReference<>();
+    private final AtomicBoolean outdated = new AtomicBoolean();
+    private final ResourceInformer deletions;
     private final Thread worker;
+    private volatile ResourceCatalog wanted;
     private volatile boolean closed;
 
     private LocalApiServices(ResourceCatalog served) {
         this.ensuring = new IdempotentCreator(served);
         this.builtIn = List.copyOf(served.groupVersions());
         this.worker = Thread.ofVirtual().name("api-services").unstarted(this::work);
+        this.wanted = served;
+        this.deletions =
+                ResourceInformer.start(ensuring.resource(RESOURCE), new DeletionListener());
+    }
+
+    /// Has deleted objects made again.
+    private final class DeletionListener implements ResourceInformer.Listener {
+        private boolean watching;
+
+        /// An object may have come and gone before the watch began.
+        @Override
+        public void synced() {
+            if (!watching) {
+                watching = true;
+                wake();
+            }
+        }
+
+        @Override
+        public void put(NamespacedName name, ObjectNode object) {
+            // Existing objects are left as they are.
+        }
+
+        @Override
+        public void remove(NamespacedName name) {
+            if (wanted.groupVersions().stream().anyMatch(each -> name(each).equals(name.name()))) {
+                wake();
+            }
+        }
     }
 
     /// @param served the built-in kinds, which all gateways serve
@@ -65,28 +92,33 @@ public final class LocalApiServices implements AutoCloseable {
 
     /// Adapts the objects to what is served from now on.
     public void follow(ResourceCatalog served) {
-        wanted.set(served);
+        wanted = served;
+        wake();
+    }
+
+    private void wake() {
+        outdated.set(true);
         LockSupport.unpark(worker);
     }
 
     @Override
     public void close() {
         closed = true;
+        deletions.close();
         LockSupport.unpark(worker);
     }
 
     private void work() {
         while (!closed) {
-            ResourceCatalog served = wanted.getAndSet(null);
-            if (served == null) {
+            if (!outdated.getAndSet(false)) {
                 LockSupport.park();
                 continue;
             }
             try {
-                reconcile(served);
+                reconcile(wanted);
             } catch (ApiException failure) {
                 LOG.info("Can't write API services yet: {}", failure.status().message());
-                wanted.compareAndSet(null, served);
+                outdated.set(true);
                 LockSupport.parkNanos(PAUSE.toNanos());
             }
         }
@@ -128,19 +160,18 @@ public final class LocalApiServices implements AutoCloseable {
     }
 
     private ObjectNode object(GroupVersion served) {
-        int place = builtIn.indexOf(served);
+
         ObjectNode api =
                 SystemObjectsBootstrap.object(
-                        RESOURCE.groupVersion().toString(), "RESOURCEervice", name(served));
-        api.withObject("/metadata/labels").put(MANAGED, place < 0 ? WHILE_SERVED : "onstart");
+                        RESOURCE.groupVersion().toString(), "APIService", name(served));
+        api.withObject("/metadata/labels")
+                .put(MANAGED, builtIn.contains(served) ? "onstart" : WHILE_SERVED);
         ObjectNode spec = api.putObject("spec").put("version", served.version());
         if (!served.group().isEmpty()) {
             spec.put("group", served.group());
         }
-        spec.put(
-                "groupPriorityMinimum",
-                place < 0 ? CUSTOM_PRIORITY : FIRST_PRIORITY - STEP * place);
-        spec.put("versionPriority", place < 0 ? CUSTOM_VERSION_PRIORITY : VERSION_PRIORITY);
+        spec.put("groupPriorityMinimum", ApiPriorities.ofGroup(served.group()));
+        spec.put("versionPriority", ApiPriorities.ofVersion(served));
         return api;
     }
 

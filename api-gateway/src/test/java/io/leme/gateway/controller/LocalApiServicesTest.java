@@ -3,14 +3,18 @@ package io.leme.gateway.controller;
 import static io.leme.testing.Eventually.assertEventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.gateway.meta.GroupVersionKind;
 import io.leme.gateway.meta.GroupVersionResource;
+import io.leme.gateway.meta.option.ApiDeleteOptions;
 import io.leme.gateway.meta.option.ListOptions;
+import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.kind.EngineFixture;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class LocalApiServicesTest extends EngineFixture {
@@ -42,6 +46,25 @@ class LocalApiServicesTest extends EngineFixture {
         }
         assertThat(apis.get(name("", "v1."), "").tree().at("/status/conditions/0/status").asText())
                 .isEqualTo("True");
+    }
+
+    @Test
+    void deletedApiServicesComeBackWithThePrioritiesOfKubernetes() {
+        Map<String, String> priorities =
+                Map.of("v1.", "18000 1", "v1.apps", "17800 15", "v2.autoscaling", "17500 30");
+        try (var _ = LocalApiServices.start(catalog)) {
+            priorities.forEach((api, expected) -> {
+                assertEventually(() -> assertThat(present()).contains(api));
+                var _ =
+                        apis.delete(
+                                RequestContext.GATEWAY, name("", api), ApiDeleteOptions.DEFAULT);
+                assertEventually(() -> assertThat(present()).contains(api));
+
+                JsonNode spec = apis.get(name("", api), "").tree().path("spec");
+                assertThat(spec.get("groupPriorityMinimum") + " " + spec.get("versionPriority"))
+                        .isEqualTo(expected);
+            });
+        }
     }
 
     private List<String> present() {
