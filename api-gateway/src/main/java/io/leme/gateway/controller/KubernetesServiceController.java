@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.meta.GroupVersionResource;
 import io.leme.gateway.meta.NamespacedName;
+import io.leme.gateway.meta.option.FieldValidation;
 import io.leme.gateway.meta.option.WriteOptions;
 import io.leme.gateway.meta.status.ApiException;
 import io.leme.gateway.meta.status.StatusReason;
@@ -63,7 +64,7 @@ public final class KubernetesServiceController {
 
     /// Failures are only logged, because the gateway works without this service.
     public void publish() {
-        attempt(() -> ensuring.ensure(RANGES, "", range()));
+        attempt(this::publishRange);
         attempt(this::publishService);
         reachable.ifPresent(host -> attempt(() -> publishEndpoint(host)));
     }
@@ -74,6 +75,30 @@ public final class KubernetesServiceController {
         } catch (ApiException failure) {
             LOG.warn("Can't update the service kubernetes: {}", failure.status().message());
         }
+    }
+
+    /// Creates the range, and marks it as ready unless a controller has said something about it.
+    private void publishRange() {
+        ensuring.ensure(RANGES, "", range());
+        Resource ranges = ensuring.resource(RANGES);
+        var name = new NamespacedName("", NAME);
+        ObjectNode stored = ranges.get(name, "").tree();
+        if (!stored.at("/status/conditions").isEmpty()
+                || !stored.path("spec").equals(range().path("spec"))) {
+            return;
+        }
+        ObjectNode ready = range().without("spec");
+        ready.putObject("status")
+                .putArray("conditions")
+                .addObject()
+                .put("type", "Ready")
+                .put("status", "True")
+                .put("message", "Kubernetes default Service CIDR is ready")
+                .set("lastTransitionTime", stored.at("/metadata/creationTimestamp"));
+        var options =
+                new WriteOptions(
+                        false, "kubernetes-service-cidr-controller", FieldValidation.WARN, true);
+        var _ = ranges.apply(RequestContext.GATEWAY, name, "status", ready, options);
     }
 
     private ObjectNode range() {

@@ -38,6 +38,8 @@ class KubernetesServiceControllerTest extends EngineFixture {
         assertThat(resource("", "endpoints").list("default", ListOptions.ALL).items()).isEmpty();
         assertThat(shown("servicecidrs", "kubernetes").at("/spec/cidrs/0").asText())
                 .isEqualTo("10.96.0.0/16");
+        assertThat(shown("servicecidrs", "kubernetes").at("/status/conditions/0/type").asText())
+                .isEqualTo("Ready");
         assertThat(
                         shown("ipaddresses", "10.96.0.1")
                                 .at("/metadata/labels/ipaddress.kubernetes.io~1ip-family")
