@@ -8,6 +8,7 @@ import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.option.WriteOptions;
 import io.leme.gateway.meta.status.ApiException;
 import io.leme.gateway.meta.status.StatusReason;
+import io.leme.gateway.pki.PemFiles;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
@@ -15,13 +16,11 @@ import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateEncodingException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
-import java.util.Base64;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;
@@ -47,7 +46,7 @@ public final class AuthenticationConfigMaps {
     private static final String CLIENT_AUTHORITY = "client-ca-file";
     private static final String PROXY_AUTHORITY = "requestheader-client-ca-file";
     private static final int MAX_ATTEMPTS = 5;
-    private static final int LINE_LENGTH = 64;
+
     private static final GroupVersionResource CONFIG_MAPS =
             new GroupVersionResource("", "v1", "configmaps");
 
@@ -156,20 +155,9 @@ public final class AuthenticationConfigMaps {
         for (Certificate each : all) {
             if (each instanceof X509Certificate authority
                     && authority.getNotAfter().toInstant().isAfter(now)) {
-                text.append(pem(authority));
+                text.append(PemFiles.text(authority));
             }
         }
         return text.toString();
-    }
-
-    private static String pem(X509Certificate certificate) {
-        var encoder = Base64.getMimeEncoder(LINE_LENGTH, new byte[] {'\n'});
-        try {
-            return "-----BEGIN CERTIFICATE-----\n"
-                    + encoder.encodeToString(certificate.getEncoded())
-                    + "\n-----END CERTIFICATE-----\n";
-        } catch (CertificateEncodingException e) {
-            throw new IllegalArgumentException("a certificate that was read can be written", e);
-        }
     }
 }
