@@ -1,8 +1,11 @@
 package io.leme.gateway.server;
 
+import io.leme.gateway.controller.ApiPriorities;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.gateway.registry.computed.PodBindings;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -48,6 +51,11 @@ final class ServedCatalog implements Supplier<ResourceCatalog> {
     private void combine() {
         List<Resource> resources = new ArrayList<>(stored.all());
         resources.addAll(computed);
+        PodBindings.of(stored).ifPresent(resources::add);
+        resources.sort(
+                Comparator.comparing(
+                        each -> each.definition().resource().group(),
+                        ApiPriorities::compareGroups));
         var own = new ResourceCatalog(resources);
         for (Resource each : remote) {
             if (own.of(each.definition().resource().groupVersion()).isEmpty()) {

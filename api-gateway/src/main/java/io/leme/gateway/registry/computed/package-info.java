@@ -1,8 +1,8 @@
-/// Read-only resources whose objects are computed for each request instead of stored, such as
-/// `componentstatuses`.
+/// Resources that store nothing: `componentstatuses`, whose objects are computed for each request,
+/// and `bindings`, which acts on pods.
 ///
-/// Invariants. They support only get, list and watch. A watch sends the present objects and then
-/// nothing until it ends.
+/// Invariants. Computed objects support only get, list and watch. A watch sends the present objects
+/// and then nothing until it ends.
 ///
 /// Called by the wiring of the gateway, which adds these resources to the catalog.
 @NullMarked
