@@ -46,8 +46,8 @@ record RemoteApi(
         return "https://%s.%s.svc:%d".formatted(service.name(), service.namespace(), port);
     }
 
-    /// The URL of the document that lists the resources, which each server has.
-    String discovery() {
-        return root() + "/apis/" + groupVersion;
+    /// The path of the group and version, where each server lists its resources.
+    String path() {
+        return "/apis/" + groupVersion;
     }
 }

@@ -4,18 +4,52 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.meta.GroupVersion;
 import io.leme.gateway.meta.GroupVersionKind;
+import io.leme.gateway.meta.option.ApiDeleteOptions;
+import io.leme.gateway.meta.option.ListOptions;
+import io.leme.gateway.meta.status.ApiErrors;
+import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.ResourceDefinitionBuilder;
+import io.leme.gateway.registry.ResourceList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// A resource of an aggregated API server, as discovery shows it. Requests for it are forwarded
-/// before anybody calls its verbs.
-record RemoteResource(ResourceDefinition definition) implements Resource {
+/// A resource of an aggregated API server, as discovery shows it. Requests of clients are
+/// forwarded; its verbs serve only to empty a namespace, and take no options.
+///
+/// @param openApi `paths` and `definitions` of its group and version in OpenAPI 2; empty if the
+///   server has none; not to be changed
+public record RemoteResource(ResourceDefinition definition, RemoteClient client, ObjectNode openApi)
+        implements Resource {
+    @Override
+    public ResourceList list(String namespace, ListOptions options) {
+        return collection(namespace, options).list();
+    }
+
+    @Override
+    public ResourceList deleteCollection(
+            RequestContext context,
+            String namespace,
+            ListOptions selection,
+            ApiDeleteOptions options) {
+        if (!options.equals(ApiDeleteOptions.BACKGROUND)) {
+            return Resource.super.deleteCollection(context, namespace, selection, options);
+        }
+        return collection(namespace, selection).delete();
+    }
+
+    private RemoteCollection collection(String namespace, ListOptions selection) {
+        if (namespace.isEmpty() || !selection.equals(ListOptions.ALL)) {
+            throw ApiErrors.methodNotSupported(definition.resource().groupResource(), "list");
+        }
+        return new RemoteCollection(client, definition, namespace);
+    }
+
     /// Reads an `APIResourceList`.
-    static List<Resource> read(ObjectNode list, GroupVersion groupVersion) {
+    static List<Resource> read(ObjectNode list, RemoteClient client, ObjectNode openApi) {
+        GroupVersion groupVersion = client.api().groupVersion();
         Map<String, ResourceDefinitionBuilder> found = new LinkedHashMap<>();
         for (JsonNode each : list.path("resources")) {
             String[] name = each.path("name").asText("").split("/", 2);
@@ -33,7 +67,7 @@ record RemoteResource(ResourceDefinition definition) implements Resource {
             }
         }
         return found.values().stream()
-                .<Resource>map(each -> new RemoteResource(each.build()))
+                .<Resource>map(each -> new RemoteResource(each.build(), client, openApi))
                 .toList();
     }
 

@@ -24,19 +24,20 @@ import org.slf4j.LoggerFactory;
 ///
 /// Threads: any.
 public final class RemoteServer implements AutoCloseable {
-    private static final Duration LIMIT = Duration.ofSeconds(5);
+
     private static final Duration WHILE_AVAILABLE = Duration.ofSeconds(30);
     private static final Duration WHILE_MISSING = Duration.ofSeconds(1);
     private static final Duration SHORTEST_CLIENT = Duration.ofMinutes(1);
     private static final Logger LOG = LoggerFactory.getLogger(RemoteServer.class);
-    private static final int OK = 200;
-    private static final int REDIRECTION = 300;
+    private static final int MAX_RESOURCE_LIST_BYTES = 1 << 20;
 
     private final RemoteApi api;
     private final Connector connector;
     private final ServiceCheck service;
     private final Consumer<RemoteServer> checked;
     private final Thread checks;
+    private final RemoteClient requests;
+    private final RemoteOpenApi openApi;
     private volatile Availability availability =
             Availability.missing("NotChecked", "the server has not been asked yet");
     private volatile List<Resource> resources = List.of();
@@ -63,6 +64,8 @@ public final class RemoteServer implements AutoCloseable {
         this.connected = Instant.now();
         this.service = service;
         this.checked = checked;
+        this.requests = new RemoteClient(api, () -> client);
+        this.openApi = new RemoteOpenApi(requests);
         this.checks = Thread.ofVirtual().name("api-" + api.name()).unstarted(this::checkRepeatedly);
     }
 
@@ -107,14 +110,27 @@ public final class RemoteServer implements AutoCloseable {
     private void checkRepeatedly() {
         try {
             while (!closed) {
-                Optional<Availability> fault = service.fault(api);
-                availability = fault.isPresent() ? fault.get() : discover();
-                checked.accept(this);
+                boolean passed = check();
                 renewClient();
-                Thread.sleep(isAvailable() ? WHILE_AVAILABLE : WHILE_MISSING);
+                Thread.sleep(passed ? WHILE_AVAILABLE : WHILE_MISSING);
             }
         } catch (InterruptedException _) {
             // The server is not served any more, or the gateway stops.
+        }
+    }
+
+    /// A check that can't be made, because the store can't be read, leaves the last result.
+    ///
+    /// @return whether the server has answered
+    private boolean check() throws InterruptedException {
+        try {
+            Optional<Availability> fault = service.fault(api);
+            availability = fault.isPresent() ? fault.get() : discover();
+            checked.accept(this);
+            return isAvailable();
+        } catch (RuntimeException failure) {
+            LOG.info("Can't check {} now: {}", api.name(), failure.toString());
+            return false;
         }
     }
 
@@ -132,28 +148,17 @@ public final class RemoteServer implements AutoCloseable {
     }
 
     private Availability discover() throws InterruptedException {
-        HttpRequest request =
-                HttpRequest.newBuilder(URI.create(api.discovery()))
-                        .timeout(LIMIT)
-                        .header("accept", "application/json")
-                        .header("x-remote-user", "system:kube-aggregator")
-                        .header("x-remote-group", "system:masters")
-                        .build();
         try {
             HttpResponse<byte[]> answer =
-                    client.send(request, HttpResponse.BodyHandlers.ofByteArray());
-            if (answer.statusCode() < OK || answer.statusCode() >= REDIRECTION) {
-                return failed("bad status from " + api.discovery() + ": " + answer.statusCode());
-            }
-            ObjectNode list = JsonText.parseStored(answer.body());
-            resources = RemoteResource.read(list, api.groupVersion());
+                    requests.send(requests.request(api.path()), MAX_RESOURCE_LIST_BYTES);
+            ObjectNode list = JsonText.parseStored(RemoteClient.body(answer));
+            resources = RemoteResource.read(list, requests, openApi.refresh());
             return Availability.PASSED;
         } catch (IOException failure) {
-            return failed("failing or missing response from " + api.discovery() + ": " + failure);
+            return Availability.missing(
+                    "FailedDiscoveryCheck",
+                    "failing or missing response from %s%s: %s"
+                            .formatted(api.root(), api.path(), failure.getMessage()));
         }
-    }
-
-    private static Availability failed(String message) {
-        return Availability.missing("FailedDiscoveryCheck", message);
     }
 }

@@ -129,8 +129,9 @@ public final class RemoteServers implements RuleSink, AutoCloseable {
     }
 
     private void checked(RemoteServer server) {
-        report(server.api(), server.availability());
+        // Whoever sees the condition finds the resources in discovery.
         publish();
+        report(server.api(), server.availability());
     }
 
     /// Says in the `APIService` whether its server answers; an unchanged object is not written.

@@ -121,7 +121,8 @@ final class NamespaceReconciler {
         NamespaceConditionUpdater remains = new NamespaceConditionUpdater();
         for (Resource resource : catalogs.get().all()) {
             ResourceDefinition definition = resource.definition();
-            if (definition.namespaced() && definition.verbs().contains("deletecollection")) {
+            if (definition.namespaced()
+                    && definition.verbs().containsAll(List.of("list", "delete"))) {
                 deleteContent(namespace, resource, remains);
             }
         }

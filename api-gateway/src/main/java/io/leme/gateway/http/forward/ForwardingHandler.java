@@ -6,6 +6,7 @@ import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.HttpField;
 import io.leme.gateway.http.Reply;
+import io.leme.gateway.http.request.RequestInfo;
 import io.leme.gateway.meta.GroupVersion;
 import io.leme.gateway.meta.status.ApiErrors;
 import java.io.IOException;
@@ -60,14 +61,16 @@ public final class ForwardingHandler implements Handler {
             return local.handle(exchange);
         }
         Optional<RemoteServer> server =
-                groupVersion(exchange.request().path())
-                        .filter(isLocal.negate())
-                        .flatMap(servers::find);
+                groupVersion(exchange.info()).filter(isLocal.negate()).flatMap(servers::find);
         return server.isPresent() ? forward(exchange, server.get()) : local.handle(exchange);
     }
 
-    private static Optional<GroupVersion> groupVersion(String path) {
-        Matcher parts = PATH.matcher(path);
+    private static Optional<GroupVersion> groupVersion(RequestInfo info) {
+        // As it was authorized: the pattern would miss a path with doubled slashes.
+        if (info instanceof RequestInfo.OfResource resource) {
+            return Optional.of(new GroupVersion(resource.group(), resource.version()));
+        }
+        Matcher parts = PATH.matcher(info.path());
         return parts.matches()
                 ? Optional.of(new GroupVersion(parts.group(1), parts.group(2)))
                 : Optional.empty();

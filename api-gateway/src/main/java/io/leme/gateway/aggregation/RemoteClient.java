@@ -1,0 +1,55 @@
+package io.leme.gateway.aggregation;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+
+/// Sends the gateway's own requests to an aggregated API server. Each response is limited in size,
+/// and in the time until its last byte.
+///
+/// @param clients supplies the client with the current certificates
+record RemoteClient(RemoteApi api, Supplier<HttpClient> clients) {
+    static final int MAX_DOCUMENT_BYTES = 16 << 20;
+
+    private static final int MAX_SECONDS = 5;
+    private static final int SUCCESS = 2;
+
+    /// @param target path and query, encoded
+    HttpRequest.Builder request(String target) {
+        return HttpRequest.newBuilder(URI.create(api.root() + target))
+                .header("accept", "application/json")
+                .header("x-remote-user", "system:kube-aggregator")
+                .header("x-remote-group", "system:masters");
+    }
+
+    HttpResponse<byte[]> send(HttpRequest.Builder request, int maxBytes)
+            throws IOException, InterruptedException {
+        var body =
+                HttpResponse.BodyHandlers.limiting(
+                        HttpResponse.BodyHandlers.ofByteArray(), maxBytes);
+        var answer = clients.get().sendAsync(request.build(), body);
+        try {
+            return answer.get(MAX_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException failure) {
+            throw new IOException(failure.getCause());
+        } catch (TimeoutException late) {
+            throw new IOException("no complete response within " + MAX_SECONDS + " s", late);
+        } finally {
+            answer.cancel(true);
+        }
+    }
+
+    /// The body of a response that reports success.
+    static byte[] body(HttpResponse<byte[]> answer) throws IOException {
+        if (answer.statusCode() / 100 != SUCCESS) {
+            throw new IOException("bad status from " + answer.uri() + ": " + answer.statusCode());
+        }
+        return answer.body();
+    }
+}
