@@ -2,6 +2,7 @@ package io.leme.gateway.registry;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.ApiObject;
+import io.leme.gateway.meta.GroupVersionKind;
 import io.leme.gateway.meta.ObjectMeta;
 import io.leme.gateway.meta.status.ApiException;
 import io.leme.gateway.storage.ObjectWatch;
@@ -43,6 +44,13 @@ public interface VersionConversion {
     /// @param served owned by this method from now on
     default ObjectNode toStored(ObjectNode served) {
         return served;
+    }
+
+    /// The kind as which objects are stored.
+    ///
+    /// @param own the kind of the resource's strategy
+    default GroupVersionKind storedKind(GroupVersionKind own) {
+        return own;
     }
 
     /// Whether [#toServed(ApiObject)] may block, because it calls a webhook.

@@ -75,7 +75,11 @@ final class UnaggregatedDiscovery {
         document.put("groupVersion", groupVersion.toString());
         ArrayNode list = document.putArray("resources");
         for (var resource : catalog.of(groupVersion)) {
-            list.add(resource(resource.definition()));
+            ObjectNode entry = resource(resource.definition());
+            resource.form()
+                    .ifPresent(form ->
+                            entry.put("storageVersionHash", storageVersionHash(form.storedKind())));
+            list.add(entry);
             for (var subresource : resource.definition().subresources()) {
                 list.add(subresource(resource.definition(), subresource));
             }
@@ -117,9 +121,6 @@ final class UnaggregatedDiscovery {
         }
         if (!definition.categories().isEmpty()) {
             definition.categories().forEach(resource.putArray("categories")::add);
-        }
-        if (definition.verbs().contains("list")) {
-            resource.put("storageVersionHash", storageVersionHash(definition.kind()));
         }
         return resource;
     }

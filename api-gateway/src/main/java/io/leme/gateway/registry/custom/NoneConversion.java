@@ -3,6 +3,7 @@ package io.leme.gateway.registry.custom;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.ApiObject;
 import io.leme.gateway.meta.GroupVersion;
+import io.leme.gateway.meta.GroupVersionKind;
 import io.leme.gateway.registry.VersionConversion;
 import io.leme.gateway.storage.ObjectWatch;
 
@@ -11,6 +12,11 @@ import io.leme.gateway.storage.ObjectWatch;
 /// Stored objects may have the name of an earlier storage version.
 record NoneConversion(GroupVersion served, GroupVersion stored) implements VersionConversion {
     private static final String FIELD = "apiVersion";
+
+    @Override
+    public GroupVersionKind storedKind(GroupVersionKind own) {
+        return stored.kind(own.kind());
+    }
 
     @Override
     public ApiObject toServed(ApiObject object) {

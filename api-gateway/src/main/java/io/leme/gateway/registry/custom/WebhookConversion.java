@@ -2,6 +2,8 @@ package io.leme.gateway.registry.custom;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.ApiObject;
+import io.leme.gateway.meta.GroupVersion;
+import io.leme.gateway.meta.GroupVersionKind;
 import io.leme.gateway.registry.VersionConversion;
 import io.leme.gateway.storage.ObjectWatch;
 import java.util.ArrayList;
@@ -16,6 +18,11 @@ import java.util.List;
 record WebhookConversion(ConversionWebhookClient webhook, String served, String stored)
         implements VersionConversion {
     private static final String FIELD = "apiVersion";
+
+    @Override
+    public GroupVersionKind storedKind(GroupVersionKind own) {
+        return GroupVersion.parse(stored).kind(own.kind());
+    }
 
     @Override
     public ApiObject toServed(ApiObject object) {

@@ -150,11 +150,15 @@ public final class StoredResource implements Resource {
 
     @Override
     public Optional<ObjectForm> form() {
+        VersionConversion conversion =
+                resource.ownership().conversion(definition().kind().apiVersion());
         return Optional.of(
                 new ObjectForm(
                         resource.strategy().keyPrefix(),
-                        resource.ownership().conversion(definition().kind().apiVersion()),
-                        resource.strategy()::defaults));
+                        conversion,
+                        resource.strategy()::defaults,
+                        conversion.storedKind(resource.strategy().definition().kind()),
+                        resource.strategy().returnsDeletedObject()));
     }
 
     @Override
