@@ -48,6 +48,8 @@
     <jmh.version>1.37</jmh.version>
     <jspecify.version>1.0.1</jspecify.version>
     <kubernetes-proto.version>27.0.1</kubernetes-proto.version>
+    <!-- Its sources, for the descriptions of the API. No sources of 27.0.1 were found. -->
+    <kubernetes-proto-sources.version>27.0.0</kubernetes-proto-sources.version>
     <logback.version>1.6.8</logback.version>
     <micrometer.version>1.18.0</micrometer.version>
     <!-- One Netty for gRPC and Armeria: both were built against this one. -->

@@ -120,6 +120,13 @@
                   <artifactId>client-java-proto</artifactId>
                 </artifactItem>
                 <artifactItem>
+                  <groupId>io.kubernetes</groupId>
+                  <artifactId>client-java-proto</artifactId>
+                  <version>${kubernetes-proto-sources.version}</version>
+                  <classifier>sources</classifier>
+                  <outputDirectory>${project.build.directory}/kubernetes-sources</outputDirectory>
+                </artifactItem>
+                <artifactItem>
                   <groupId>com.google.protobuf</groupId>
                   <artifactId>protobuf-java</artifactId>
                 </artifactItem>
@@ -161,6 +168,21 @@
                 <argument>${project.basedir}/src/build/java/DescriptorExtraction.java</argument>
                 <argument>${project.build.directory}/generated-kubernetes-classes/client-java-proto.jar</argument>
                 <argument>${project.build.outputDirectory}/io/leme/gateway/codec/schema/kubernetes.descriptors</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>kubernetes-descriptions</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>${project.basedir}/src/build/java/DescriptionExtraction.java</argument>
+                <argument>${project.build.directory}/kubernetes-sources/client-java-proto-sources.jar</argument>
+                <argument>${project.build.outputDirectory}/io/leme/gateway/http/openapi/kubernetes.descriptions</argument>
               </arguments>
             </configuration>
           </execution>

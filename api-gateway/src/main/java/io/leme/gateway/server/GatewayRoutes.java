@@ -8,7 +8,9 @@ import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Routes;
 import io.leme.gateway.http.discovery.DiscoveryHandler;
 import io.leme.gateway.http.discovery.IssuerDiscovery;
+import io.leme.gateway.http.discovery.RootPathsHandler;
 import io.leme.gateway.http.forward.ForwardingHandler;
+import io.leme.gateway.http.openapi.OpenApiDocuments;
 import io.leme.gateway.http.openapi.OpenApiV2Handler;
 import io.leme.gateway.http.openapi.OpenApiV3Handler;
 import io.leme.gateway.http.probe.HealthCheck;
@@ -21,7 +23,9 @@ import io.leme.gateway.meta.status.ApiStatus;
 import io.leme.gateway.meta.status.StatusDetails;
 import io.leme.gateway.meta.status.StatusReason;
 import io.leme.gateway.telemetry.RequestMetrics;
+import java.net.URI;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,41 +74,59 @@ final class GatewayRoutes {
                         api::catalog,
                         (catalog, _) ->
                                 new DiscoveryHandler(
-                                        catalog, "localhost:" + settings.listen().getPort()));
+                                        catalog,
+                                        URI.create(ownUrl(settings)).getAuthority(),
+                                        writer));
 
         Map<String, Handler> others = probes(checks.liveness(), checks);
         others.put("/api", discovery);
         others.put("/apis", discovery);
+        var documents = new OpenApiDocuments(schemas, VersionHandler.VERSION);
         others.put(
                 "/openapi/v3",
                 new CatalogHandler<OpenApiV3Handler>(
                         api::catalog,
-                        (catalog, previous) ->
-                                new OpenApiV3Handler(
-                                        catalog, schemas, VersionHandler.VERSION, previous)));
+                        (catalog, previous) -> new OpenApiV3Handler(catalog, documents, previous)));
         others.put(
                 "/openapi/v2",
                 new CatalogHandler<OpenApiV2Handler>(
-                        api::catalog,
-                        (catalog, _) ->
-                                new OpenApiV2Handler(catalog, schemas, VersionHandler.VERSION)));
+                        api::catalog, (catalog, _) -> new OpenApiV2Handler(catalog, documents)));
         others.put("/metrics", new MetricsHandler(metrics));
         others.putAll(IssuerDiscovery.handlers(api.serviceAccountTokens(), keysUri(settings)));
+        List<String> paths = paths(others);
+        others.put(
+                "/",
+                new CatalogHandler<RootPathsHandler>(
+                        api::catalog, (catalog, _) -> new RootPathsHandler(catalog, paths)));
         return new ForwardingHandler(api.remote(), api::isLocal, new Routes(resources, others));
+    }
+
+    /// The roots of the handlers, and the single health checks below them.
+    private static List<String> paths(Map<String, Handler> handlers) {
+        List<String> paths = new ArrayList<>(handlers.keySet());
+        for (Handler each : handlers.values()) {
+            if (each instanceof HealthHandler probe) {
+                paths.addAll(probe.checkPaths());
+            }
+        }
+        return paths;
     }
 
     /// Where others get the public keys of service account tokens.
     private static String keysUri(GatewayServer.Settings settings) {
+        return settings.api()
+                .tokens()
+                .keysUri()
+                .orElseGet(() -> ownUrl(settings) + IssuerDiscovery.KEYS_PATH);
+    }
+
+    /// Where others reach this gateway.
+    private static String ownUrl(GatewayServer.Settings settings) {
         String host =
                 AdvertisedAddress.address(
                                 settings.api().advertisedAddress(), settings.listen().getAddress())
                         .orElse("localhost");
-        return settings.api()
-                .tokens()
-                .keysUri()
-                .orElseGet(() ->
-                        AdvertisedAddress.url(host, settings.listen().getPort())
-                                + IssuerDiscovery.KEYS_PATH);
+        return AdvertisedAddress.url(host, settings.listen().getPort());
     }
 
     /// Version and health, which need no authentication.

@@ -88,7 +88,7 @@ class KubectlTest extends KubectlAndGateway {
     void explainSaysWhatFieldsMean() throws Exception {
         assertThat(run("explain configmap.data"))
                 .contains("KIND:       ConfigMap", "VERSION:    v1", "FIELD: data <map[string]")
-                .contains("Text by key.");
+                .contains("the configuration data");
         assertThat(run("explain lease --recursive"))
                 .contains("holderIdentity\t<string>", "renewTime\t<string>");
         assertThat(run("explain configmap.data --output=plaintext-openapiv2"))

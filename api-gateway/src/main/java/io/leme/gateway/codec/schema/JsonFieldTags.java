@@ -9,26 +9,33 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The properties of JSON fields that protobuf descriptors lack, read from the table
 /// `json-facts.txt` beside this class; the head of the table explains its syntax. Most of them are
 /// struct tags and markers in the Go sources.
-final class JsonFieldTags {
+public final class JsonFieldTags {
     private static final String TABLE = "json-facts.txt";
 
     /// The tags of one field, as written in the table.
-    record Field(List<String> words) {
+    public record Field(List<String> words) {
         private static final Field PLAIN = new Field(List.of());
 
-        boolean has(String word) {
+        public boolean has(String word) {
             return words.contains(word);
         }
 
-        Optional<String> valueOf(String word) {
-            return words.stream()
-                    .filter(each -> each.startsWith(word + "="))
-                    .map(each -> each.substring(word.length() + 1))
-                    .findFirst();
+        public Optional<String> valueOf(String word) {
+            for (String each : words) {
+                if (each.startsWith(word) && each.startsWith("=", word.length())) {
+                    return Optional.of(each.substring(word.length() + 1));
+                }
+            }
+            return Optional.empty();
+        }
+
+        private Field and(Field other) {
+            return new Field(Stream.concat(words.stream(), other.words.stream()).toList());
         }
     }
 
@@ -37,11 +44,20 @@ final class JsonFieldTags {
     private JsonFieldTags() {}
 
     static JsonFieldTags load() {
-        try (InputStream in = JsonFieldTags.class.getResourceAsStream(TABLE)) {
+        return parse(read(TABLE));
+    }
+
+    /// With the facts of `openapi-facts.txt`, which no request for objects needs.
+    public static JsonFieldTags loadForOpenApi() {
+        return parse(read(TABLE) + read("openapi-facts.txt"));
+    }
+
+    private static String read(String table) {
+        try (InputStream in = JsonFieldTags.class.getResourceAsStream(table)) {
             if (in == null) {
-                throw new IllegalStateException("not built: " + TABLE);
+                throw new IllegalStateException("not built: " + table);
             }
-            return parse(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
@@ -56,15 +72,16 @@ final class JsonFieldTags {
                 continue;
             }
             List<String> words = Arrays.asList(line.strip().split(" ", -1));
-            facts.fields.put(
+            facts.fields.merge(
                     message + "." + words.getFirst(),
-                    new Field(List.copyOf(words.subList(1, words.size()))));
+                    new Field(List.copyOf(words.subList(1, words.size()))),
+                    Field::and);
         }
         return facts;
     }
 
     /// @param fullName of the protobuf field, including its message
-    Field of(String fullName) {
+    public Field of(String fullName) {
         return fields.getOrDefault(fullName, Field.PLAIN);
     }
 }

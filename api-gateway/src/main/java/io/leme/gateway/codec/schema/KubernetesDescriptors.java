@@ -12,10 +12,15 @@ import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// The protobuf messages of the Kubernetes API, from the descriptor set that the build extracts.
 final class KubernetesDescriptors {
     private static final String RESOURCE = "kubernetes.descriptors";
+
+    /// The kinds of discovery, which have the version `v1` and their messages in `meta.k8s.io`.
+    private static final Set<String> UNVERSIONED =
+            Set.of("APIVersions", "APIGroupList", "APIGroup", "APIResourceList");
 
     private final Map<String, Descriptor> messages = new HashMap<>();
 
@@ -42,7 +47,9 @@ final class KubernetesDescriptors {
         if (!isOfKubernetes(kind.group())) {
             return Optional.empty();
         }
-        String name = packageOf(kind.group()) + "." + kind.version() + "." + kind.kind();
+        boolean unversioned = kind.group().isEmpty() && UNVERSIONED.contains(kind.kind());
+        String group = unversioned ? "meta.k8s.io" : kind.group();
+        String name = packageOf(group) + "." + kind.version() + "." + kind.kind();
         return Optional.ofNullable(messages.get(name));
     }
 

@@ -51,20 +51,6 @@ public final class MessageSchema implements ObjectSchema {
         return schemas.isAtomic(message);
     }
 
-    @Override
-    public List<String> required() {
-        List<String> required = new ArrayList<>();
-        for (WireField field : wireFields()) {
-            if (field.inline()
-                    && field.schema().type() instanceof FieldType.Structure(ObjectSchema inner)) {
-                required.addAll(inner.required());
-            } else if (schemas.facts(field.descriptor()).has("required")) {
-                required.add(field.schema().name());
-            }
-        }
-        return required;
-    }
-
     public Descriptor descriptor() {
         return message;
     }

@@ -1,7 +1,6 @@
 package io.leme.gateway.codec.schema;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -14,12 +13,6 @@ public interface ObjectSchema {
     /// In the order of the protobuf definition, with the fields of inlined messages among those of
     /// their owner.
     Map<String, FieldSchema> fields();
-
-    /// The JSON names of the fields that an object can't lack. Documents name them; whether an
-    /// object is valid is decided by the rules of its kind.
-    default List<String> required() {
-        return List.of();
-    }
 
     /// Whether server-side apply treats the structure as one value with a single owner.
     default boolean isAtomic() {

@@ -1,16 +1,18 @@
 package io.leme.gateway.http.discovery;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.codec.BodyFormat;
 import io.leme.gateway.codec.JsonText;
+import io.leme.gateway.codec.ProtobufWriter;
 import io.leme.gateway.http.ETagDocument;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.NotFoundPage;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.request.MediaRange;
+import io.leme.gateway.http.resource.Yaml;
 import io.leme.gateway.meta.GroupVersion;
 import io.leme.gateway.meta.status.ApiErrors;
-import io.leme.gateway.meta.status.StatusReason;
 import io.leme.gateway.registry.ResourceCatalog;
 import java.util.HashMap;
 import java.util.List;
@@ -22,15 +24,24 @@ import java.util.Map;
 /// and accept the unaggregated ones as a fallback; the content type of the response tells them
 /// which one they got.
 public final class DiscoveryHandler implements Handler {
-    private static final String JSON = "application/json";
+    private static final String JSON = BodyFormat.JSON.mediaType();
+    private static final String YAML = BodyFormat.YAML.mediaType();
+    private static final String PROTOBUF = BodyFormat.PROTOBUF.mediaType();
     private static final String GROUP = "apidiscovery.k8s.io";
     private static final String KIND = "APIGroupDiscoveryList";
     private static final List<String> AGGREGATED_VERSIONS = List.of("v2", "v2beta1");
 
     private final Map<String, ETagDocument> documents = new HashMap<>();
 
+    /// The unaggregated documents by path, for the rare requests for another format than JSON.
+    private final Map<String, ObjectNode> trees = new HashMap<>();
+
+    private final ProtobufWriter protobuf;
+
     /// @param serverAddress address of this server for clients, `host:port`
-    public DiscoveryHandler(ResourceCatalog catalog, String serverAddress) {
+    public DiscoveryHandler(
+            ResourceCatalog catalog, String serverAddress, ProtobufWriter protobuf) {
+        this.protobuf = protobuf;
         var plain = new UnaggregatedDiscovery(catalog);
         add("/api", plain.coreVersions(serverAddress));
         add("/apis", plain.groupList());
@@ -50,7 +61,8 @@ public final class DiscoveryHandler implements Handler {
     @Override
     public Reply handle(Exchange exchange) {
         String path = withoutTrailingSlash(exchange.request().path());
-        if (!documents.containsKey(path)) {
+        ObjectNode tree = trees.get(path);
+        if (tree == null) {
             return NotFoundPage.reply();
         }
 
@@ -59,10 +71,15 @@ public final class DiscoveryHandler implements Handler {
             if (document != null && range.accepts(JSON)) {
                 return document.reply(exchange);
             }
+            if (dialect(range).isEmpty() && range.accepts(YAML)) {
+                return new ETagDocument(YAML, Yaml.text(tree)).reply(exchange);
+            }
+            if (dialect(range).isEmpty() && range.accepts(PROTOBUF)) {
+                byte[] message = protobuf.write(tree.deepCopy().put("apiVersion", "v1"));
+                return new ETagDocument(PROTOBUF, message).reply(exchange);
+            }
         }
-        throw ApiErrors.of(
-                StatusReason.NOT_ACCEPTABLE,
-                "only the following media types are accepted: " + JSON);
+        throw ApiErrors.notAcceptable(List.of(JSON, YAML, PROTOBUF));
     }
 
     /// The suffix of the document's key for the format that a media range asks for.
@@ -76,6 +93,7 @@ public final class DiscoveryHandler implements Handler {
     }
 
     private void add(String path, ObjectNode document) {
+        trees.put(path, document);
         documents.put(path, new ETagDocument(JSON, JsonText.compact(document)));
     }
 

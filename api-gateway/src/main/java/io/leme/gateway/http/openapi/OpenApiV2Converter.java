@@ -66,8 +66,24 @@ final class OpenApiV2Converter {
         if (open) {
             plain.remove(SHAPE);
         }
-        if (plain.path("format").asText("").equals("int-or-string")) {
+        if (open && schema.has(SchemaComponents.KINDS)) {
+            plain.put("type", "object");
+        }
+        // Quantities and `IntOrString`: clients accept numbers where a string is expected.
+        if (!open && !schema.has("type") && schema.has("oneOf")) {
             plain.put("type", "string");
+        }
+        // Clients take a field that is null for a missing one.
+        JsonNode required = plain.remove("required");
+        if (required != null && !schema.at("/additionalProperties/nullable").asBoolean(false)) {
+            for (JsonNode field : required) {
+                if (!schema.path("properties")
+                        .path(field.asText(""))
+                        .path("nullable")
+                        .asBoolean(false)) {
+                    plain.withArrayProperty("required").add(field);
+                }
+            }
         }
     }
 
@@ -89,24 +105,30 @@ final class OpenApiV2Converter {
         operation.properties().forEach(each -> plain.set(each.getKey(), each.getValue()));
         ArrayNode parameters = parameters(operation.path("parameters"));
         plain.set("parameters", parameters);
-        ArrayNode consumes = plain.putArray("consumes");
-        JsonNode bodies = operation.path("requestBody").path("content");
-        bodies.fieldNames().forEachRemaining(consumes::add);
-        if (bodies.isEmpty()) {
-            consumes.add("*/*");
-        } else {
-            ObjectNode body = parameters.addObject();
-            body.put("in", "body").put("name", "body").put("required", true);
-            body.set("schema", schema(bodies.iterator().next().path("schema")));
-        }
         plain.remove("requestBody");
-        plain.putArray("produces").add("application/json").add("application/yaml");
+        ArrayNode produces = plain.putArray("produces");
+        JsonNode answers = operation.at("/responses/200/content");
+        answers.fieldNames().forEachRemaining(produces::add);
+
+        JsonNode request = operation.path("requestBody");
+        if (!request.isMissingNode()) {
+            request.path("content").fieldNames().forEachRemaining(plain.putArray("consumes")::add);
+            ObjectNode body = parameters.insertObject(0).put("in", "body").put("name", "body");
+            body.put("required", request.path("required").asBoolean(false));
+            body.set("schema", schema(request.findPath("schema")));
+        } else if (operation.has("x-kubernetes-action")) {
+            plain.putArray("consumes").add("*/*");
+        } else if (answers.findPath("schema").has(REFERENCE)) {
+            plain.set("consumes", produces);
+        }
+
         ObjectNode responses = plain.putObject("responses");
         for (Map.Entry<String, JsonNode> each : operation.path("responses").properties()) {
-            JsonNode answer = each.getValue().at("/content/application~1json/schema");
             ObjectNode response = responses.putObject(each.getKey());
             response.set("description", each.getValue().path("description"));
-            response.set("schema", schema(answer));
+            if (each.getValue().has("content")) {
+                response.set("schema", schema(each.getValue().findPath("schema")));
+            }
         }
         return plain;
     }

@@ -1,43 +1,55 @@
 package io.leme.gateway.http.openapi;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Properties;
 
-/// Descriptions of kinds (`ConfigMap`) and fields (`ConfigMap.data`), from a file beside this
-/// class.
+/// Descriptions of messages, fields and parameters. The build takes most of them out of the Java
+/// client of Kubernetes; a file beside this class has the rest.
 final class SchemaDescriptions {
-    private static final String FILE = "descriptions.properties";
+    private final Properties extracted = read("kubernetes.descriptions");
+    private final Properties own = read("descriptions.properties");
 
-    private final Properties texts;
-
-    private SchemaDescriptions(Properties texts) {
-        this.texts = texts;
+    /// A new schema with the description of a message, if it has one.
+    ObjectNode of(Descriptor message) {
+        return described(
+                extracted.getProperty(
+                        message.getFullName(), own.getProperty(message.getName(), "")));
     }
 
-    static SchemaDescriptions load() {
+    /// A new schema with the description of a field, if it has one.
+    ObjectNode of(FieldDescriptor field) {
+        String simpleName = field.getContainingType().getName() + "." + field.getName();
+        return described(
+                extracted.getProperty(field.getFullName(), own.getProperty(simpleName, "")));
+    }
+
+    /// A new node with the description of something that has no protobuf form.
+    ObjectNode of(String key) {
+        return described(own.getProperty(key, ""));
+    }
+
+    private static ObjectNode described(String text) {
+        ObjectNode node = JsonNodeFactory.instance.objectNode();
+        return text.isEmpty() ? node : node.put("description", text);
+    }
+
+    private static Properties read(String file) {
         var texts = new Properties();
-        try (var stream = SchemaDescriptions.class.getResourceAsStream(FILE);
-                Reader reader =
-                        new InputStreamReader(
-                                Objects.requireNonNull(stream, FILE), StandardCharsets.UTF_8)) {
-            texts.load(reader);
+        try (var stream = SchemaDescriptions.class.getResourceAsStream(file)) {
+            texts.load(
+                    new InputStreamReader(
+                            Objects.requireNonNull(stream, file), StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return new SchemaDescriptions(texts);
-    }
-
-    String kind(String kind) {
-        return texts.getProperty(kind, "");
-    }
-
-    /// The description of a kind; empty if there is none.
-    String field(String kind, String field) {
-        return texts.getProperty(kind + "." + field, texts.getProperty("*." + field, ""));
+        return texts;
     }
 }

@@ -6,8 +6,9 @@
 /// patches; the schemas are used for merging and explaining.
 ///
 /// The documents are built from the resource catalog and from the schemas that also decode request
-/// bodies, so they always describe what the gateway does. The descriptions are our own. The URL of
-/// a version 3 document contains a hash of its content, so that clients can cache it forever.
+/// bodies, so they always describe what the gateway does. The build takes the descriptions from the
+/// Java client of Kubernetes. The URL of a version 3 document contains a hash of its content, so
+/// that clients can cache it forever.
 ///
 /// Called through the routes at the end of the handler chain.
 @NullMarked

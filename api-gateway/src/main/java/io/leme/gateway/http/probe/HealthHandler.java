@@ -27,6 +27,11 @@ public final class HealthHandler implements Handler {
         this.checks = List.copyOf(checks);
     }
 
+    /// The paths that run a single check.
+    public List<String> checkPaths() {
+        return checks.stream().map(check -> "/" + name + "/" + check.name()).toList();
+    }
+
     @Override
     public Reply handle(Exchange exchange) {
         String path = exchange.request().path();

@@ -22,6 +22,13 @@ public final class VersionHandler implements Handler {
     private final byte[] compact;
 
     public VersionHandler() {
+        ObjectNode version = info();
+        this.pretty = JsonText.pretty(version);
+        this.compact = JsonText.compact(version);
+    }
+
+    /// The content of the response.
+    public static ObjectNode info() {
         ObjectNode version = JsonNodeFactory.instance.objectNode();
         version.put("major", MAJOR).put("minor", MINOR);
         version.put("emulationMajor", MAJOR).put("emulationMinor", MINOR);
@@ -31,8 +38,7 @@ public final class VersionHandler implements Handler {
         version.put("buildDate", "2026-01-01T00:00:00Z");
         version.put("goVersion", "").put("compiler", "javac");
         version.put("platform", platform());
-        this.pretty = JsonText.pretty(version);
-        this.compact = JsonText.compact(version);
+        return version;
     }
 
     @Override

@@ -49,13 +49,13 @@ class OpenApiV2ConverterTest {
                         JSON.readTree(
                                 """
                                 {"patch": {"parameters": [
-                                    {"name": "dryRun", "in": "query", "type": "string"},
-                                    {"in": "body", "name": "body", "required": true,
-                                     "schema": {"type": "object"}}],
+                                    {"in": "body", "name": "body", "required": false,
+                                     "schema": {"type": "object"}},
+                                    {"name": "dryRun", "in": "query", "type": "string"}],
                                   "responses": {"200":
                                      {"description": "OK", "schema": {"type": "string"}}},
                                   "consumes": ["application/merge-patch+json"],
-                                  "produces": ["application/json", "application/yaml"]}}
+                                  "produces": ["application/json"]}}
                                 """));
     }
 
