@@ -73,7 +73,7 @@ record MessageComponent(
         ObjectNode property = descriptions.of(field);
         ObjectNode value =
                 value(field.isMapField() ? field.getMessageType().findFieldByName("value") : field);
-        facts.valueOf("enum").ifPresent(values -> putList(value, "enum", values.replace('+', ' ')));
+        facts.valueOf("enum").ifPresent(values -> putList(value, "enum", values.replace('~', ' ')));
         if (field.isMapField()) {
             property.put("type", "object").set("additionalProperties", value);
         } else if (field.isRepeated()) {
@@ -86,7 +86,11 @@ record MessageComponent(
             property.setAll(value);
         }
         if (!property.has("items") && (facts.has("atomic") || facts.has("granular"))) {
-            property.put("x-kubernetes-map-type", facts.has("atomic") ? "atomic" : "granular");
+            // Bytes are a list in Go.
+            boolean bytes = field.getType() == FieldDescriptor.Type.BYTES;
+            property.put(
+                    bytes ? "x-kubernetes-list-type" : "x-kubernetes-map-type",
+                    facts.has("atomic") ? "atomic" : "granular");
         }
         facts.valueOf("absent")
                 .or(() -> zero(field, facts))

@@ -67,7 +67,8 @@ final class OpenApiV2Converter {
             plain.remove(SHAPE);
         }
         if (open && schema.has(SchemaComponents.KINDS)) {
-            plain.put("type", "object");
+            plain.retain(SchemaComponents.KINDS, "x-kubernetes-selectable-fields")
+                    .put("type", "object");
         }
         // Quantities and `IntOrString`: clients accept numbers where a string is expected.
         if (!open && !schema.has("type") && schema.has("oneOf")) {

@@ -54,8 +54,9 @@ final class SchemaComponents {
             // The name is taken first, because messages may contain themselves.
             ObjectNode schema = components.putObject(name);
             schema.setAll(messages.of(message));
-            if (tags.of(message.getFullName() + ".*").has("object")) {
+            if (tags.of(message.getFullName() + ".*").has("kind")) {
                 addTypeFields(schema);
+                markAs(schema, CORE.kind(message.getName()));
             }
         }
         return reference(name);

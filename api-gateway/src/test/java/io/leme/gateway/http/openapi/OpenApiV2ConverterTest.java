@@ -20,6 +20,8 @@ class OpenApiV2ConverterTest {
                 "{'allOf':[{'$ref':'#/components/schemas/a.B'}]} | {'$ref':'#/definitions/a.B'}",
                 "{'type':'string','default':'x'} | {'type':'string'}",
                 "{'type':'string','nullable':true} | {}",
+                "{'x-kubernetes-group-version-kind':[],'x-kubernetes-preserve-unknown-fields':true}"
+                        + "| {'x-kubernetes-group-version-kind':[],'type':'object'}",
                 "{'format':'int-or-string','oneOf':[{}]}"
                         + "| {'format':'int-or-string','type':'string'}",
                 "{'type':'object','properties':{'default':{'type':'integer','not':{}}}}"
