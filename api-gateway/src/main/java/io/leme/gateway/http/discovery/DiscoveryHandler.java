@@ -13,6 +13,7 @@ import io.leme.gateway.http.request.MediaRange;
 import io.leme.gateway.http.resource.Yaml;
 import io.leme.gateway.meta.GroupVersion;
 import io.leme.gateway.meta.status.ApiErrors;
+import io.leme.gateway.meta.status.RouteErrors;
 import io.leme.gateway.registry.ResourceCatalog;
 import java.util.HashMap;
 import java.util.List;
@@ -63,6 +64,11 @@ public final class DiscoveryHandler implements Handler {
         String path = withoutTrailingSlash(exchange.request().path());
         ObjectNode tree = trees.get(path);
         if (tree == null) {
+            // A version that a known group does not have.
+            String parent = path.substring(0, path.lastIndexOf('/'));
+            if (!parent.equals("/apis") && trees.containsKey(parent)) {
+                throw RouteErrors.notFound();
+            }
             return NotFoundPage.reply();
         }
 

@@ -13,6 +13,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +74,7 @@ final class UnaggregatedDiscovery {
             document.put("apiVersion", "v1");
         }
         document.put("groupVersion", groupVersion.toString());
-        ArrayNode list = document.putArray("resources");
+        List<ObjectNode> list = new ArrayList<>();
         for (var resource : catalog.of(groupVersion)) {
             ObjectNode entry = resource(resource.definition());
             resource.form()
@@ -84,6 +85,8 @@ final class UnaggregatedDiscovery {
                 list.add(subresource(resource.definition(), subresource));
             }
         }
+        list.sort(Comparator.comparing(each -> each.path("name").asText("")));
+        document.putArray("resources").addAll(list);
         return document;
     }
 

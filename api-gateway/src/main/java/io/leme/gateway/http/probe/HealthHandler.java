@@ -4,6 +4,7 @@ import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.NotFoundPage;
 import io.leme.gateway.http.Reply;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,9 +63,15 @@ public final class HealthHandler implements Handler {
                 .findFirst()
                 .<Reply>map(check ->
                         passes(check)
-                                ? Reply.text(OK, "ok")
+                                ? passed()
                                 : Reply.text(FAILED, "internal server error: reason withheld\n"))
                 .orElseGet(NotFoundPage::reply);
+    }
+
+    /// Unlike the other replies of kube-apiserver's probes, this one has no `nosniff`.
+    private static Reply passed() {
+        return new Reply.Full(OK, List.of(), "ok".getBytes(StandardCharsets.UTF_8))
+                .with("content-type", "text/plain; charset=utf-8");
     }
 
     private String lines(Map<String, Boolean> results, List<String> excluded, boolean passed) {

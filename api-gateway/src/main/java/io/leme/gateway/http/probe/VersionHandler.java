@@ -6,6 +6,8 @@ import io.leme.gateway.codec.JsonText;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
+import io.leme.gateway.meta.status.RouteErrors;
+import java.util.List;
 import java.util.Locale;
 
 /// Serves `/version`: the version of the Kubernetes API that the gateway implements, with the
@@ -43,6 +45,9 @@ public final class VersionHandler implements Handler {
 
     @Override
     public Reply handle(Exchange exchange) {
+        if (!List.of("GET", "HEAD").contains(exchange.request().method())) {
+            throw RouteErrors.methodNotAllowed();
+        }
         boolean wanted = exchange.request().query().flag("pretty").orElse(true);
         return Reply.json(200, wanted ? pretty : compact);
     }

@@ -54,7 +54,7 @@ public final class ComponentStatuses {
     private static ObjectNode store(Optional<String> fault) {
         ObjectNode component = JsonNodeFactory.instance.objectNode();
         component.put("kind", "ComponentStatus").put("apiVersion", "v1");
-        component.putObject("metadata").put("name", "etcd-0").putNull("creationTimestamp");
+        component.putObject("metadata").put("name", "etcd-0");
         ObjectNode condition = component.putArray("conditions").addObject();
         condition.put("type", "Healthy").put("status", fault.isEmpty() ? "True" : "False");
         condition.put("message", fault.isEmpty() ? "ok" : "");

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DiscoveryHandlerTest extends EngineFixture {
@@ -46,6 +47,22 @@ class DiscoveryHandlerTest extends EngineFixture {
                         GetRequests.json(handler, "/apis/" + version)
                                 .findValuesAsText("storageVersionHash"))
                 .containsExactly(hash);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/api/v2", "/apis/apps/v9", "/apis/batch/v1beta1/"})
+    void anUnknownVersionOfAKnownGroupIsAnsweredWithAStatus(String path) {
+        assertRefused(
+                404,
+                "the server could not find the requested resource",
+                () -> GetRequests.text(handler, path, "*/*"));
+    }
+
+    @Test
+    void resourcesAreSortedByName() throws IOException {
+        assertThat(GetRequests.json(handler, "/api/v1").findValuesAsText("name"))
+                .contains("pods/status")
+                .isSorted();
     }
 
     @Test
