@@ -30,16 +30,8 @@ public final class StructuralSchema implements ObjectSchema {
     /// @param openApi must not be changed any more
     /// @param metadata schema of `metadata`, which all kinds share
     public static StructuralSchema of(String name, JsonNode openApi, ObjectSchema metadata) {
-        Map<String, FieldSchema> fields = properties(name, openApi);
-        fields.put(
-                "metadata",
-                new FieldSchema(
-                        "metadata",
-                        new FieldType.Structure(metadata),
-                        FieldSchema.MergeRule.REPLACE,
-                        new OwnershipGranularity.ByField(),
-                        "",
-                        true));
+        Map<String, FieldSchema> fields = properties(name, openApi, metadata);
+        addMetadata(fields, metadata);
         return new StructuralSchema(name, openApi, fields);
     }
 
@@ -68,12 +60,13 @@ public final class StructuralSchema implements ObjectSchema {
         return openApi instanceof ObjectNode object ? Optional.of(object) : Optional.empty();
     }
 
-    private static Map<String, FieldSchema> properties(String name, JsonNode openApi) {
+    private static Map<String, FieldSchema> properties(
+            String name, JsonNode openApi, ObjectSchema metadata) {
         Map<String, FieldSchema> fields = new LinkedHashMap<>();
         for (Map.Entry<String, JsonNode> each : openApi.path("properties").properties()) {
             String field = each.getKey();
             JsonNode node = each.getValue();
-            FieldType type = type(name + "." + field, node);
+            FieldType type = type(name + "." + field, node, metadata);
             fields.put(
                     field,
                     new FieldSchema(
@@ -87,26 +80,58 @@ public final class StructuralSchema implements ObjectSchema {
         return fields;
     }
 
-    private static FieldType type(String name, JsonNode node) {
+    private static FieldType type(String name, JsonNode node, ObjectSchema metadata) {
+        if (node.path("x-kubernetes-embedded-resource").asBoolean(false)) {
+            return new FieldType.Structure(embedded(name, node, metadata));
+        }
         JsonNode values = node.path("additionalProperties");
         if (values.isObject()) {
-            return new FieldType.MapOf(type(name, values));
+            return new FieldType.MapOf(type(name, values, metadata));
         }
         return switch (node.path("type").asText("")) {
             case "object" -> {
                 boolean open =
                         values.asBoolean(false)
-                                || node.path("x-kubernetes-embedded-resource").asBoolean(false)
                                 || (node.path(PRESERVED).asBoolean(false)
                                         && node.path("properties").isEmpty());
                 yield open
                         ? new FieldType.Anything()
                         : new FieldType.Structure(
-                                new StructuralSchema(name, node, properties(name, node)));
+                                new StructuralSchema(name, node, properties(name, node, metadata)));
             }
-            case "array" -> new FieldType.ListOf(type(name, items(node)));
+            case "array" -> new FieldType.ListOf(type(name, items(node), metadata));
             default -> new FieldType.Anything();
         };
+    }
+
+    /// An embedded resource has a type and metadata, whether or not its schema says so.
+    private static StructuralSchema embedded(String name, JsonNode node, ObjectSchema metadata) {
+        Map<String, FieldSchema> fields = properties(name, node, metadata);
+        for (String field : List.of("apiVersion", "kind")) {
+            fields.putIfAbsent(
+                    field,
+                    new FieldSchema(
+                            field,
+                            new FieldType.Anything(),
+                            FieldSchema.MergeRule.REPLACE,
+                            new OwnershipGranularity.Whole(),
+                            "",
+                            true));
+        }
+        addMetadata(fields, metadata);
+        return new StructuralSchema(name, node, fields);
+    }
+
+    private static void addMetadata(Map<String, FieldSchema> fields, ObjectSchema metadata) {
+        fields.put(
+                "metadata",
+                new FieldSchema(
+                        "metadata",
+                        new FieldType.Structure(metadata),
+                        FieldSchema.MergeRule.REPLACE,
+                        new OwnershipGranularity.ByField(),
+                        "",
+                        true));
     }
 
     /// The schema of the elements of a list. A list that preserves unknown fields does so for its

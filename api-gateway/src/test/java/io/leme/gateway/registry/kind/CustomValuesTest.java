@@ -44,6 +44,10 @@ class CustomValuesTest extends EngineFixture {
               'items': {'type': 'object',
                 'properties': {'k': {'type': 'object', 'properties': {'z': {'type': 'string'}}}}}},
             'port': {'type': 'string', 'x-kubernetes-int-or-string': true},
+            'inner': {'type': 'object', 'x-kubernetes-embedded-resource': true,
+              'properties': {'a': {'type': 'object'}}},
+            'openInner': {'type': 'object', 'x-kubernetes-embedded-resource': true,
+              'x-kubernetes-preserve-unknown-fields': true},
             'number': {'type': 'integer'}
             """;
 
@@ -123,6 +127,22 @@ class CustomValuesTest extends EngineFixture {
             assertThat(refused.status().code()).isEqualTo(422);
             return refused.status().message();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "inner|'a':{'x':1},'b':1|'a':{}",
+                "inner|'metadata':{'name':'n','x':1}|'metadata':{'name':'n'}",
+                "openInner|'metadata':{'x':1},'b':{'c':0}|'metadata':{},'b':{'c':0}"
+            })
+    void embeddedResourcesArePruned(String field, String written, String stored) {
+        String type = "{'apiVersion':'v1','kind':'Any',";
+
+        assertThat(write("'" + field + "':" + type + written + "}").at("/spec/" + field))
+                .isEqualTo(tree(type + stored + "}"));
     }
 
     @ParameterizedTest
