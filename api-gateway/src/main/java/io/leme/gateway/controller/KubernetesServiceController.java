@@ -93,7 +93,6 @@ public final class KubernetesServiceController {
                 .addObject()
                 .put("type", "Ready")
                 .put("status", "True")
-                .put("reason", "")
                 .put("message", "Kubernetes default Service CIDR is ready")
                 .set("lastTransitionTime", stored.at("/metadata/creationTimestamp"));
         var options =
