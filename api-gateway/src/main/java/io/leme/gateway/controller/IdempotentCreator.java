@@ -15,7 +15,11 @@ import io.leme.gateway.registry.ResourceCatalog;
 /// so at once.
 ///
 /// @param catalog the served resources
-record IdempotentCreator(ResourceCatalog catalog) {
+record IdempotentCreator(ResourceCatalog catalog, WriteOptions options) {
+    IdempotentCreator(ResourceCatalog catalog) {
+        this(catalog, WriteOptions.DEFAULT);
+    }
+
     Resource resource(GroupVersionResource resource) {
         return catalog.find(resource).orElseThrow();
     }
@@ -37,8 +41,7 @@ record IdempotentCreator(ResourceCatalog catalog) {
             return;
         }
         try {
-            resource(resource)
-                    .create(RequestContext.GATEWAY, namespace, object, WriteOptions.DEFAULT);
+            resource(resource).create(RequestContext.GATEWAY, namespace, object, options);
         } catch (ApiException failure) {
             // Another gateway may have created the object in the meantime. The create can then fail
             // for another reason than its name: an address that it asks for is no longer free.

@@ -7,7 +7,6 @@ import io.leme.gateway.meta.GroupVersionResource;
 import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.option.ApiDeleteOptions;
 import io.leme.gateway.meta.option.ListOptions;
-import io.leme.gateway.meta.option.WriteOptions;
 import io.leme.gateway.meta.status.ApiException;
 import io.leme.gateway.meta.status.StatusReason;
 import io.leme.gateway.registry.NamespaceFinalizers;
@@ -54,7 +53,7 @@ final class NamespaceReconciler {
         this.catalogs = catalogs;
         this.settings = settings;
         this.clock = clock;
-        this.ensuring = new IdempotentCreator(catalogs.get());
+        this.ensuring = new IdempotentCreator(catalogs.get(), ControllerWrites.OPTIONS);
         this.namespaces = ensuring.resource(SystemObjectsBootstrap.NAMESPACES);
     }
 
@@ -110,7 +109,7 @@ final class NamespaceReconciler {
         ObjectNode updated = namespace.copy();
         if (remains.writeTo(updated, clock.instant())) {
             namespaces.update(
-                    CONTROLLER, namespace.name(), "status", updated, WriteOptions.DEFAULT);
+                    CONTROLLER, namespace.name(), "status", updated, ControllerWrites.OPTIONS);
         }
     }
 
@@ -158,7 +157,12 @@ final class NamespaceReconciler {
         spec.remove("finalizers");
         others.forEach(each -> spec.withArrayProperty("finalizers").add(each));
         return namespaces
-                .update(CONTROLLER, namespace.name(), "finalize", released, WriteOptions.DEFAULT)
+                .update(
+                        CONTROLLER,
+                        namespace.name(),
+                        "finalize",
+                        released,
+                        ControllerWrites.OPTIONS)
                 .object();
     }
 }

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.node.NewNodeTaint;
 import io.leme.gateway.meta.GroupVersionResource;
 import io.leme.gateway.meta.NamespacedName;
-import io.leme.gateway.meta.option.WriteOptions;
 import io.leme.gateway.meta.status.ApiException;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
@@ -67,7 +66,7 @@ public final class ReadyNodeController implements AutoCloseable {
                     name,
                     "",
                     current -> isReady(current) ? NewNodeTaint.without(current) : current,
-                    WriteOptions.DEFAULT);
+                    ControllerWrites.OPTIONS);
         } catch (ApiException failure) {
             LOG.info("Can't remove the taint of {}: {}", name, failure.status().message());
         }

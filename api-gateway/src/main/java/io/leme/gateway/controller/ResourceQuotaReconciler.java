@@ -7,7 +7,6 @@ import io.leme.gateway.codec.ApiObject;
 import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.ObjectMeta;
 import io.leme.gateway.meta.option.ListOptions;
-import io.leme.gateway.meta.option.WriteOptions;
 import io.leme.gateway.meta.status.ApiException;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
@@ -99,7 +98,7 @@ final class ResourceQuotaReconciler {
                             count.write();
                             return quota;
                         },
-                        WriteOptions.DEFAULT);
+                        ControllerWrites.OPTIONS);
         return new Counted(written.object().meta().resourceVersion(), !kept.get());
     }
 

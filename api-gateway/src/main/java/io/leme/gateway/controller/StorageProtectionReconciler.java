@@ -9,7 +9,6 @@ import io.leme.gateway.meta.GroupVersionResource;
 import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.ObjectMeta;
 import io.leme.gateway.meta.option.ListOptions;
-import io.leme.gateway.meta.option.WriteOptions;
 import io.leme.gateway.meta.status.ApiException;
 import io.leme.gateway.meta.status.StatusReason;
 import io.leme.gateway.registry.RequestContext;
@@ -60,7 +59,7 @@ record StorageProtectionReconciler(ResourceCatalog catalog) {
                     name,
                     "",
                     current -> withoutFinalizer(type.groupResource(), current),
-                    WriteOptions.DEFAULT);
+                    ControllerWrites.OPTIONS);
             return true;
         } catch (ApiException failure) {
             if (failure.is(StatusReason.NOT_FOUND)) {

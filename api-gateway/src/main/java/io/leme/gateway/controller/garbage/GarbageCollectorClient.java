@@ -3,13 +3,13 @@ package io.leme.gateway.controller.garbage;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.ApiObject;
+import io.leme.gateway.controller.ControllerWrites;
 import io.leme.gateway.meta.GroupResource;
 import io.leme.gateway.meta.GroupVersionKind;
 import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.ObjectMeta;
 import io.leme.gateway.meta.option.ApiDeleteOptions;
 import io.leme.gateway.meta.option.PropagationPolicy;
-import io.leme.gateway.meta.option.WriteOptions;
 import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.meta.status.ApiException;
 import io.leme.gateway.meta.status.StatusReason;
@@ -130,7 +130,7 @@ final class GarbageCollectorClient {
                                 edit.accept(object);
                                 return object;
                             },
-                            WriteOptions.DEFAULT);
+                            ControllerWrites.OPTIONS);
         } catch (ApiException failure) {
             if (!failure.is(StatusReason.NOT_FOUND) && !failure.is(StatusReason.CONFLICT)) {
                 throw failure;
