@@ -37,6 +37,8 @@ final class NamespaceReconciler {
     private static final GroupVersionResource CONFIG_MAPS =
             new GroupVersionResource("", "v1", "configmaps");
     private static final String CA_CONFIG_MAP = "kube-root-ca.crt";
+    private static final String CA_DESCRIPTION =
+            "The authorities by which pods verify the API server at kubernetes.default.svc.";
 
     private final Supplier<ResourceCatalog> catalogs;
     private final NamespaceControllerSettings settings;
@@ -72,6 +74,8 @@ final class NamespaceReconciler {
                     .ifPresent(certificate -> {
                         ObjectNode map =
                                 SystemObjectsBootstrap.object("v1", "ConfigMap", CA_CONFIG_MAP);
+                        map.withObject("/metadata/annotations")
+                                .put("kubernetes.io/description", CA_DESCRIPTION);
                         map.putObject("data").put("ca.crt", certificate);
                         ensuring.ensure(CONFIG_MAPS, name, map);
                     });
