@@ -1,18 +1,25 @@
 package io.leme.gateway.admission.warning;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.Requester;
+import io.leme.gateway.admission.plugin.PodAdmission;
+import io.leme.gateway.meta.GroupResource;
+import io.leme.gateway.meta.ObjectMeta;
+import io.leme.gateway.meta.format.NameRules;
+import io.leme.gateway.meta.format.Quantity;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /// Warns of new objects, and of changed ones but pods, which are updated often and not by people.
 public final class ObjectWarnings implements AdmissionPlugin {
     private static final String STORAGE_CLASS = "volume.beta.kubernetes.io/storage-class";
     private static final String INGRESS_CLASS = "kubernetes.io/ingress.class";
+    private static final String MOUNTABLE = "kubernetes.io/enforce-mountable-secrets";
 
     @Override
     public void validate(AdmissionRequest request) {
@@ -23,62 +30,142 @@ public final class ObjectWarnings implements AdmissionPlugin {
             return;
         }
         ObjectNode old = request.oldObject();
-        JsonNode before = old == null ? MissingNode.getInstance() : old.path("spec");
-        if (object.path("spec").equals(before)) {
-            return;
-        }
         Consumer<String> warnings = request.warnings();
-        switch (request.resource().resource()) {
-            case "pods" -> {
-                if (old == null) {
-                    new PodWarnings("", warnings).about(object);
-                }
-            }
-            case "deployments", "replicasets", "statefulsets", "daemonsets", "jobs" ->
-                    template("spec.template.", object.at("/spec/template"), warnings);
-            case "replicationcontrollers", "podtemplates" ->
-                    template("spec.template.", object.at("/spec/template"), warnings);
-            case "cronjobs" ->
-                    template(
-                            "spec.jobTemplate.spec.template.",
-                            object.at("/spec/jobTemplate/spec/template"),
-                            warnings);
-            case "services" -> service(object.path("spec"), warnings);
-            case "ingresses" -> ingress(object, old, warnings);
+        GroupResource resource = request.resource().groupResource();
+        String name = resource.toString();
+        if (old == null) {
+            created(name, object, warnings);
+        }
+        String template = PodAdmission.templatePointer(resource);
+        if (template != null
+                && !template.isEmpty()
+                && (old == null || !object.at(template).equals(old.at(template)))) {
+            new PodWarnings(template.substring(1).replace('/', '.') + ".", warnings)
+                    .about(object.at(template));
+        }
+        switch (name) {
+            case "services" -> ServiceWarnings.about(object, warnings);
             case "persistentvolumeclaims" -> {
                 storageClass(object, warnings);
                 PodWarnings.fractionalBytes(
                         "spec.resources.requests", object.at("/spec/resources/requests"), warnings);
             }
             case "persistentvolumes" -> volume(object, warnings);
+            case "secrets" -> secret(object, warnings);
+            case "nodes" -> {
+                if (object.path("spec").has("externalID")) {
+                    warnings.accept(
+                            "spec.externalID: this field is deprecated, and is unused by"
+                                    + " Kubernetes");
+                }
+            }
+            case "serviceaccounts" -> {
+                if (annotations(object).has(MOUNTABLE)
+                        && (old == null || !annotations(old).has(MOUNTABLE))) {
+                    warnings.accept(
+                            "metadata.annotations["
+                                    + MOUNTABLE
+                                    + "]: deprecated in v1.32+; prefer separate namespaces to"
+                                    + " isolate access to mounted secrets");
+                }
+            }
             default -> {
-                // Kubernetes has no warnings about other kinds.
+                // Other kinds are warned of only when they are new.
             }
         }
     }
 
-    private static void template(String path, JsonNode template, Consumer<String> warnings) {
-        if (!template.isMissingNode()) {
-            new PodWarnings(path, warnings).about(template);
+    private static void created(String resource, ObjectNode object, Consumer<String> warnings) {
+        JsonNode spec = object.path("spec");
+        switch (resource) {
+            case "pods" -> {
+                hostName(object, "the Pod's hostname", warnings);
+                new PodWarnings("", warnings).about(object);
+            }
+            case "deployments.apps",
+                    "replicasets.apps",
+                    "replicationcontrollers",
+                    "jobs.batch",
+                    "cronjobs.batch" ->
+                    hostName(object, "Pod names and hostnames", warnings);
+            case "statefulsets.apps" -> {
+                if (spec.path("revisionHistoryLimit").asInt() < 0) {
+                    warnings.accept(
+                            "spec.revisionHistoryLimit: a negative value retains all historical"
+                                    + " revisions; a value >= 0 is recommended");
+                }
+            }
+            case "endpointslices.discovery.k8s.io" -> {
+                if (object.path("addressType").asText().equals("FQDN")) {
+                    warnings.accept("spec.addressType: FQDN endpoints are deprecated");
+                }
+            }
+            case "csidrivers.storage.k8s.io" -> {
+                if (spec.has("tokenRequests") && !spec.has("serviceAccountTokenInSecrets")) {
+                    warnings.accept(
+                            "spec.serviceAccountTokenInSecrets is unset; if supported by this"
+                                    + " CSI driver, set to true to prevent possible logging of"
+                                    + " tokens in volume attributes");
+                }
+            }
+            case "ingresses.networking.k8s.io" -> ingress(object, warnings);
+            case "resourcequotas" -> quota(spec.path("hard"), warnings);
+            default -> {
+                // There is nothing to warn of.
+            }
         }
     }
 
-    private static void service(JsonNode spec, Consumer<String> warnings) {
-        boolean isHeadless = spec.path("clusterIP").asText("").equals("None");
-        if (isHeadless && spec.path("sessionAffinity").asText("").equals("ClientIP")) {
-            warnings.accept("spec.SessionAffinity is ignored for headless services");
-        }
-        if (!spec.path("externalIPs").isEmpty()) {
+    private static void hostName(ObjectNode object, String use, Consumer<String> warnings) {
+        List<String> problems = NameRules.dnsLabel(ObjectMeta.of(object).name());
+        if (!problems.isEmpty()) {
             warnings.accept(
-                    "spec.externalIPs is deprecated and may no longer be implemented in some"
-                            + " clusters");
+                    "metadata.name: this is used in "
+                            + use
+                            + ", which can result in surprising behavior; a DNS label is"
+                            + " recommended: ["
+                            + String.join(" ", problems)
+                            + "]");
         }
     }
 
-    private static void ingress(
-            ObjectNode ingress, @Nullable ObjectNode old, Consumer<String> warnings) {
-        boolean isNew = old == null || !annotations(old).has(INGRESS_CLASS);
-        if (isNew && annotations(ingress).has(INGRESS_CLASS)) {
+    private static void quota(JsonNode hard, Consumer<String> warnings) {
+        for (String resource : List.of("cpu", "memory", "ephemeral-storage")) {
+            String name = hard.has("requests." + resource) ? "requests." + resource : resource;
+            String request = hard.path(name).asText();
+            String limit = hard.path("limits." + resource).asText();
+            if (Quantity.amount(request)
+                            .flatMap(asked -> Quantity.amount(limit).map(asked::compareTo))
+                            .orElse(0)
+                    > 0) {
+                warnings.accept(
+                        "ResourceQuota %s (%s) should be less than limits.%s (%s)"
+                                .formatted(name, request, resource, limit));
+            }
+        }
+    }
+
+    private static void secret(ObjectNode secret, Consumer<String> warnings) {
+        if (!secret.path("type").asText().equals("kubernetes.io/tls")) {
+            return;
+        }
+        if (!isPem(secret.at("/data/tls.crt"))) {
+            warnings.accept("tls: failed to find any PEM data in certificate input");
+        } else if (!isPem(secret.at("/data/tls.key"))) {
+            warnings.accept("tls: failed to find any PEM data in key input");
+        }
+    }
+
+    private static boolean isPem(JsonNode base64) {
+        return new String(
+                        Base64.getMimeDecoder().decode(base64.asText()),
+                        StandardCharsets.ISO_8859_1)
+                .contains("-----BEGIN ");
+    }
+
+    private static void ingress(ObjectNode ingress, Consumer<String> warnings) {
+        if (!ingress.path("spec").has("ingressClassName")
+                && annotations(ingress).has(INGRESS_CLASS)) {
             warnings.accept(
                     "annotation \""
                             + INGRESS_CLASS

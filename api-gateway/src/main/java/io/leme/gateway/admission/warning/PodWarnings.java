@@ -14,24 +14,50 @@ import java.util.function.Consumer;
 /// @param root path of the pod with a dot at its end; empty for a pod itself
 record PodWarnings(String root, Consumer<String> warnings) {
     private static final String APP_ARMOR = "container.apparmor.security.beta.kubernetes.io/";
+    private static final String SECCOMP = "seccomp.security.alpha.kubernetes.io/pod";
     private static final Map<String, String> VOLUMES =
             Map.of(
-                    "gitRepo", "deprecated in v1.11, and disabled by default in v1.33+",
-                    "glusterfs", "deprecated in v1.25, non-functional in v1.26+",
-                    "rbd", "deprecated in v1.28, non-functional in v1.31+",
-                    "cephfs", "deprecated in v1.28, non-functional in v1.31+");
+                    "gitRepo",
+                    "deprecated in v1.11, and disabled by default in v1.33+",
+                    "photonPersistentDisk",
+                    "deprecated in v1.11, non-functional in v1.16+",
+                    "scaleIO",
+                    "deprecated in v1.16, non-functional in v1.22+",
+                    "flocker",
+                    "deprecated in v1.22, non-functional in v1.25+",
+                    "quobyte",
+                    "deprecated in v1.22, non-functional in v1.25+",
+                    "glusterfs",
+                    "deprecated in v1.25, non-functional in v1.26+",
+                    "rbd",
+                    "deprecated in v1.28, non-functional in v1.31+",
+                    "cephfs",
+                    "deprecated in v1.28, non-functional in v1.31+");
 
     /// @param pod with `metadata` and `spec`
     void about(JsonNode pod) {
         JsonNode spec = pod.path("spec");
         placement(spec);
+        podAffinity(spec.path("affinity"));
+        if (spec.path("terminationGracePeriodSeconds").asLong() < 0) {
+            warn(
+                    "spec.terminationGracePeriodSeconds: must be >= 0; negative values are"
+                            + " invalid and will be treated as 1");
+        }
+        if (pod.path("metadata").path("annotations").has(SECCOMP)
+                && !spec.path("securityContext").has("seccompProfile")) {
+            replaced(SECCOMP, "v1.27", "seccompProfile");
+        }
+        PortWarnings ports = new PortWarnings(warnings);
         duplicates(spec.path("hostAliases"), root + "spec.hostAliases", "ip");
         duplicates(spec.path("imagePullSecrets"), root + "spec.imagePullSecrets", "name");
         volumes(spec.path("volumes"));
         for (String list : List.of("initContainers", "containers")) {
             JsonNode containers = spec.path(list);
             for (int i = 0; i < containers.size(); i++) {
-                container(root + "spec." + list + "[" + i + "]", containers.get(i));
+                String path = root + "spec." + list + "[" + i + "]";
+                container(path, containers.get(i));
+                ports.about(path, containers.get(i).path("ports"));
             }
         }
         pod.path("metadata").path("annotations").fieldNames().forEachRemaining(this::annotation);
@@ -63,9 +89,28 @@ record PodWarnings(String root, Consumer<String> warnings) {
             String key = spread.get(i).path("topologyKey").asText("");
             DeprecatedLabels.reason(key)
                     .ifPresent(why -> warn(place + "topologyKey: " + key + " is " + why));
-            if (!spread.get(i).has("labelSelector")) {
-                warn(place + "labelSelector: a null labelSelector results in matching no pod");
+            selector(place, spread.get(i));
+        }
+    }
+
+    private void podAffinity(JsonNode affinity) {
+        for (String kind : List.of("podAffinity", "podAntiAffinity")) {
+            for (Map.Entry<String, JsonNode> list : affinity.path(kind).properties()) {
+                for (int i = 0; i < list.getValue().size(); i++) {
+                    JsonNode term = list.getValue().get(i);
+                    String place = "spec.affinity." + kind + "." + list.getKey() + "[" + i + "].";
+                    JsonNode inner = term.path("podAffinityTerm");
+                    selector(
+                            inner.isObject() ? place + "podAffinityTerm." : place,
+                            inner.isObject() ? inner : term);
+                }
             }
+        }
+    }
+
+    private void selector(String place, JsonNode term) {
+        if (!term.has("labelSelector")) {
+            warn(place + "labelSelector: a null labelSelector results in matching no pod");
         }
     }
 
@@ -105,7 +150,8 @@ record PodWarnings(String root, Consumer<String> warnings) {
         JsonNode variables = container.path("env");
         for (int i = 0; i < variables.size(); i++) {
             String name = variables.get(i).path("name").asText("");
-            if (!names.add(name)) {
+            if (!names.add(name)
+                    && !extendsPrevious(name, variables.get(i).path("value").asText(""))) {
                 warnings.accept(
                         "%s.env[%d]: hides previous definition of \"%s\", which may be dropped when"
                                         .formatted(path, i, name)
@@ -116,6 +162,11 @@ record PodWarnings(String root, Consumer<String> warnings) {
             fractionalBytes(
                     path + ".resources." + list, container.at("/resources/" + list), warnings);
         }
+    }
+
+    private static boolean extendsPrevious(String variable, String value) {
+        String reference = "$(" + variable + ")";
+        return value.contains(reference) && !value.equals(reference);
     }
 
     /// Warns of amounts of bytes that are not whole, because someone wrote `m` for mega.
@@ -140,7 +191,16 @@ record PodWarnings(String root, Consumer<String> warnings) {
         }
     }
 
+    private void replaced(String annotation, String version, String field) {
+        warn(
+                "metadata.annotations[%s]: non-functional in %s+; use the \"%s\" field instead"
+                        .formatted(annotation, version, field));
+    }
+
     private void annotation(String name) {
+        if (name.equals("scheduler.alpha.kubernetes.io/critical-pod")) {
+            replaced(name, "v1.16", "priorityClassName");
+        }
         if (name.startsWith(APP_ARMOR)) {
             warn(
                     "metadata.annotations["
