@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.meta.GroupVersionKind;
 import io.leme.gateway.meta.option.QueryParameters;
 import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.meta.status.FieldError;
@@ -22,6 +23,8 @@ import java.util.List;
 /// @param clock for the age column
 record TableConverter(
         ResourceDefinition definition, String version, Included included, InstantSource clock) {
+    private static final GroupVersionKind POD = new GroupVersionKind("", "v1", "Pod");
+
     /// How much of its object each row contains.
     enum Included {
         NONE,
@@ -107,11 +110,29 @@ record TableConverter(
             JsonNode cell = column.cell().of(object, now);
             cells.add(cell);
         }
+        if (definition.kind().equals(POD)) {
+            addCompletion(row, object.path("status").path("phase").asText(""));
+        }
         switch (included) {
             case NONE -> row.putNull("object");
             case METADATA -> row.set("object", PartialObjectMetadata.of(object, version));
             case OBJECT -> row.set("object", object);
         }
         return row;
+    }
+
+    /// Marks the row of a pod that has ended, which clients may hide or dim.
+    private static void addCompletion(ObjectNode row, String phase) {
+        boolean failed = phase.equals("Failed");
+        if (failed || phase.equals("Succeeded")) {
+            row.putArray("conditions")
+                    .addObject()
+                    .put("type", "Completed")
+                    .put("status", "True")
+                    .put("reason", phase)
+                    .put(
+                            "message",
+                            failed ? "The pod failed." : "The pod has completed successfully.");
+        }
     }
 }
