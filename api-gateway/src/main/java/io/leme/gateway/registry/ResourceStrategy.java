@@ -56,6 +56,10 @@ public interface ResourceStrategy {
         return List.of();
     }
 
+    /// Refuses a new object that asks for what can never be reserved. Runs before validation,
+    /// because kube-apiserver reserves first.
+    default void requireReservable(ObjectNode object, boolean dryRun) {}
+
     /// Reserves what only one object can have, such as an address, and sets it on the object. Runs
     /// last before a write, and again for each attempt; the object keeps what it already has.
     ///
@@ -79,6 +83,17 @@ public interface ResourceStrategy {
         return !ObjectMeta.of(object).finalizers().isEmpty();
     }
 
+    /// Whether objects hold others, as namespaces do. A delete sets their `deletionTimestamp`
+    /// alone.
+    default boolean holdsObjects() {
+        return false;
+    }
+
+    /// Whether each deletion has a grace period, even if it is 0.
+    default boolean deletesGracefully() {
+        return false;
+    }
+
     /// The grace period of a deletion in seconds; 0 to delete at once.
     ///
     /// @param asked the value in the request
@@ -94,6 +109,11 @@ public interface ResourceStrategy {
     /// Told to a client that deletes an object and names no propagation policy; empty for nothing.
     default String deletionWarning() {
         return "";
+    }
+
+    /// The error for a field selector with another field than the selectable ones.
+    default String unsupportedField(String label) {
+        return "field label not supported: " + label;
     }
 
     /// The view of a subresource that is an object of another kind.

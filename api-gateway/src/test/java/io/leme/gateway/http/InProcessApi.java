@@ -1,6 +1,7 @@
 package io.leme.gateway.http;
 
 import io.leme.gateway.admission.AdmissionChain;
+import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.authn.Credentials;
 import io.leme.gateway.authn.TokenFileAuthenticator;
 import io.leme.gateway.authn.TokenScope;
@@ -47,7 +48,7 @@ final class InProcessApi implements AutoCloseable {
     private final Handler chain;
 
     /// @param folder for the file of tokens
-    InProcessApi(Path folder) throws IOException {
+    InProcessApi(Path folder, AdmissionPlugin... plugins) throws IOException {
         Path tokens = Files.writeString(folder.resolve("tokens"), "admin,admin,1\nwriter,w,2\n");
         KindSchemas schemas = new KindSchemas(SCHEMAS);
         HeapKeySpace keys = new HeapKeySpace();
@@ -55,7 +56,10 @@ final class InProcessApi implements AutoCloseable {
         ResourceCatalog catalog =
                 BuiltInKinds.catalog(
                         new ResourceDependencies(
-                                schemas, new AdmissionChain(List.of()), clock, new Random(7)),
+                                schemas,
+                                new AdmissionChain(List.of(plugins)),
+                                clock,
+                                new Random(7)),
                         type -> new KeyObjectStore(keys, type));
         new SystemObjectsBootstrap(catalog).run();
         chain =
@@ -80,8 +84,13 @@ final class InProcessApi implements AutoCloseable {
     /// @param target path and query
     /// @param user whose token is sent
     Reply send(String method, String target, String type, String body, String user) {
+        return send(
+                method, target, Map.of("content-type", type, "user-agent", "test/1"), body, user);
+    }
+
+    Reply send(
+            String method, String target, Map<String, String> headers, String body, String user) {
         String[] parts = target.split("\\?", 2);
-        Map<String, String> headers = Map.of("content-type", type, "user-agent", "test/1");
         return chain.handle(
                 new Exchange(
                         new Request(

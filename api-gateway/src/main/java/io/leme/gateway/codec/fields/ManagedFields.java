@@ -191,19 +191,19 @@ public record ManagedFields(ObjectSchema schema, String apiVersion, KindVersions
     /// Refuses a configuration with two list elements of the same key.
     private void requireNoDuplicates(ObjectNode configuration, TypeRef shape) {
         ObjectMeta meta = ObjectMeta.of(configuration);
-        TreeMerge.firstDuplicate(configuration, shape, "")
-                .ifPresent(problem -> {
-                    throw ApiErrors.unknown(
-                            "failed to create typed patch object (%s/%s; %s, Kind=%s): %s"
-                                    .formatted(
-                                            meta.namespace(),
-                                            meta.name(),
-                                            apiVersion.contains("/")
-                                                    ? apiVersion
-                                                    : "/" + apiVersion,
-                                            configuration.path("kind").asText(""),
-                                            problem));
-                });
+        List<String> problems = new ArrayList<>();
+        TreeMerge.findDuplicates(configuration, shape, "", problems);
+        if (!problems.isEmpty()) {
+            throw ApiErrors.unknown(
+                    "failed to create typed patch object (%s/%s; %s, Kind=%s): %s"
+                            .formatted(
+                                    meta.namespace(),
+                                    meta.name(),
+                                    apiVersion.contains("/") ? apiVersion : "/" + apiVersion,
+                                    configuration.path("kind").asText(""),
+                                    (problems.size() > 1 ? "errors:\n  " : "")
+                                            + String.join("\n  ", problems)));
+        }
     }
 
     private ManagedFieldsEntry entry(Writer writer, boolean applies, FieldSet fields) {

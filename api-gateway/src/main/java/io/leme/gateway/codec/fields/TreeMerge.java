@@ -12,12 +12,13 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Compares and merges object trees by the ownership granularity of their fields.
 final class TreeMerge {
+    private static final int MAX_PROBLEMS = 100;
+
     private TreeMerge() {}
 
     /// The paths in which two trees differ.
@@ -116,26 +117,23 @@ final class TreeMerge {
         }
     }
 
-    /// Describes the first two list elements that have the same key or value although the schema
-    /// forbids it; empty when there are none.
-    static Optional<String> firstDuplicate(JsonNode tree, TypeRef shape, String path) {
+    /// Describes the list elements that repeat a key or a value although the schema forbids it.
+    static void findDuplicates(JsonNode tree, TypeRef shape, String path, List<String> problems) {
         if (!shape.isGranular(tree)) {
-            return Optional.empty();
+            return;
         }
         Set<String> seen = new HashSet<>();
         for (Map.Entry<String, JsonNode> element : shape.entries(tree)) {
             String description = PathElement.describe(element.getKey());
-            if (!seen.add(element.getKey())) {
-                return Optional.of(path + ": duplicate entries for key " + description);
+            if (!seen.add(element.getKey()) && problems.size() < MAX_PROBLEMS) {
+                problems.add(path + ": duplicate entries for key " + description);
             }
-            Optional<String> child =
-                    firstDuplicate(
-                            element.getValue(), shape.child(element.getKey()), path + description);
-            if (child.isPresent()) {
-                return child;
-            }
+            findDuplicates(
+                    element.getValue(),
+                    shape.child(element.getKey()),
+                    path + description,
+                    problems);
         }
-        return Optional.empty();
     }
 
     /// Merges a configuration into the live tree.

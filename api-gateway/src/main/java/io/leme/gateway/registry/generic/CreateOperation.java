@@ -74,6 +74,7 @@ final class CreateOperation {
         resource.dependencies().admission().mutate(admission(context, object, options));
         fillSystemFields(object);
         resource.strategy().prepareForCreate(object);
+        resource.strategy().requireReservable(object, options.dryRun());
         resource.requireValid(object, null);
         context.creation().run();
         resource.admit(admission(context, object, options), object, null);
@@ -103,6 +104,7 @@ final class CreateOperation {
     private ApiObject store(
             RequestContext context, ObjectNode object, String version, WriteOptions options) {
         resource.strategy().prepareForCreate(object);
+        resource.strategy().requireReservable(object, options.dryRun());
         resource.requireValid(object, null);
         AdmissionRequest request = admission(context, object, options);
         resource.admit(request, object, null);

@@ -11,7 +11,6 @@ import io.leme.gateway.meta.ObjectMeta;
 import io.leme.gateway.meta.option.ApiDeleteOptions;
 import io.leme.gateway.meta.option.PropagationPolicy;
 import io.leme.gateway.meta.status.ApiErrors;
-import io.leme.gateway.meta.status.ApiException;
 import io.leme.gateway.meta.status.ApiStatus;
 import io.leme.gateway.meta.status.StatusDetails;
 import io.leme.gateway.registry.DeleteResult;
@@ -91,12 +90,18 @@ final class DeleteOperation {
         propagation(options, again)
                 .ifPresent(policy -> meta.setFinalizers(finalizers(meta, policy)));
         boolean hasFinalizers = resource.strategy().waitsForFinalizers(object);
-        if (!hasFinalizers && seconds == 0) {
+        boolean atOnce = !hasFinalizers && seconds == 0;
+        if (again) {
+            shortenGracePeriod(meta, seconds);
+        } else if (!atOnce || resource.strategy().deletesGracefully()) {
+            markDeleted(meta, seconds);
+        }
+        if (atOnce) {
             return new Decision.Delete(object);
         }
-        return again
-                ? withShorterGracePeriod(object, current, seconds)
-                : withDeletionTimestamp(object, seconds);
+        return again && object.equals(current.tree())
+                ? new Decision.Keep()
+                : new Decision.Write(object);
     }
 
     private Optional<PropagationPolicy> propagation(ApiDeleteOptions options, boolean again) {
@@ -124,21 +129,20 @@ final class DeleteOperation {
         return finalizers;
     }
 
-    private Decision withDeletionTimestamp(ObjectNode object, long graceSeconds) {
-        ObjectMeta meta = ObjectMeta.of(object);
+    private void markDeleted(ObjectMeta meta, long graceSeconds) {
         Instant end = resource.dependencies().clock().instant().plusNanos(graceSeconds * NANOS);
         meta.set("deletionTimestamp", KubernetesTime.seconds(end));
+        if (resource.strategy().holdsObjects()) {
+            return;
+        }
         meta.writable().put("deletionGracePeriodSeconds", graceSeconds);
         if (meta.generation() > 0) {
             meta.setGeneration(meta.generation() + 1);
         }
-        return new Decision.Write(object);
     }
 
     /// A repeated delete can shorten the grace period, never extend it.
-    private static Decision withShorterGracePeriod(
-            ObjectNode object, ApiObject current, long graceSeconds) {
-        ObjectMeta meta = ObjectMeta.of(object);
+    private static void shortenGracePeriod(ObjectMeta meta, long graceSeconds) {
         long left = currentGracePeriod(meta);
         if (graceSeconds < left) {
             Instant end = meta.deletionTimestamp().orElseThrow();
@@ -147,7 +151,6 @@ final class DeleteOperation {
                     KubernetesTime.seconds(end.minusNanos((left - graceSeconds) * NANOS)));
             meta.writable().put("deletionGracePeriodSeconds", graceSeconds);
         }
-        return object.equals(current.tree()) ? new Decision.Keep() : new Decision.Write(object);
     }
 
     private DeleteResult dryRun(
@@ -177,37 +180,39 @@ final class DeleteOperation {
 
     private void requirePreconditions(
             NamespacedName name, ApiDeleteOptions options, ApiObject current) {
-        String uid = current.meta().uid();
         options.preconditions()
                 .uid()
-                .filter(asked -> !asked.equals(uid))
-                .ifPresent(asked -> {
-                    throw preconditionFailed(
-                            name,
-                            "the UID in the precondition (%s) does not match the UID in record (%s)"
-                                            .formatted(asked, uid)
-                                    + ". The object might have been deleted and then"
-                                    + " recreated");
-                });
-        String version = Long.toString(current.resourceVersion());
+                .ifPresent(asked -> require(name, "UID", asked, current.meta().uid()));
         options.preconditions()
                 .resourceVersion()
-                .filter(asked -> !asked.equals(version))
-                .ifPresent(asked -> {
-                    throw preconditionFailed(
-                            name,
-                            "the ResourceVersion in the precondition (%s) does not match the"
-                                            .formatted(asked)
-                                    + " ResourceVersion in record (%s). The object might have been"
-                                            .formatted(version)
-                                    + " modified");
-                });
+                .ifPresent(asked ->
+                        require(
+                                name,
+                                "ResourceVersion",
+                                asked,
+                                Long.toString(current.resourceVersion())));
     }
 
-    /// The conflict of a delete names the kind, where other conflicts name the resource.
-    private ApiException preconditionFailed(NamespacedName name, String why) {
-        GroupKind kind = resource.definition().kind().groupKind();
-        return ApiErrors.conflict(new GroupResource(kind.group(), kind.kind()), name.name(), why);
+    /// The conflict of most deletes names the stored kind, where other conflicts name the resource.
+    private void require(NamespacedName name, String field, String asked, String present) {
+        if (asked.equals(present)) {
+            return;
+        }
+        if (resource.strategy().holdsObjects()) {
+            throw ApiErrors.conflict(
+                    resource.groupResource(),
+                    name.name(),
+                    "Precondition failed: %1$s in precondition: %2$s, %1$s in object meta: %3$s"
+                            .formatted(field, asked, present));
+        }
+        GroupKind kind = resource.strategy().definition().kind().groupKind();
+        throw ApiErrors.conflict(
+                new GroupResource(kind.group(), kind.kind()),
+                name.name(),
+                "the %1$s in the precondition (%2$s) does not match the %1$s in record (%3$s)"
+                                .formatted(field, asked, present)
+                        + ". The object might have been "
+                        + (field.equals("UID") ? "deleted and then recreated" : "modified"));
     }
 
     private AdmissionRequest admission(

@@ -52,10 +52,13 @@ public record ManagedFieldsTracker(
                 .apply(live, configuration, writer, force);
     }
 
+    /// Versions of another group don't count, as in Kubernetes: a write of an event drops the
+    /// entries of the other group of events.
     @Override
     public Optional<ObjectSchema> schema(String apiVersion) {
-        return conversions.containsKey(apiVersion)
-                ? schemas.find(GroupVersion.parse(apiVersion).kind(kind.kind()))
+        GroupVersion version = GroupVersion.parse(apiVersion);
+        return conversions.containsKey(apiVersion) && version.group().equals(kind.group())
+                ? schemas.find(version.kind(kind.kind()))
                 : Optional.empty();
     }
 

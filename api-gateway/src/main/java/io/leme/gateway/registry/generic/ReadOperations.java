@@ -104,7 +104,7 @@ final class ReadOperations {
                                 + label
                                 + "\" is not a known field selector: only \"metadata.name\","
                                 + " \"metadata.namespace\""
-                        : "field label not supported: " + label);
+                        : resource.strategy().unsupportedField(label));
     }
 
     /// @throws io.leme.gateway.meta.status.ApiException BadRequest for a version that is no number

@@ -39,8 +39,9 @@ record ResourceContext(
     private static final String STATUS = "status";
     private static final String MANAGED_FIELDS = "managedFields";
 
-    /// The field manager of writes that name none: those of the gateway itself.
-    private static final String DEFAULT_FIELD_MANAGER = "leme";
+    /// The field manager of writes that name none: those of the gateway itself. Tools know the
+    /// server by this name.
+    private static final String DEFAULT_FIELD_MANAGER = "kube-apiserver";
 
     /// The same objects for writes through a subresource of another kind, such as `scale`, whose
     /// `managedFields` follow the schema of that kind.
@@ -66,6 +67,7 @@ record ResourceContext(
     void requireValid(ObjectNode object, @Nullable ObjectNode current) {
         ObjectMeta meta = ObjectMeta.of(object);
         List<FieldError> errors = new ArrayList<>(ObjectMetaValidation.validate(meta, strategy));
+        FinalizerNames.check(definition.kind().group(), meta, current, errors);
         if (current == null) {
             errors.addAll(strategy.validate(object));
         } else {

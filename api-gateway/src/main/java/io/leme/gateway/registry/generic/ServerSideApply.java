@@ -2,17 +2,20 @@ package io.leme.gateway.registry.generic;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.ApiObject;
-import io.leme.gateway.meta.NamespacedName;
-import io.leme.gateway.meta.ObjectMeta;
+import io.leme.gateway.codec.ObjectDecoder;
+import io.leme.gateway.codec.ObjectMismatchException;
+import io.leme.gateway.meta.option.FieldValidation;
 import io.leme.gateway.meta.option.WriteOptions;
+import io.leme.gateway.meta.status.ApiErrors;
 import java.util.Optional;
 
 /// Merges an applied configuration into the current object.
 ///
+/// @param decoder gives the merged values their canonical form
 /// @param configuration decoded body, not changed
 record ServerSideApply(
         ResourceContext resource,
-        NamespacedName name,
+        ObjectDecoder decoder,
         String subresource,
         ObjectNode configuration,
         WriteOptions options)
@@ -20,16 +23,18 @@ record ServerSideApply(
 
     @Override
     public ObjectNode from(Optional<ApiObject> current) {
-        ObjectNode desired = configuration.deepCopy();
-        ObjectMeta meta = ObjectMeta.of(desired);
-        if (resource.definition().namespaced() && meta.namespace().isEmpty()) {
-            meta.set("namespace", name.namespace());
+        ObjectNode merged =
+                resource.ownership()
+                        .apply(
+                                current.map(ApiObject::tree).orElse(null),
+                                configuration,
+                                resource.writer(options, subresource, configuration),
+                                options.force());
+        try {
+            return decoder.check(merged, resource.ownership().kind(), FieldValidation.IGNORE)
+                    .object();
+        } catch (ObjectMismatchException mismatch) {
+            throw ApiErrors.badRequest(mismatch.reason());
         }
-        return resource.ownership()
-                .apply(
-                        current.map(ApiObject::tree).orElse(null),
-                        desired,
-                        resource.writer(options, subresource, desired),
-                        options.force());
     }
 }

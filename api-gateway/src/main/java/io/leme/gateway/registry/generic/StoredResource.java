@@ -249,7 +249,7 @@ public final class StoredResource implements Resource {
         boolean viewed = resource.strategy().view(subresource).isPresent();
         ResourceContext written = viewed ? resource.withKind(kindOf(subresource)) : resource;
         UpdateOperation.DesiredState applied =
-                new ServerSideApply(written, name, subresource, configuration, options);
+                new ServerSideApply(written, decoder, subresource, configuration, options);
         return write(
                 new UpdateOperation.UpdateRequest(
                         context, name, subresource, applied, UpdateOperation.Mode.APPLY, options));

@@ -35,9 +35,7 @@ sealed interface FieldRule {
     record OneOf(List<String> values) implements FieldRule {
         @Override
         public void check(ValidatedField field) {
-            if (!isEmpty(field.value()) && !values.contains(field.text())) {
-                field.notSupported(values);
-            }
+            field.oneOfIfPresent(values);
         }
     }
 

@@ -1,14 +1,17 @@
 package io.leme.gateway.registry.kind;
 
 import io.leme.gateway.meta.format.NameRules;
+import io.leme.gateway.registry.cel.DeviceSelectors;
 import io.leme.gateway.registry.kind.validation.DomainNameValidation;
 import io.leme.gateway.registry.kind.validation.EndpointAddressValidation;
 import io.leme.gateway.registry.kind.validation.IntOrPercentValidation;
+import io.leme.gateway.registry.kind.validation.IpAddressValidation;
 import io.leme.gateway.registry.kind.validation.LabelSelectorValidation;
 import io.leme.gateway.registry.kind.validation.ListValidation;
 import io.leme.gateway.registry.kind.validation.RequestRuleValidation;
 import io.leme.gateway.registry.kind.validation.ResourceNameValidation;
 import io.leme.gateway.registry.kind.validation.ValidatedField;
+import io.leme.gateway.registry.kind.validation.VolumeValidation;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +47,13 @@ final class FieldRuleParser {
                     Map.entry("optional-port", IntOrPercentValidation::optionalPort),
                     Map.entry("quantity", ResourceNameValidation::quantity),
                     Map.entry("signer", DomainNameValidation::signer),
+                    Map.entry("counts", FieldRuleParser::counts),
+                    Map.entry(
+                            "ip", field -> field.validateIfNonEmpty(IpAddressValidation::problems)),
+                    Map.entry("host", IpAddressValidation::hostName),
+                    Map.entry(
+                            "device-selector", field -> field.validate(DeviceSelectors::problems)),
+                    Map.entry("storage-request", VolumeValidation::storageRequest),
                     Map.entry("keys", ListValidation::keys),
                     Map.entry("named", ListValidation::named),
                     Map.entry("resource-patterns", RequestRuleValidation::resources),
@@ -102,6 +112,12 @@ final class FieldRuleParser {
             case "unique" -> ListValidation.unique(operand);
             case "unique-by" -> ListValidation.uniqueBy(operand);
             case "at-most" -> ListValidation.atMost(Integer.parseInt(operand));
+            case "not-above" ->
+                    field -> {
+                        if (field.number() > field.sibling(operand).number()) {
+                            field.invalid(why);
+                        }
+                    };
             case "alone" -> ListValidation.alone(why);
             case "one-of" -> ListValidation.oneOf(list(operand), why);
             case "any-of" -> ListValidation.anyOf(list(operand), why);
@@ -113,6 +129,12 @@ final class FieldRuleParser {
                 yield check;
             }
         };
+    }
+
+    private static void counts(ValidatedField structure) {
+        structure.value().properties().stream()
+                .filter(each -> each.getValue().isNumber())
+                .forEach(each -> structure.at(each.getKey()).nonNegative());
     }
 
     private static FieldRule range(String operand, boolean absentIsZero, String why) {

@@ -55,10 +55,22 @@ final class FieldRules {
         return all;
     }
 
-    /// Validates an object except its status, which is left to the clients that write it.
+    /// Validates an object except its status.
     List<FieldError> check(ObjectNode object, ObjectSchema schema) {
         List<FieldError> errors = new ArrayList<>();
         structure(ValidatedField.root(object, errors), schema);
+        return errors;
+    }
+
+    /// Validates the status of an object, if the table has rules for it.
+    List<FieldError> checkStatus(ObjectNode object, ObjectSchema schema) {
+        List<FieldError> errors = new ArrayList<>();
+        FieldSchema field = schema.field("status");
+        if (field != null
+                && field.type() instanceof FieldType.Structure(ObjectSchema status)
+                && rules.containsKey(status.name())) {
+            structure(ValidatedField.root(object, errors).at("status"), status);
+        }
         return errors;
     }
 

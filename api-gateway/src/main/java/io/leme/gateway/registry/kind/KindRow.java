@@ -24,7 +24,9 @@ record KindRow(
         LAST_STATE,
         GRACEFUL,
         ORPHANS,
-        KEEPS_STATUS
+        KEEPS_STATUS,
+        STATUS_ONLY,
+        HOLDS_OBJECTS
     }
 
     KindRow {

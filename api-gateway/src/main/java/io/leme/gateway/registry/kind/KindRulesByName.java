@@ -62,7 +62,7 @@ final class KindRulesByName {
                         Map.entry("NetworkPolicy", new NetworkPolicyRules()),
                         Map.entry("HorizontalPodAutoscaler", new HorizontalPodAutoscalerRules()),
                         Map.entry("PodDisruptionBudget", new PodDisruptionBudgetRules()),
-                        Map.entry("PersistentVolume", new PersistentVolumeRules()),
+                        Map.entry("PersistentVolume", new PersistentVolumeRules(clock)),
                         Map.entry("PersistentVolumeClaim", new PersistentVolumeClaimRules()),
                         Map.entry("CSINode", new CsiNodeRules()),
                         Map.entry("PriorityClass", new PriorityClassRules()),
@@ -77,7 +77,8 @@ final class KindRulesByName {
                         Map.entry("ResourceClaimTemplate", new DeviceClaimRules(true)),
                         Map.entry("ResourceSlice", new ResourceSliceRules()),
                         Map.entry(
-                                "CertificateSigningRequest", new CertificateSigningRequestRules()),
+                                "CertificateSigningRequest",
+                                new CertificateSigningRequestRules(clock)),
                         Map.entry("Role", new RoleRules(true)),
                         Map.entry("ClusterRole", new RoleRules(false)),
                         Map.entry("RoleBinding", new RoleBindingRules(true)),

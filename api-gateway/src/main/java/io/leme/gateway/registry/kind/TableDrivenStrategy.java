@@ -11,6 +11,7 @@ import io.leme.gateway.registry.ResourceStrategy;
 import io.leme.gateway.registry.ScaleView;
 import io.leme.gateway.registry.SubresourceView;
 import io.leme.gateway.registry.kind.rules.KindRules;
+import io.leme.gateway.registry.kind.validation.SubresourceWrites;
 import io.leme.gateway.registry.kind.workload.PodActions;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,11 +86,14 @@ final class TableDrivenStrategy implements ResourceStrategy {
         if (hasStatus && ofStatus) {
             for (String name : names(object, current)) {
                 if (!name.equals(STATUS) && !name.equals("metadata")) {
-                    restore(object, current, name);
+                    SubresourceWrites.copy(current, object, name);
                 }
             }
+            if (row.is(KindRow.Flag.STATUS_ONLY)) {
+                SubresourceWrites.restoreMetadata(object, current);
+            }
         } else if (hasStatus && !subresource.equals(PodActions.BIND)) {
-            restore(object, current, STATUS);
+            SubresourceWrites.copy(current, object, STATUS);
         }
         rules.prepareForUpdate(object, current, subresource);
     }
@@ -101,7 +105,9 @@ final class TableDrivenStrategy implements ResourceStrategy {
 
     @Override
     public List<List<String>> ownableFields(String subresource) {
-        return rules.ownableFields(subresource);
+        return subresource.equals(STATUS) && row.is(KindRow.Flag.STATUS_ONLY)
+                ? List.of(List.of("f:status"))
+                : rules.ownableFields(subresource);
     }
 
     @Override
@@ -121,6 +127,10 @@ final class TableDrivenStrategy implements ResourceStrategy {
                 .filter(name -> !name.equals(STATUS) && !name.equals("metadata"))
                 .allMatch(name -> object.path(name).equals(current.path(name)))) {
             rules.validateUpdate(object, current, errors);
+            if (!object.path(STATUS).equals(current.path(STATUS))) {
+                errors.addAll(tables.rules().checkStatus(object, schema));
+                rules.validateStatus(object, current, errors);
+            }
             return errors;
         }
         List<FieldError> changes = tables.rules().checkChange(object, current, schema);
@@ -136,6 +146,11 @@ final class TableDrivenStrategy implements ResourceStrategy {
         }
         errors.addAll(changes);
         return errors;
+    }
+
+    @Override
+    public void requireReservable(ObjectNode object, boolean dryRun) {
+        rules.requireReservable(object, dryRun);
     }
 
     @Override
@@ -169,6 +184,21 @@ final class TableDrivenStrategy implements ResourceStrategy {
     @Override
     public Optional<SubresourceView> view(String subresource) {
         return subresource.equals("scale") ? scale : Optional.empty();
+    }
+
+    @Override
+    public boolean holdsObjects() {
+        return row.is(KindRow.Flag.HOLDS_OBJECTS);
+    }
+
+    @Override
+    public boolean deletesGracefully() {
+        return row.is(KindRow.Flag.GRACEFUL);
+    }
+
+    @Override
+    public String unsupportedField(String label) {
+        return rules.unsupportedField(label);
     }
 
     @Override
@@ -223,13 +253,5 @@ final class TableDrivenStrategy implements ResourceStrategy {
             }
         }
         return names;
-    }
-
-    static void restore(ObjectNode object, ObjectNode current, String field) {
-        if (current.has(field)) {
-            object.set(field, current.get(field).deepCopy());
-        } else {
-            object.remove(field);
-        }
     }
 }

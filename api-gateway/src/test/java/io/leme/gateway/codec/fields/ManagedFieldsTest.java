@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.codec.schema.ObjectSchema;
 import io.leme.gateway.codec.schema.ProtobufSchemas;
 import io.leme.gateway.meta.GroupVersionKind;
+import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.meta.status.ApiException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /// Who owns what after each write, and what applying changes.
@@ -272,6 +275,54 @@ class ManagedFieldsTest {
                 .isEqualTo("{\"f:spec\":{\"f:paused\":{}}}");
         assertThat(changed.at("/metadata/managedFields/1/fieldsV1").toString())
                 .isEqualTo("{\"f:spec\":{\"f:replicas\":{}}}");
+    }
+
+    @Test
+    void onlyAnApplyFailsWhileTheVersionOfAnotherManagerCanNotBeConverted() {
+        ObjectNode live = owners.apply(null, tree(WEB), writer("one", 1), false);
+        var other =
+                new ManagedFields(owners.schema(), "apps/v2", new Unconvertible(owners.schema()));
+        ObjectNode changed = live.deepCopy();
+        changed.withObjectProperty("spec").put("replicas", 5);
+
+        other.track(live, changed, writer("two", 2));
+
+        assertThat(managers(changed)).containsExactly("Apply one", "Update two");
+        assertThat(changed.findValues("f:replicas")).hasSize(1);
+        assertThatThrownBy(() ->
+                        other.apply(live, tree("{'spec':{'replicas':5}}"), writer("two", 2), true))
+                .hasMessageContaining("no webhook");
+    }
+
+    @Test
+    void theOldestUpdatersAreMergedWithinTheirVersions() {
+        ObjectNode live = null;
+        for (int i = 0; i < 12; i++) {
+            ObjectNode next = live == null ? tree("{}") : live.deepCopy();
+            next.withObject("/metadata/labels").put("l" + i, "");
+            new ManagedFields(
+                            owners.schema(),
+                            i == 1 ? "apps/v2" : "apps/v1",
+                            new Unconvertible(owners.schema()))
+                    .track(live, next, writer("m" + i, Math.min(i, 9)));
+            live = next;
+        }
+
+        assertThat(managers(live)).hasSize(10).startsWith("Update m1", "Update ancient-changes");
+        assertThat(live.at("/metadata/managedFields/1").findValue("f:labels"))
+                .isEqualTo(tree("{'.':{},'f:l0':{},'f:l2':{},'f:l3':{}}"));
+    }
+
+    private record Unconvertible(ObjectSchema ofAll) implements KindVersions {
+        @Override
+        public Optional<ObjectSchema> schema(String apiVersion) {
+            return Optional.of(ofAll);
+        }
+
+        @Override
+        public ObjectNode convert(ObjectNode object, String from, String to) {
+            throw ApiErrors.internal("no webhook");
+        }
     }
 
     private static List<String> managers(ObjectNode object) {

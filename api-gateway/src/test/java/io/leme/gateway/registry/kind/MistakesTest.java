@@ -132,7 +132,13 @@ class MistakesTest extends EngineFixture {
                 return Set.of(refused.status().message());
             }
             return refused.status().details().causes().stream()
-                    .map(cause -> cause.field() + ": " + shortened(cause.message()))
+                    .map(cause ->
+                            cause.field()
+                                    + ": "
+                                    + shortened(
+                                            cause.message()
+                                                    .replace("\n@@", " @@")
+                                                    .replace("\n", " ")))
                     .collect(Collectors.toCollection(TreeSet::new));
         }
     }

@@ -12,6 +12,7 @@ import io.leme.gateway.meta.option.WriteOptions;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,7 +47,8 @@ class SubresourcesTest extends EngineFixture {
                                     pods,
                                     "{'kind':'Pod','apiVersion':'v1','metadata':{'generateName':"
                                             + "'p'},'spec':{'containers':[{'name':'c',"
-                                            + "'image':'a'}]}}")
+                                            + "'image':'a','resources':{'requests':"
+                                            + "{'cpu':'2'}}}]}}")
                             .name();
 
             ObjectNode after = write(pods, name, subresource, type, tree(body));
@@ -88,6 +90,56 @@ class SubresourcesTest extends EngineFixture {
                         OPTIONS)
                 .object()
                 .tree();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            quoteCharacter = '"',
+            value = {
+                "'message':'m', 01:02:03Z",
+                "'phase':'Bound', 02:02:03Z",
+                "'lastPhaseTransitionTime':null, 01:02:03Z"
+            })
+    void aVolumeHasTheTimeOfItsLastPhase(String status, String time) {
+        Resource volumes = resource("", "persistentvolumes");
+        createIn(
+                volumes,
+                "",
+                "{'metadata':{'name':'v'},'spec':{'capacity':{'storage':'1'},"
+                        + "'accessModes':['ReadWriteOnce'],'hostPath':{'path':'/a'}}}");
+        advance(Duration.ofHours(1));
+
+        ObjectNode after =
+                write(
+                        volumes,
+                        name("", "v"),
+                        "status",
+                        PatchType.MERGE_PATCH,
+                        tree("{'status':{" + status + "}}"));
+
+        assertThat(after.at("/status/lastPhaseTransitionTime").asText()).endsWith(time);
+    }
+
+    @Test
+    void aPodThatWasStoredWithoutSomeDefaultsStaysWritable() {
+        ObjectNode stored =
+                tree(
+                        """
+                        {'kind':'Pod','apiVersion':'v1','metadata':{'name':'p','uid':'u',
+                         'namespace':'default'},'spec':{'resources':{'limits':{'cpu':'1'}},
+                         'containers':[{'name':'c','image':'a'}]}}
+                        """);
+        keys.put("/registry/pods/default/p", stored.toString().getBytes(StandardCharsets.UTF_8), 0);
+
+        ObjectNode after =
+                write(
+                        resource("", "pods"),
+                        name("default", "p"),
+                        "",
+                        PatchType.MERGE_PATCH,
+                        tree("{'metadata':{'labels':{'a':'b'}}}"));
+
+        assertThat(after.at("/spec/resources/requests/cpu").asText()).isEqualTo("1");
     }
 
     @Test

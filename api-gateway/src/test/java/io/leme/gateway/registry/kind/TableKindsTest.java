@@ -123,7 +123,7 @@ class TableKindsTest extends EngineFixture {
         ApiObject deployment = create(deployments, deployment("'replicas':2,"));
         ObjectNode wanted = deployment.copy();
         ((ObjectNode) wanted.path("spec")).put("replicas", 9);
-        ((ObjectNode) wanted.path("status")).put("readyReplicas", 2);
+        ((ObjectNode) wanted.path("status")).put("replicas", 2).put("readyReplicas", 2);
 
         JsonNode after =
                 deployments
@@ -179,7 +179,8 @@ class TableKindsTest extends EngineFixture {
                                 + "{'containers':[{'name':'c','image':'a','volumeMounts':"
                                 + "[{'name':'data','mountPath':'/data'}]}]}},"
                                 + "'volumeClaimTemplates':[{'metadata':{'name':'data'},'spec':"
-                                + "{'accessModes':['ReadWriteOnce']}}]}}");
+                                + "{'accessModes':['ReadWriteOnce'],"
+                                + "'resources':{'requests':{'storage':'1Gi'}}}}]}}");
 
         assertThat(set.tree().at("/spec/podManagementPolicy").asText()).isEqualTo("OrderedReady");
         assertThat(set.tree().at("/spec/volumeClaimTemplates/0/spec/volumeMode").asText())

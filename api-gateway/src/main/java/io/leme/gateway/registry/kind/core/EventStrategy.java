@@ -78,9 +78,12 @@ public final class EventStrategy implements ResourceStrategy {
         return errors;
     }
 
-    private static List<FieldError> problems(ObjectNode event) {
+    private List<FieldError> problems(ObjectNode event) {
         List<FieldError> errors = new ArrayList<>();
-        EventValidation.check(ValidatedField.root(event, errors), ObjectMeta.of(event).namespace());
+        EventValidation.check(
+                ValidatedField.root(event, errors),
+                ObjectMeta.of(event).namespace(),
+                ofEventsV1 ? "reportingController" : "reportingComponent");
         return errors;
     }
 

@@ -16,7 +16,8 @@ final class EventValidation {
 
     private EventValidation() {}
 
-    static void check(ValidatedField event, String namespace) {
+    /// @param reporterField name of `reportingComponent` in the version of the request
+    static void check(ValidatedField event, String namespace, String reporterField) {
         ValidatedField involved = event.at("involvedObject").at("namespace");
         if (!event.at("eventTime").isPresent()) {
             String expected = involved.isNonEmpty() ? namespace : DEFAULT_NAMESPACE;
@@ -34,7 +35,8 @@ final class EventValidation {
         if (!involved.isNonEmpty() && !mayBeOfCluster) {
             involved.invalid(involved.text(), "does not match event.namespace");
         }
-        ValidatedField reporter = event.at("reportingComponent");
+        ValidatedField reporter =
+                event.at(reporterField).with(event.at("reportingComponent").value());
         reporter.requireNonEmpty();
         reporter.validate(NameRules::qualifiedName);
         REQUIRED.forEach((name, most) -> {

@@ -1,6 +1,7 @@
 package io.leme.gateway.registry.kind.core;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.leme.gateway.meta.GroupVersion;
 import io.leme.gateway.meta.ObjectMeta;
 import io.leme.gateway.meta.format.NameRules;
@@ -49,7 +50,7 @@ public final class NamespaceStrategy implements ResourceStrategy {
     @Override
     public void defaults(ObjectNode object) {
         object.withObjectProperty("spec");
-        object.withObjectProperty("status");
+        object.withObjectProperty("status").putIfAbsent("phase", TextNode.valueOf("Active"));
         ObjectMeta meta = ObjectMeta.of(object);
         if (!meta.name().isEmpty()) {
             meta.writable().withObjectProperty("labels").put(NAME_LABEL, meta.name());
@@ -99,6 +100,20 @@ public final class NamespaceStrategy implements ResourceStrategy {
     }
 
     @Override
+    public List<FieldError> validateUpdate(ObjectNode object, ObjectNode current) {
+        String phase = object.at("/status/phase").asText("");
+        boolean deleted = ObjectMeta.of(object).isTerminating();
+        String expected = deleted ? "Terminating" : "Active";
+        if (phase.equals(expected) || object.path("status").equals(current.path("status"))) {
+            return List.of();
+        }
+        String why =
+                "may only be '%s' if `deletionTimestamp` is %s"
+                        .formatted(expected, deleted ? "not empty" : "empty");
+        return List.of(FieldError.invalid("status.Phase", phase, why));
+    }
+
+    @Override
     public boolean waitsForFinalizers(ObjectNode object) {
         return !NamespaceFinalizers.of(object).isEmpty()
                 || !ObjectMeta.of(object).finalizers().isEmpty();
@@ -107,5 +122,10 @@ public final class NamespaceStrategy implements ResourceStrategy {
     @Override
     public List<String> nameProblems(String name) {
         return NameRules.dnsLabel(name);
+    }
+
+    @Override
+    public boolean holdsObjects() {
+        return true;
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.codec.syntax.JsonSyntax;
 import io.leme.gateway.meta.GroupVersion;
 import io.leme.gateway.meta.ObjectMeta;
 import io.leme.gateway.meta.status.FieldError;
@@ -111,17 +112,18 @@ public final class SecretStrategy implements ResourceStrategy {
         }
     }
 
-    /// The error does not contain the secret data.
+    /// The error shows at most one character of the secret data.
     private static void requireJson(JsonNode data, String key, List<FieldError> errors) {
         requireKey(data, key, errors);
+        byte[] text = Base64.getMimeDecoder().decode(data.path(key).asText(""));
         try {
-            if (data.has(key)) {
-                JSON.readTree(Base64.getDecoder().decode(data.path(key).asText("")));
-            }
-        } catch (IOException | IllegalArgumentException unreadable) {
+            JSON.readTree(text);
+        } catch (IOException unreadable) {
             errors.add(
                     FieldError.invalid(
-                            "data[" + key + "]", "<secret contents redacted>", "invalid JSON"));
+                            "data[" + key + "]",
+                            "<secret contents redacted>",
+                            JsonSyntax.problem(text, unreadable)));
         }
     }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.meta.GroupKind;
 import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.ObjectMeta;
+import io.leme.gateway.meta.format.IpAddress;
 import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.meta.status.ApiException;
 import io.leme.gateway.meta.status.FieldError;
@@ -114,18 +115,40 @@ public record ServiceAllocator(
         if (asked.isEmpty()) {
             asked = allocateAny(addresses, network::address, network.size(), service, dryRun);
         } else if (!network.contains(asked)) {
-            throw refused(
-                    service,
-                    asked,
-                    "the provided IP ("
-                            + asked
-                            + ") is not in the valid range. The range of valid IPs is "
-                            + network);
+            throw outOfRange(service, asked, dryRun);
         } else if (!allocate(addresses, asked, service, dryRun)) {
             throw refused(service, asked, "provided IP is already allocated");
         }
         spec.put(ServiceClusterIps.FIRST, asked);
         spec.putArray(ServiceClusterIps.ALL).add(asked);
+    }
+
+    /// Refuses an IPv4 address outside of the network, and node ports outside of their range.
+    void requireInRange(ObjectNode service, boolean dryRun) {
+        JsonNode spec = service.path("spec");
+        String asked = spec.path(ServiceClusterIps.FIRST).asText("");
+        if (!ServiceTypes.isExternalName(spec)
+                && IpAddress.parse(asked).filter(each -> each.family() == 4).isPresent()
+                && !network.contains(asked)) {
+            throw outOfRange(service, asked, dryRun);
+        }
+        for (int i = 0; ServiceTypes.mayUseNodePorts(spec) && i < spec.path("ports").size(); i++) {
+            int port = spec.path("ports").get(i).path(NODE_PORT).asInt(FIRST_PORT);
+            requirePortInRange(service, "spec.ports[" + i + "]." + NODE_PORT, port);
+        }
+    }
+
+    /// kube-apiserver has another allocator for dry runs, with other words.
+    private ApiException outOfRange(ObjectNode service, String address, boolean dryRun) {
+        return refused(
+                service,
+                address,
+                dryRun
+                        ? "the provided IP ("
+                                + address
+                                + ") is not in the valid range. The range of valid IPs is "
+                                + network
+                        : "the provided network does not match the current range");
     }
 
     private void reservePort(ObjectNode service, PortField field, boolean dryRun) {
@@ -141,19 +164,24 @@ public record ServiceAllocator(
             field.owner().put(field.field(), Integer.parseInt(free));
             return;
         }
-        if (asked < FIRST_PORT || asked >= FIRST_PORT + PORTS) {
-            throw invalid(
-                    service,
-                    FieldError.invalid(
-                            field.path(),
-                            asked,
-                            "provided port is not in the valid range. The range of"
-                                    + " valid ports is 30000-32767"));
-        }
+
+        requirePortInRange(service, field.path(), asked);
         if (!allocate(ports, Integer.toString(asked), service, dryRun)) {
             throw invalid(
                     service,
                     FieldError.invalid(field.path(), asked, "provided port is already allocated"));
+        }
+    }
+
+    private static void requirePortInRange(ObjectNode service, String path, int asked) {
+        if (asked < FIRST_PORT || asked >= FIRST_PORT + PORTS) {
+            throw invalid(
+                    service,
+                    FieldError.invalid(
+                            path,
+                            asked,
+                            "provided port is not in the valid range. The range of"
+                                    + " valid ports is 30000-32767"));
         }
     }
 

@@ -15,19 +15,29 @@ import org.jspecify.annotations.Nullable;
 /// @param allocation allocates cluster IPs and node ports
 public record ServiceRules(ServiceAllocator allocation) implements KindRules {
     private static final int MAX_AFFINITY_SECONDS = 86_400;
+    private static final List<String> IP_MODES = List.of("Proxy", "VIP");
     private static final String FOR_BALANCERS = "may only be used when `type` is 'LoadBalancer'";
 
     @Override
     public void defaults(ObjectNode service) {
         if (service.path("spec") instanceof ObjectNode spec) {
-            ServiceClusterIps.defaults(spec);
+
             ServiceTypes.defaults(spec);
         }
     }
 
     @Override
+    public void prepareForCreate(ObjectNode service) {
+        ServiceClusterIps.defaults(service.withObjectProperty("spec"));
+    }
+
+    @Override
     public void prepareForUpdate(ObjectNode service, ObjectNode current, String subresource) {
         if (service.path("spec") instanceof ObjectNode spec) {
+            if (subresource.isEmpty() && !ServiceTypes.isLoadBalancer(spec)) {
+                service.withObjectProperty("status").putObject("loadBalancer");
+            }
+            ServiceClusterIps.defaults(spec);
             ServiceTypes.dropFieldsOfOldType(spec, current.path("spec"));
             ServiceClusterIps.retainOnUpdate(spec, current.path("spec"));
             ServiceAllocator.retainPortsOnUpdate(spec, current.path("spec"));
@@ -136,6 +146,31 @@ public record ServiceRules(ServiceAllocator allocation) implements KindRules {
                     .first()
                     .invalid(ServiceClusterIps.shown(List.of(after)), "may not change once set");
         }
+    }
+
+    @Override
+    public void validateStatus(ObjectNode service, ObjectNode current, List<FieldError> errors) {
+        ValidatedField points =
+                ValidatedField.root(service, errors).at("status").at("loadBalancer").at("ingress");
+        if (points.isNonEmpty() && !ServiceTypes.isLoadBalancer(service.path("spec"))) {
+            points.forbidden("may only be used when `spec.type` is 'LoadBalancer'");
+            return;
+        }
+        for (ValidatedField point : points.elements()) {
+            point.at("ip").validateIfNonEmpty(IpAddressValidation::problems);
+            ValidatedField mode = point.at("ipMode");
+            if (mode.isPresent() && !point.at("ip").isNonEmpty()) {
+                mode.forbidden("may not be specified when `ip` is not set");
+            } else if (mode.isPresent() && !IP_MODES.contains(mode.text())) {
+                mode.notSupported(IP_MODES);
+            }
+            IpAddressValidation.hostName(point.at("hostname"));
+        }
+    }
+
+    @Override
+    public void requireReservable(ObjectNode service, boolean dryRun) {
+        allocation.requireInRange(service, dryRun);
     }
 
     @Override

@@ -22,7 +22,7 @@ final class ServiceTypes {
         return type(spec).equals("ExternalName");
     }
 
-    private static boolean isLoadBalancer(JsonNode spec) {
+    static boolean isLoadBalancer(JsonNode spec) {
         return type(spec).equals("LoadBalancer");
     }
 
@@ -74,6 +74,9 @@ final class ServiceTypes {
     static void dropFieldsOfOldType(ObjectNode spec, JsonNode current) {
         if (isExternalName(current) && !isExternalName(spec)) {
             removeIfSame(spec, current, EXTERNAL_NAME);
+        }
+        if (!isExternalName(current) && isExternalName(spec)) {
+            removeIfSame(spec, current, "internalTrafficPolicy");
         }
         if (needsHealthPort(current) && !needsHealthPort(spec)) {
             removeIfSame(spec, current, HEALTH_PORT);

@@ -1,13 +1,16 @@
 package io.leme.gateway.registry.kind.rules;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.admission.policy.PolicyExpressionCheck;
 import io.leme.gateway.meta.ObjectMeta;
 import io.leme.gateway.meta.format.NameRules;
 import io.leme.gateway.meta.status.FieldError;
+import io.leme.gateway.registry.cel.RequestExpressions;
 import io.leme.gateway.registry.kind.validation.ValidatedField;
 import java.util.List;
 
-/// Admission policies and their bindings. Expressions are not compiled.
+/// Admission policies and their bindings. [PolicyExpressionCheck] compiles the expressions of those
+/// that are valid otherwise.
 public final class AdmissionPolicyRules implements KindRules {
     private static final List<String> MUTABLE = List.of("*", "CONNECT", "CREATE", "UPDATE");
 
@@ -41,6 +44,12 @@ public final class AdmissionPolicyRules implements KindRules {
                             "must not contain both Deny and Warn (repeating the same validation "
                                     + "failure information in the API response and headers serves "
                                     + "no purpose)");
+        }
+        if (!errors.isEmpty()) {
+            // Admission won't see this object, and its writer wants all errors at once.
+            errors.addAll(
+                    new PolicyExpressionCheck(new RequestExpressions(System::nanoTime))
+                            .errors(object));
         }
     }
 

@@ -1,9 +1,12 @@
 package io.leme.gateway.registry.kind.rules;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.meta.KubernetesTime;
 import io.leme.gateway.meta.status.FieldError;
+import io.leme.gateway.registry.kind.validation.SubresourceWrites;
 import io.leme.gateway.registry.kind.validation.ValidatedField;
 import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +22,32 @@ public final class CertificateSigningRequestRules implements KindRules {
                     "-----BEGIN CERTIFICATE REQUEST-----\\s*([A-Za-z0-9+/=\\s]+)"
                             + "-----END CERTIFICATE REQUEST-----");
     private static final int SEQUENCE = 0x30;
+
+    private final InstantSource clock;
+
+    /// @param clock for the times of conditions
+    public CertificateSigningRequestRules(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    /// The request itself never changes.
+    @Override
+    public void prepareForUpdate(ObjectNode request, ObjectNode current, String subresource) {
+        SubresourceWrites.copy(current, request, "spec");
+        if (!subresource.isEmpty()) {
+            SigningRequestStatus.prepare(
+                    request,
+                    current,
+                    subresource.equals("approval"),
+                    KubernetesTime.seconds(clock.instant()));
+        }
+    }
+
+    @Override
+    public void validateStatus(ObjectNode request, ObjectNode current, List<FieldError> errors) {
+        SigningRequestStatus.check(
+                ValidatedField.root(request, errors).at("status"), current.path("status"));
+    }
 
     /// The request is owned by nobody, because nobody can change it.
     @Override
@@ -48,7 +77,7 @@ public final class CertificateSigningRequestRules implements KindRules {
         }
     }
 
-    private static Optional<byte[]> decoded(String text) {
+    static Optional<byte[]> decoded(String text) {
         try {
             return Optional.of(Base64.getDecoder().decode(text));
         } catch (IllegalArgumentException noBase64) {

@@ -46,9 +46,20 @@ public interface KindRules {
 
     default void validateUpdate(ObjectNode object, ObjectNode current, List<FieldError> errors) {}
 
+    /// Validates a write that changes the status.
+    default void validateStatus(ObjectNode object, ObjectNode current, List<FieldError> errors) {}
+
     /// See [io.leme.gateway.registry.ResourceStrategy#reserve].
     default void reserve(ObjectNode object, @Nullable ObjectNode current, boolean dryRun) {}
 
     /// See [io.leme.gateway.registry.ResourceStrategy#release].
     default void release(ObjectNode before, @Nullable ObjectNode remaining) {}
+
+    /// See [io.leme.gateway.registry.ResourceStrategy#requireReservable].
+    default void requireReservable(ObjectNode object, boolean dryRun) {}
+
+    /// See [io.leme.gateway.registry.ResourceStrategy#unsupportedField].
+    default String unsupportedField(String label) {
+        return "field label not supported: " + label;
+    }
 }

@@ -1,6 +1,7 @@
 package io.leme.gateway.registry.kind.rules;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.meta.format.IpNetwork;
 import io.leme.gateway.meta.format.NameRules;
@@ -16,6 +17,20 @@ import java.util.Set;
 public final class NodeRules implements KindRules {
     private static final List<String> EFFECTS =
             List.of("NoSchedule", "PreferNoSchedule", "NoExecute");
+
+    /// `podCIDR` is the first of `podCIDRs`; if they differ it wins, because older clients set it
+    /// alone.
+    @Override
+    public void defaults(ObjectNode node) {
+        ObjectNode spec = node.withObjectProperty("spec");
+        String single = spec.path("podCIDR").asText("");
+        String first = spec.path("podCIDRs").path(0).asText("");
+        if (single.isEmpty() && !first.isEmpty()) {
+            spec.put("podCIDR", first);
+        } else if (!single.equals(first)) {
+            spec.putArray("podCIDRs").add(single);
+        }
+    }
 
     @Override
     public void validate(ObjectNode node, List<FieldError> errors) {
@@ -44,9 +59,20 @@ public final class NodeRules implements KindRules {
                 effect.notSupported(EFFECTS);
             }
             if (!seen.add(effect.text() + " " + taint.at("key").text())) {
-                taint.duplicate("taints must be unique by key and effect pair");
+                taint.with(internalForm(taint))
+                        .duplicate("taints must be unique by key and effect pair");
             }
         }
+    }
+
+    /// A taint as Kubernetes shows it in errors.
+    private static JsonNode internalForm(ValidatedField taint) {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("Key", taint.at("key").text())
+                .put("Value", taint.at("value").text())
+                .put("Effect", taint.at("effect").text())
+                .set("TimeAdded", taint.value().get("timeAdded"));
     }
 
     @Override

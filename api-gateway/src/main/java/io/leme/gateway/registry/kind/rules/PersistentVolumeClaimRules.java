@@ -74,13 +74,7 @@ public final class PersistentVolumeClaimRules implements KindRules {
         if (asked.contains("ReadWriteOncePod") && asked.size() > 1) {
             modes.forbidden("may not use ReadWriteOncePod with other access modes");
         }
-        JsonNode storage = claim.at(REQUESTED);
-        ValidatedField told = spec.at("resources").key(STORAGE);
-        if (storage.isMissingNode()) {
-            told.required("");
-        } else if (amount(storage).signum() <= 0) {
-            told.invalid(storage, "must be greater than zero");
-        }
+
         checkSources(spec);
     }
 

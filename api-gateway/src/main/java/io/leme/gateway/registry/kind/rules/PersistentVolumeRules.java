@@ -4,10 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.meta.KubernetesTime;
 import io.leme.gateway.meta.format.Quantity;
 import io.leme.gateway.meta.status.FieldError;
+import io.leme.gateway.registry.kind.validation.SchedulingValidation;
+import io.leme.gateway.registry.kind.validation.SubresourceWrites;
 import io.leme.gateway.registry.kind.validation.ValidatedField;
+import io.leme.gateway.registry.kind.validation.VolumeValidation;
 import java.math.BigDecimal;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 
@@ -25,6 +30,35 @@ public final class PersistentVolumeRules implements KindRules {
                     "storageClassName",
                     "volumeAttributesClassName",
                     "volumeMode");
+
+    private static final String PHASE_TIME = "lastPhaseTransitionTime";
+
+    private final InstantSource clock;
+
+    /// @param clock for the time of a change of the phase
+    public PersistentVolumeRules(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    @Override
+    public void prepareForCreate(ObjectNode volume) {
+        volume.withObjectProperty("status")
+                .put(PHASE_TIME, KubernetesTime.seconds(clock.instant()));
+    }
+
+    /// The time follows the phase, unless the writer sets another one.
+    @Override
+    public void prepareForUpdate(ObjectNode volume, ObjectNode current, String subresource) {
+        ObjectNode status = volume.withObjectProperty("status");
+        JsonNode before = current.path("status");
+        if (!status.has(PHASE_TIME)) {
+            SubresourceWrites.copy(before, status, PHASE_TIME);
+        }
+        if (!status.path("phase").equals(before.path("phase"))
+                && status.path(PHASE_TIME).equals(before.path(PHASE_TIME))) {
+            status.put(PHASE_TIME, KubernetesTime.seconds(clock.instant()));
+        }
+    }
 
     @Override
     public void validate(ObjectNode volume, List<FieldError> errors) {
@@ -55,15 +89,9 @@ public final class PersistentVolumeRules implements KindRules {
                 .skip(1)
                 .forEach(
                         each -> spec.at(each).forbidden("may not specify more than 1 volume type"));
-        if (spec.at("hostPath").isPresent()) {
-            ValidatedField path = spec.at("hostPath").at("path");
-            path.requireNonEmpty();
-            if (List.of(path.text().split("/", -1)).contains("..")) {
-                path.invalid("must not contain '..'");
-            }
-        }
+        sources.stream().limit(1).forEach(each -> VolumeValidation.content(spec.at(each), each));
+        SchedulingValidation.nodeSelector(spec.at("nodeAffinity").at("required"));
         if (spec.at("csi").isPresent()) {
-            spec.at("csi").at("driver").requireNonEmpty();
             spec.at("csi").at("volumeHandle").requireNonEmpty();
         }
         if (spec.at("local").isPresent() && !spec.at("nodeAffinity").isPresent()) {

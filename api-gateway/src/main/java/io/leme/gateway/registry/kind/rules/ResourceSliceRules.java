@@ -90,4 +90,9 @@ public final class ResourceSliceRules implements KindRules {
             }
         }
     }
+
+    @Override
+    public String unsupportedField(String label) {
+        return "field label not supported for resource.k8s.io/v1, Kind=ResourceSlice: " + label;
+    }
 }

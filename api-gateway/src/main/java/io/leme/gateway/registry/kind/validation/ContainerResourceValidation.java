@@ -12,6 +12,11 @@ final class ContainerResourceValidation {
         ValidatedField requests = resources.at("requests");
         for (ValidatedField limit : limits.entries()) {
             amount(limit);
+            if (limit.name().startsWith("hugepages-")
+                    && !hasCompute(limits)
+                    && !hasCompute(requests)) {
+                resources.forbidden("HugePages require cpu or memory");
+            }
         }
         for (ValidatedField request : requests.entries()) {
             String name = request.name();
@@ -35,6 +40,10 @@ final class ContainerResourceValidation {
         }
     }
 
+    private static boolean hasCompute(ValidatedField amounts) {
+        return amounts.value().has("cpu") || amounts.value().has("memory");
+    }
+
     private static void amount(ValidatedField amount) {
         boolean standard = ResourceNameValidation.isOfContainers(amount.name());
         ResourceNameValidation.ofContainer(amount);
@@ -54,7 +63,7 @@ final class ContainerResourceValidation {
         return own && !name.startsWith("hugepages-");
     }
 
-    private static BigDecimal number(ValidatedField amount) {
+    static BigDecimal number(ValidatedField amount) {
         return Quantity.amount(amount.text()).orElse(BigDecimal.ZERO);
     }
 }

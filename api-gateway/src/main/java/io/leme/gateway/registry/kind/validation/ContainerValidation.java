@@ -1,5 +1,6 @@
 package io.leme.gateway.registry.kind.validation;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.gateway.meta.format.NameRules;
 import java.util.HashSet;
 import java.util.List;
@@ -42,6 +43,12 @@ record ContainerValidation(Map<String, String> volumes, long graceSeconds) {
     private void common(ValidatedField container) {
         ports(container.at("ports"));
         EnvironmentValidation.check(container);
+        ValidatedField policies = container.at("resizePolicy");
+        for (JsonNode policy : policies.value()) {
+            policies.with(policy.path("resourceName")).oneOfIfPresent(List.of("cpu", "memory"));
+            policies.with(policy.path("restartPolicy"))
+                    .oneOfIfPresent(List.of("NotRequired", "RestartContainer"));
+        }
         VolumeValidation.mounts(container, volumes);
         ContainerResourceValidation.check(container.at("resources"));
         SecurityContextValidation.container(container.at("securityContext"));

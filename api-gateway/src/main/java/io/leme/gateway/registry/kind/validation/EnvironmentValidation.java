@@ -84,7 +84,7 @@ final class EnvironmentValidation {
 
     private static void source(ValidatedField source, String kind) {
         switch (kind) {
-            case "fieldRef" -> field(source);
+            case "fieldRef" -> field(source, FIELDS);
             case "resourceFieldRef" -> {
                 ValidatedField resource = source.at("resource");
                 boolean pages =
@@ -109,19 +109,20 @@ final class EnvironmentValidation {
         }
     }
 
-    private static void field(ValidatedField source) {
+    /// @param supported besides single labels and annotations
+    static void field(ValidatedField source, Set<String> supported) {
         ValidatedField path = source.at("fieldPath");
         String text = path.text();
         boolean known =
-                FIELDS.contains(text)
+                supported.contains(text)
                         || text.startsWith("metadata.labels['")
                         || text.startsWith("metadata.annotations['");
         if (text.isEmpty()) {
             path.required("");
         } else if (!known) {
             boolean convertible = text.equals("metadata.labels") || text.equals("spec.host");
-            if (convertible || text.equals("metadata.annotations")) {
-                path.notSupported(FIELDS.stream().sorted().toList());
+            if (convertible || FIELDS.contains(text) || text.equals("metadata.annotations")) {
+                path.notSupported(supported.stream().sorted().toList());
             } else {
                 path.invalid("error converting fieldPath: field label not supported: " + text);
             }

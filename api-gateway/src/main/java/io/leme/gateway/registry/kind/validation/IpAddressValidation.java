@@ -2,6 +2,7 @@ package io.leme.gateway.registry.kind.validation;
 
 import io.leme.gateway.meta.format.IpAddress;
 import io.leme.gateway.meta.format.IpNetwork;
+import io.leme.gateway.meta.format.NameRules;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,6 +12,14 @@ public final class IpAddressValidation {
 
     public static void address(ValidatedField address) {
         problems(address.text()).forEach(problem -> address.invalid(address.text(), problem));
+    }
+
+    /// Validates the optional name of a load balancer.
+    public static void hostName(ValidatedField name) {
+        name.validateIfNonEmpty(NameRules::dnsSubdomain);
+        if (IpAddress.isLiteral(name.text())) {
+            name.invalid("must be a DNS name, not an IP address");
+        }
     }
 
     /// The problems of an address; empty when it is valid.

@@ -3,6 +3,7 @@ package io.leme.gateway.registry.kind.validation;
 import io.leme.gateway.meta.format.NameRules;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -21,7 +22,16 @@ public final class PodSpecValidation {
         ValidatedField labels = template.at("metadata").at("labels");
         LabelSelectorValidation.labels(
                 new ValidatedField(template.path() + ".labels", labels.value(), labels.errors()));
+        for (ValidatedField annotation : template.at("metadata").at("annotations").entries()) {
+            NameRules.qualifiedName(annotation.name().toLowerCase(Locale.ROOT))
+                    .forEach(problem ->
+                            template.at("annotations").invalid(annotation.name(), problem));
+        }
         check(template.at("spec"), claimed);
+        ValidatedField ephemeral = template.at("spec").at("ephemeralContainers");
+        if (ephemeral.isNonEmpty()) {
+            ephemeral.forbidden("ephemeral containers not allowed in pod template");
+        }
     }
 
     /// @param claimed names of volumes from `volumeClaimTemplates`, which every pod gets too
@@ -36,6 +46,11 @@ public final class PodSpecValidation {
         SecurityContextValidation.pod(spec.at("securityContext"));
         SchedulingValidation.check(spec);
         names(spec);
+        hostNamespaces(spec);
+        PodResourceValidation.check(spec);
+        spec.at("os")
+                .with(spec.at("os").at("name").value())
+                .oneOfIfPresent(List.of("linux", "windows"));
         nameServers(spec);
         for (ValidatedField gate : spec.at("readinessGates").elements()) {
             gate.at("conditionType").validate(NameRules::qualifiedName);
@@ -45,6 +60,23 @@ public final class PodSpecValidation {
             alias.at("hostnames")
                     .elements()
                     .forEach(each -> each.validate(NameRules::dnsSubdomain));
+        }
+    }
+
+    /// The paths of the errors are those of Kubernetes' internal types.
+    private static void hostNamespaces(ValidatedField spec) {
+        if (spec.at("hostPID").isTrue() && spec.at("shareProcessNamespace").isTrue()) {
+            spec.at("securityContext")
+                    .at("shareProcessNamespace")
+                    .invalid(true, "ShareProcessNamespace and HostPID cannot both be enabled");
+        }
+        if (spec.at("hostUsers").value().asBoolean(true)) {
+            return;
+        }
+        for (String name : List.of("hostNetwork", "HostPID", "HostIPC")) {
+            if (spec.at("h" + name.substring(1)).isTrue()) {
+                spec.at(name).forbidden("when `hostUsers` is false");
+            }
         }
     }
 
@@ -114,6 +146,11 @@ public final class PodSpecValidation {
         ValidatedField ephemeral = spec.at("ephemeralContainers");
         if (ephemeral.isNonEmpty()) {
             ephemeral.forbidden("cannot be set on create");
+        }
+        for (ValidatedField volume : spec.at("volumes").elements()) {
+            if (volume.at("image").isPresent()) {
+                volume.at("image").at("reference").requireNonEmpty();
+            }
         }
         for (String list : List.of("containers", "initContainers")) {
             for (ValidatedField container : spec.at(list).elements()) {

@@ -61,14 +61,7 @@ public final class SchedulingValidation {
 
     private static void affinity(ValidatedField affinity) {
         ValidatedField nodes = affinity.at("nodeAffinity");
-        ValidatedField needed = nodes.at("requiredDuringSchedulingIgnoredDuringExecution");
-        if (needed.isPresent()) {
-            ValidatedField terms = needed.at("nodeSelectorTerms");
-            if (!terms.isNonEmpty()) {
-                terms.required("must have at least one node selector term");
-            }
-            terms.elements().forEach(SchedulingValidation::nodeTerm);
-        }
+        nodeSelector(nodes.at("requiredDuringSchedulingIgnoredDuringExecution"));
         for (ValidatedField wanted :
                 nodes.at("preferredDuringSchedulingIgnoredDuringExecution").elements()) {
             weight(wanted);
@@ -87,6 +80,23 @@ public final class SchedulingValidation {
         }
     }
 
+    /// Validates an optional selector of nodes, which volumes have as well.
+    public static void nodeSelector(ValidatedField selector) {
+        ValidatedField terms = selector.at("nodeSelectorTerms");
+        if (selector.isPresent() && !terms.isNonEmpty()) {
+            terms.required("must have at least one node selector term");
+        }
+        for (ValidatedField term : terms.elements()) {
+            nodeTerm(term);
+            for (ValidatedField requirement : term.at("matchExpressions").elements()) {
+                requirement
+                        .at("values")
+                        .elements()
+                        .forEach(each -> each.validate(NameRules::labelValue));
+            }
+        }
+    }
+
     private static void weight(ValidatedField wanted) {
         long weight = wanted.at("weight").number();
         if (weight < 1 || weight > 100) {
@@ -97,6 +107,20 @@ public final class SchedulingValidation {
     private static void nodeTerm(ValidatedField term) {
         for (ValidatedField requirement : term.at("matchExpressions").elements()) {
             LabelSelectorValidation.requirement(requirement, SchedulingValidation::comparison);
+        }
+        for (ValidatedField requirement : term.at("matchFields").elements()) {
+            if (!List.of("In", "NotIn").contains(requirement.at("operator").text())) {
+                requirement.at("operator").invalid("not a valid selector operator");
+            } else if (requirement.at("values").value().size() != 1) {
+                requirement
+                        .at("values")
+                        .required(
+                                "must be only one value when `operator` is 'In' or 'NotIn' for"
+                                        + " node field selector");
+            }
+            if (!requirement.at("key").text().equals("metadata.name")) {
+                requirement.at("key").invalid("not a valid field selector key");
+            }
         }
     }
 
@@ -119,13 +143,13 @@ public final class SchedulingValidation {
         topologyKey(term, true);
     }
 
-    /// @param strict whether the syntax of an empty key is reported as well
+    /// @param strict whether the key has to have the syntax of a label
     private static void topologyKey(ValidatedField term, boolean strict) {
         ValidatedField key = term.at("topologyKey");
         if (!key.isNonEmpty()) {
             key.required("can not be empty");
         }
-        if (strict || key.isNonEmpty()) {
+        if (strict) {
             key.validate(NameRules::qualifiedName);
         }
     }
@@ -152,6 +176,14 @@ public final class SchedulingValidation {
             ValidatedField otherwise = constraint.at("whenUnsatisfiable");
             if (!WHEN_UNSATISFIABLE.contains(otherwise.text())) {
                 otherwise.notSupported(WHEN_UNSATISFIABLE);
+            }
+            if (constraint.at("minDomains").isPresent()
+                    && !otherwise.text().equals("DoNotSchedule")) {
+                constraint
+                        .at("minDomains")
+                        .invalid(
+                                "can only use minDomains if whenUnsatisfiable=DoNotSchedule, not "
+                                        + otherwise.text());
             }
             String pair = constraint.at("topologyKey").text() + ", " + otherwise.text();
             if (!seen.add(pair)) {

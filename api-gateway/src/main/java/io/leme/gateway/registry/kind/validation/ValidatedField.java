@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import io.leme.gateway.meta.status.FieldError;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +74,11 @@ public final class ValidatedField {
 
     public ValidatedField at(String field) {
         return new ValidatedField(this, field, false, value.path(field), errors);
+    }
+
+    /// Another field of the structure that contains this one.
+    public ValidatedField sibling(String field) {
+        return Objects.requireNonNull(outer).at(field);
     }
 
     /// The same path with another value.
@@ -180,6 +186,13 @@ public final class ValidatedField {
 
     public void notSupported(List<String> supported) {
         errors.add(FieldError.notSupported(path(), isPresent() ? value : "", supported));
+    }
+
+    /// Adds an error for a text that is present and none of these.
+    public void oneOfIfPresent(List<String> supported) {
+        if (isPresent() && !supported.contains(text())) {
+            notSupported(supported);
+        }
     }
 
     /// Adds an error for each problem that a rule finds in the text.

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 
 /// Validates the volumes of pods, and their mounts in containers.
-final class VolumeValidation {
+public final class VolumeValidation {
     private static final Set<String> HOST_PATHS =
             Set.of(
                     "",
@@ -56,16 +56,27 @@ final class VolumeValidation {
         return sources.getFirst();
     }
 
-    private static void content(ValidatedField source, String kind) {
+    /// Validates the source of a volume of a pod, or of a persistent volume.
+    ///
+    /// @param kind name of its field
+    public static void content(ValidatedField source, String kind) {
         switch (kind) {
-            case "configMap" -> {
-                source.at("name").requireNonEmpty();
-                files(source);
+            case "configMap" -> VolumeFileValidation.keys(source, "name");
+            case "secret" -> VolumeFileValidation.keys(source, "secretName");
+            case "downwardAPI" -> VolumeFileValidation.downward(source);
+            case "projected" -> VolumeFileValidation.projected(source);
+            case "emptyDir" -> {
+                if (source.at("sizeLimit").text().startsWith("-")) {
+                    source.at("sizeLimit")
+                            .forbidden("SizeLimit field must be a valid resource quantity");
+                }
             }
-            case "secret" -> {
-                source.at("secretName").requireNonEmpty();
-                files(source);
-            }
+
+            case "gcePersistentDisk" ->
+                    source.sibling("persistentDisk")
+                            .with(source.value())
+                            .at("pdName")
+                            .requireNonEmpty();
             case "persistentVolumeClaim" -> source.at("claimName").requireNonEmpty();
             case "hostPath" -> {
                 source.at("path").requireNonEmpty();
@@ -85,34 +96,23 @@ final class VolumeValidation {
             }
             case "csi" -> source.at("driver").requireNonEmpty();
             default -> {
-                // The provider of such a volume validates the rest.
+                // The table of rules has their required fields.
             }
         }
     }
 
-    private static void files(ValidatedField source) {
-        ValidatedField mode = source.at("defaultMode");
-        if (mode.isPresent() && (mode.number() < 0 || mode.number() > 0777)) {
-            mode.invalid("must be a number between 0 and 0777 (octal), both inclusive");
-        }
-        for (ValidatedField item : source.at("items").elements()) {
-            item.at("key").requireNonEmpty();
-            item.at("path").requireNonEmpty();
-            localPath(item.at("path"));
-        }
-    }
-
-    private static void localPath(ValidatedField path) {
-        if (path.text().startsWith("/")) {
-            path.invalid("must be a relative path");
-        }
-        withoutBacksteps(path);
-        if (path.text().startsWith("..") && !path.text().startsWith("../")) {
-            path.invalid("must not start with '..'");
+    /// Validates the resources of a claim, or of the template of one.
+    public static void storageRequest(ValidatedField resources) {
+        ValidatedField storage =
+                resources.key("storage").with(resources.at("requests").at("storage").value());
+        if (!storage.isPresent()) {
+            storage.required("");
+        } else if (ContainerResourceValidation.number(storage).signum() <= 0) {
+            storage.invalid("must be greater than zero");
         }
     }
 
-    private static void withoutBacksteps(ValidatedField path) {
+    static void withoutBacksteps(ValidatedField path) {
         if (List.of(path.text().split("/", -1)).contains("..")) {
             path.invalid("must not contain '..'");
         }
@@ -130,6 +130,7 @@ final class VolumeValidation {
             if (!paths.add(path.text())) {
                 path.invalid(path.text(), "must be unique");
             }
+            propagation(mounts.with(mount.value()), container);
             if (mount.at("subPath").isNonEmpty()) {
                 descending(mount.at("subPath"), mounts.path() + ".subPath");
             }
@@ -142,6 +143,23 @@ final class VolumeValidation {
             }
         }
         devices(container.at("volumeDevices"), volumes);
+    }
+
+    /// @param mount with the path of its list, as in the errors of Kubernetes
+    private static void propagation(ValidatedField mount, ValidatedField container) {
+        ValidatedField mode = mount.at("mountPropagation");
+        mode.oneOfIfPresent(List.of("Bidirectional", "HostToContainer", "None"));
+        if (mode.text().equals("Bidirectional")
+                && !container.at("securityContext").at("privileged").isTrue()) {
+            mode.forbidden(
+                    "Bidirectional mount propagation is available only to privileged containers");
+        }
+        ValidatedField recursive = mount.at("recursiveReadOnly");
+        recursive.oneOfIfPresent(List.of("Disabled", "Enabled", "IfPossible"));
+        if (List.of("Enabled", "IfPossible").contains(recursive.text())
+                && !mount.at("readOnly").isTrue()) {
+            recursive.forbidden("may only be specified when readOnly is true");
+        }
     }
 
     /// @param path in the errors of Kubernetes, which have no index here

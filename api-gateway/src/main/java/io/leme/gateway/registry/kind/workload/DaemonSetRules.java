@@ -18,6 +18,13 @@ public final class DaemonSetRules extends WorkloadRules {
         super("DaemonSet");
     }
 
+    /// The writer owns the annotation, as in Kubernetes.
+    @Override
+    public void defaults(ObjectNode set) {
+        super.defaults(set);
+        write(set, templateGeneration(set));
+    }
+
     @Override
     public void prepareForCreate(ObjectNode set) {
         write(set, Math.max(1, templateGeneration(set)));

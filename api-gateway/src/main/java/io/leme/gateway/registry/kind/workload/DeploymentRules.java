@@ -3,6 +3,7 @@ package io.leme.gateway.registry.kind.workload;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.meta.ObjectMeta;
 import io.leme.gateway.registry.kind.validation.IntOrPercentValidation;
+import io.leme.gateway.registry.kind.validation.SubresourceWrites;
 import io.leme.gateway.registry.kind.validation.ValidatedField;
 import java.util.List;
 
@@ -19,6 +20,9 @@ public final class DeploymentRules extends WorkloadRules {
         ObjectMeta meta = ObjectMeta.of(deployment);
         if (subresource.isEmpty() && !meta.annotations().equals(before.annotations())) {
             meta.setGeneration(before.generation() + 1);
+        }
+        if (subresource.equals("status")) {
+            SubresourceWrites.restoreMetadata(deployment, current, "labels");
         }
     }
 

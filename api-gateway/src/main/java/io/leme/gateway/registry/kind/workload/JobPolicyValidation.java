@@ -12,12 +12,19 @@ final class JobPolicyValidation {
     private static final List<String> ACTIONS = List.of("Count", "FailIndex", "FailJob", "Ignore");
     private static final List<String> OPERATORS = List.of("In", "NotIn");
     private static final List<String> STATUSES = List.of("False", "True", "Unknown");
+    private static final int MAX_TRACKED_INDEXES = 100_000;
 
     private JobPolicyValidation() {}
 
     static void check(ValidatedField spec) {
         for (ValidatedField rule : spec.at("podFailurePolicy").at("rules").elements()) {
             failureRule(rule, spec);
+        }
+        if (spec.at("backoffLimitPerIndex").isPresent()
+                && spec.at("completions").number() > MAX_TRACKED_INDEXES
+                && !spec.at("maxFailedIndexes").isPresent()) {
+            spec.at("maxFailedIndexes")
+                    .required("must be specified when completions is above " + MAX_TRACKED_INDEXES);
         }
         ValidatedField success = spec.at("successPolicy");
         if (!success.isPresent()) {

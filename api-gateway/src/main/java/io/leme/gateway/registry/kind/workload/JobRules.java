@@ -19,7 +19,7 @@ public final class JobRules implements KindRules {
     private static final String NAME = "job-name";
 
     /// Labels without a prefix are kept for older clients.
-    private static final List<String> PREFIXES = List.of("", "batch.kubernetes.io/");
+    private static final List<String> PREFIXES = List.of("batch.kubernetes.io/", "");
 
     private static final List<String> IMMUTABLE =
             List.of(
@@ -54,7 +54,7 @@ public final class JobRules implements KindRules {
             putIfAbsent(labels, prefix + NAME, meta.name());
         }
         ObjectNode selected = spec.withObjectProperty("selector").withObjectProperty("matchLabels");
-        putIfAbsent(selected, PREFIXES.getLast() + UID, meta.uid());
+        putIfAbsent(selected, PREFIXES.getFirst() + UID, meta.uid());
         labelLikeTemplate(job);
     }
 
@@ -98,6 +98,11 @@ public final class JobRules implements KindRules {
     }
 
     @Override
+    public String unsupportedField(String label) {
+        return "field label \"" + label + "\" not supported for Job";
+    }
+
+    @Override
     public String deletionWarning() {
         return "child pods are preserved by default when jobs are deleted; set "
                 + "propagationPolicy=Background to remove them or set propagationPolicy=Orphan to "
@@ -138,16 +143,33 @@ public final class JobRules implements KindRules {
         JobPolicyValidation.check(spec);
     }
 
-    /// The pods of a suspended job have not started, so its template may still change.
+    @Override
+    public void validateStatus(ObjectNode job, ObjectNode current, List<FieldError> errors) {
+        JobStatusValidation.check(job, current, errors);
+    }
+
+    /// While a job is suspended and has no pods, a queue may still change where they run and what
+    /// they request.
     @Override
     public void validateUpdate(ObjectNode job, ObjectNode current, List<FieldError> errors) {
         JsonNode before = current.path("spec");
         ValidatedField spec = ValidatedField.root(job, errors).at("spec");
-        boolean suspended = before.path("suspend").asBoolean(false);
+        JsonNode status = current.path("status");
+        boolean suspended =
+                before.path("suspend").asBoolean(false)
+                        && status.path("active").asInt() == 0
+                        && (!status.hasNonNull("startTime")
+                                || JobStatusValidation.conditions(status).contains("Suspended"));
+        ValidatedField pod = spec.at("template").at("spec");
+        if (suspended
+                && !withoutScheduling(pod.value())
+                        .equals(withoutScheduling(before.at("/template/spec")))) {
+            pod.invalid("field is immutable");
+        }
         for (String field : IMMUTABLE) {
             boolean movable =
                     (suspended && field.equals("template"))
-                            || (field.equals("completions") && isElastic(spec));
+                            || (field.equals("completions") && isElastic(spec.value()));
             if (!movable && !spec.at(field).value().equals(before.path(field))) {
                 boolean indexed =
                         field.equals("completions")
@@ -162,8 +184,16 @@ public final class JobRules implements KindRules {
     }
 
     /// The completions of an indexed job may change together with its parallelism.
-    private static boolean isElastic(ValidatedField spec) {
-        return spec.at("completionMode").text().equals("Indexed")
-                && spec.at("completions").value().equals(spec.at("parallelism").value());
+    static boolean isElastic(JsonNode spec) {
+        return spec.path("completionMode").asText("").equals("Indexed")
+                && spec.path("completions").equals(spec.path("parallelism"));
+    }
+
+    private static JsonNode withoutScheduling(JsonNode podSpec) {
+        ObjectNode rest =
+                PodUpdateValidation.without(
+                        podSpec, List.of("tolerations", "schedulingGates"), List.of("resources"));
+        PodUpdateValidation.removeNodeChoice(rest);
+        return rest;
     }
 }

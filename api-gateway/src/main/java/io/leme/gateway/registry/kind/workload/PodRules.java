@@ -1,16 +1,14 @@
 package io.leme.gateway.registry.kind.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.meta.GroupKind;
-import io.leme.gateway.meta.ObjectMeta;
-import io.leme.gateway.meta.status.ApiErrors;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.leme.gateway.admission.plugin.PodUsage;
+import io.leme.gateway.admission.plugin.ResourceAmounts;
 import io.leme.gateway.meta.status.FieldError;
 import io.leme.gateway.registry.kind.rules.KindRules;
 import io.leme.gateway.registry.kind.validation.PodSpecValidation;
 import io.leme.gateway.registry.kind.validation.ValidatedField;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,10 +16,8 @@ import java.util.Set;
 /// Pods: their defaults, QoS class and validation. Missing resource requests are set to the limits.
 /// Few fields of an existing pod may change.
 public final class PodRules implements KindRules {
-    private static final List<String> CONTAINER_LISTS = List.of("initContainers", "containers");
-    private static final List<String> COMPUTE = List.of("cpu", "memory");
-    private static final String NODE_NAME = "/spec/nodeName";
-    private static final String EPHEMERAL_CONTAINERS = "/spec/ephemeralContainers";
+    static final List<String> CONTAINER_LISTS = List.of("initContainers", "containers");
+
     private static final String RESOURCES = "resources";
     private static final Map<String, List<List<String>>> WRITTEN_THROUGH =
             Map.of(
@@ -30,18 +26,20 @@ public final class PodRules implements KindRules {
                     "resize",
                     List.of(
                             List.of("f:spec", "f:containers", "*", "f:resources"),
-                            List.of("f:spec", "f:containers", "*", "f:resizePolicy")));
-    private static final String IMMUTABLE =
-            "pod updates may not change fields other than `spec.containers[*].image`,"
-                    + "`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,"
-                    + "`spec.tolerations` (only additions to existing tolerations),"
-                    + "`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was "
-                    + "previously negative)";
+                            List.of("f:spec", "f:containers", "*", "f:resizePolicy"),
+                            List.of("f:spec", "f:initContainers", "*", "f:resources"),
+                            List.of("f:spec", "f:initContainers", "*", "f:resizePolicy"),
+                            List.of("f:spec", "f:resources")));
 
     @Override
     public void defaults(ObjectNode pod) {
         JsonNode spec = pod.path("spec");
         PodSpecDefaults.defaults(spec);
+        PodStatusRules.defaults(pod.withObjectProperty("status"));
+        if (spec instanceof ObjectNode own
+                && own.path("terminationGracePeriodSeconds").asLong() < 0) {
+            own.put("terminationGracePeriodSeconds", 1);
+        }
         if (spec.path("hostNetwork").asBoolean(false)) {
             for (String list : CONTAINER_LISTS) {
                 spec.path(list).forEach(each -> exposePorts(each.path("ports")));
@@ -54,6 +52,24 @@ public final class PodRules implements KindRules {
                 }
             }
         }
+        if (spec.path(RESOURCES) instanceof ObjectNode resources && resources.has("limits")) {
+            defaultRequestsToContainers(spec, resources);
+            defaultRequestsToLimits(resources);
+        }
+    }
+
+    private static void defaultRequestsToContainers(JsonNode spec, ObjectNode resources) {
+        PodUsage.ofContainers(spec, "requests")
+                .forEach((name, sum) -> {
+                    if (PodStatusRules.COMPUTE.contains(name)) {
+                        String text =
+                                ResourceAmounts.text(
+                                        sum, spec.path("containers").findPath(name).asText());
+                        resources
+                                .withObjectProperty("requests")
+                                .putIfAbsent(name, TextNode.valueOf(text));
+                    }
+                });
     }
 
     /// With `hostNetwork`, the ports of the containers are ports of the host.
@@ -77,14 +93,15 @@ public final class PodRules implements KindRules {
     @Override
     public void prepareForCreate(ObjectNode pod) {
         ObjectNode status = pod.withObjectProperty("status");
-        status.put("qosClass", qualityOfService(pod.path("spec")));
+        status.put("qosClass", PodStatusRules.qualityOfService(pod.path("spec")));
+        PodSpecDefaults.mergeLabelKeys(pod);
         if (!pod.at("/spec/schedulingGates").isEmpty()) {
             status.putArray("conditions")
                     .addObject()
                     .put("type", "PodScheduled")
                     .put("status", "False")
                     .putNull("lastProbeTime")
-                    .putNull("lastTransitionTime")
+                    .<ObjectNode>set("lastTransitionTime", pod.at("/metadata/creationTimestamp"))
                     .put("reason", "SchedulingGated")
                     .put("message", "Scheduling is blocked due to non-empty scheduling gates");
         }
@@ -93,55 +110,30 @@ public final class PodRules implements KindRules {
     /// Each subresource changes only the field that it is named after.
     @Override
     public void prepareForUpdate(ObjectNode pod, ObjectNode current, String subresource) {
-        ObjectNode before = (ObjectNode) current.path("spec").deepCopy();
-        JsonNode wanted = pod.path("spec");
         switch (subresource) {
-            case "ephemeralcontainers" -> {
-                if (wanted.has("ephemeralContainers")) {
-                    before.set("ephemeralContainers", wanted.get("ephemeralContainers"));
-                }
-                pod.set("spec", before);
-            }
-            case "resize" -> {
-                for (int i = 0; i < before.path("containers").size(); i++) {
-                    JsonNode resources = wanted.path("containers").path(i).path(RESOURCES);
-                    if (resources.isObject()) {
-                        ((ObjectNode) before.path("containers").get(i)).set(RESOURCES, resources);
-                    }
-                }
-                pod.set("spec", before);
-            }
+            case "ephemeralcontainers" -> PodSubresources.addEphemeralContainers(pod, current);
+            case "resize" -> PodSubresources.resize(pod, current);
+            case "status" -> PodStatusRules.prepare(pod, current);
             case PodActions.BIND -> {
                 // Sets `spec.nodeName`.
             }
-            default -> requireUnchangedSubresources(pod, current);
+            default -> PodSubresources.requireUnchanged(pod, withPodRequests(current));
         }
+    }
+
+    /// A stored pod may lack the default requests of the pod as a whole.
+    private ObjectNode withPodRequests(ObjectNode stored) {
+        if (!stored.path("spec").has(RESOURCES)) {
+            return stored;
+        }
+        ObjectNode copy = stored.deepCopy();
+        defaults(copy);
+        return copy;
     }
 
     @Override
     public List<List<String>> ownableFields(String subresource) {
         return WRITTEN_THROUGH.getOrDefault(subresource, List.of(List.of()));
-    }
-
-    /// The node, the container resources and the ephemeral containers change only through their
-    /// subresources.
-    private static void requireUnchangedSubresources(ObjectNode pod, ObjectNode current) {
-        boolean same =
-                pod.at(NODE_NAME).equals(current.at(NODE_NAME))
-                        && pod.at(EPHEMERAL_CONTAINERS).equals(current.at(EPHEMERAL_CONTAINERS));
-        for (String list : CONTAINER_LISTS) {
-            JsonNode containers = pod.path("spec").path(list);
-            JsonNode before = current.path("spec").path(list);
-            for (int i = 0; i < Math.min(containers.size(), before.size()); i++) {
-                same &= containers.get(i).path(RESOURCES).equals(before.get(i).path(RESOURCES));
-            }
-        }
-        if (!same) {
-            throw ApiErrors.invalid(
-                    new GroupKind("", "Pod"),
-                    ObjectMeta.of(pod).name(),
-                    List.of(FieldError.forbidden("spec", IMMUTABLE)));
-        }
     }
 
     @Override
@@ -161,110 +153,12 @@ public final class PodRules implements KindRules {
 
     @Override
     public void validateUpdate(ObjectNode pod, ObjectNode current, List<FieldError> errors) {
-        ValidatedField spec = ValidatedField.root(pod, errors).at("spec");
-        JsonNode before = current.path("spec");
-        for (String list : CONTAINER_LISTS) {
-            if (spec.at(list).value().size() != before.path(list).size()) {
-                spec.at(list).forbidden("pod updates may not add or remove containers");
-                return;
-            }
-        }
-        deadline(spec.at("activeDeadlineSeconds"), before.path("activeDeadlineSeconds"));
-        tolerations(spec.at("tolerations"), before.path("tolerations"));
-        gates(spec.at("schedulingGates"), before.path("schedulingGates"));
-        if (!immutableFields(pod).equals(immutableFields(current))) {
-            spec.forbidden(IMMUTABLE);
-        }
+        PodUpdateValidation.check(
+                ValidatedField.root(pod, errors).at("spec"), current.path("spec"));
     }
 
-    /// The deadline may only be shortened.
-    private static void deadline(ValidatedField deadline, JsonNode before) {
-        if (!before.isNumber()) {
-            return;
-        }
-        if (!deadline.isPresent()) {
-            deadline.invalid("must not update from a positive integer to nil value");
-        } else if (deadline.number() > before.asLong()) {
-            deadline.invalid("must be less than or equal to previous value");
-        }
-    }
-
-    /// Existing tolerations stay; only their time may change.
-    private static void tolerations(ValidatedField tolerations, JsonNode before) {
-        Set<JsonNode> now = new HashSet<>();
-        tolerations.value().forEach(each -> now.add(withoutSeconds(each)));
-        for (JsonNode each : before) {
-            if (!now.contains(withoutSeconds(each))) {
-                tolerations.forbidden(
-                        "existing toleration can not be modified except its tolerationSeconds");
-                return;
-            }
-        }
-    }
-
-    private static JsonNode withoutSeconds(JsonNode toleration) {
-        return ((ObjectNode) toleration.deepCopy()).remove(List.of("tolerationSeconds"));
-    }
-
-    private static void gates(ValidatedField gates, JsonNode before) {
-        Set<String> known = new HashSet<>();
-        before.forEach(each -> known.add(each.path("name").asText("")));
-        for (ValidatedField gate : gates.elements()) {
-            String name = gate.at("name").text();
-            if (!known.contains(name)) {
-                gate.at("name")
-                        .forbidden(
-                                "only deletion is allowed, but found new scheduling gate '"
-                                        + name
-                                        + "'");
-            }
-        }
-    }
-
-    /// The immutable fields of `spec`.
-    private static JsonNode immutableFields(ObjectNode pod) {
-        if (!(pod.path("spec").deepCopy() instanceof ObjectNode spec)) {
-            return JsonNodeFactory.instance.objectNode();
-        }
-        spec.remove(
-                List.of(
-                        "activeDeadlineSeconds",
-                        "tolerations",
-                        "ephemeralContainers",
-                        "nodeName",
-                        "schedulingGates"));
-        for (String list : CONTAINER_LISTS) {
-            for (JsonNode container : spec.path(list)) {
-                if (container instanceof ObjectNode changing) {
-                    changing.remove(List.of("image", RESOURCES));
-                }
-            }
-        }
-        return spec;
-    }
-
-    /// `Guaranteed`: all containers have limits that equal their requests. `BestEffort`: no
-    /// container has any.
-    private static String qualityOfService(JsonNode spec) {
-        boolean asks = false;
-        boolean guaranteed = true;
-        for (String list : CONTAINER_LISTS) {
-            for (JsonNode container : spec.path(list)) {
-                JsonNode requests = container.at("/resources/requests");
-                JsonNode limits = container.at("/resources/limits");
-                for (String resource : COMPUTE) {
-                    asks |= requests.has(resource) || limits.has(resource);
-                    guaranteed &=
-                            limits.has(resource)
-                                    && limits.path(resource)
-                                            .asText("")
-                                            .equals(requests.path(resource).asText(""));
-                }
-            }
-        }
-        if (!asks) {
-            return "BestEffort";
-        }
-        return guaranteed ? "Guaranteed" : "Burstable";
+    @Override
+    public void validateStatus(ObjectNode pod, ObjectNode current, List<FieldError> errors) {
+        PodStatusRules.check(ValidatedField.root(pod, errors).at("status"), current);
     }
 }

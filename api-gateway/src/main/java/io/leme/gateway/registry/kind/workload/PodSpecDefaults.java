@@ -25,6 +25,34 @@ final class PodSpecDefaults {
         }
     }
 
+    /// Adds the labels of a new pod that `matchLabelKeys` and `mismatchLabelKeys` name to the
+    /// selectors beside them, because the scheduler reads only these.
+    static void mergeLabelKeys(ObjectNode pod) {
+        JsonNode labels = pod.path("metadata").path("labels");
+        for (String field : List.of("affinity", "topologySpreadConstraints")) {
+            for (JsonNode term : pod.path("spec").path(field).findParents("labelSelector")) {
+                if (term.path("labelSelector") instanceof ObjectNode selector) {
+                    require(selector, term.path("matchLabelKeys"), "In", labels);
+                    require(selector, term.path("mismatchLabelKeys"), "NotIn", labels);
+                }
+            }
+        }
+    }
+
+    private static void require(
+            ObjectNode selector, JsonNode keys, String operator, JsonNode labels) {
+        for (JsonNode key : keys) {
+            if (labels.has(key.asText())) {
+                selector.withArrayProperty("matchExpressions")
+                        .addObject()
+                        .put("key", key.asText())
+                        .put("operator", operator)
+                        .putArray("values")
+                        .add(labels.get(key.asText()));
+            }
+        }
+    }
+
     private static String pullPolicy(String image) {
         String name = image.substring(image.lastIndexOf('/') + 1);
         boolean pinned = name.contains("@");

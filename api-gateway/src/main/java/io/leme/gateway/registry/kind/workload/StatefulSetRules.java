@@ -2,6 +2,7 @@ package io.leme.gateway.registry.kind.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.meta.format.NameRules;
 import io.leme.gateway.meta.status.FieldError;
 import io.leme.gateway.registry.kind.validation.IntOrPercentValidation;
 import io.leme.gateway.registry.kind.validation.ValidatedField;
@@ -46,6 +47,7 @@ public final class StatefulSetRules extends WorkloadRules {
 
     @Override
     void validateRollout(ValidatedField spec) {
+        claimNames(spec);
         ValidatedField management = spec.at("podManagementPolicy");
         boolean known = List.of("", "OrderedReady", "Parallel").contains(management.text());
         if (!known) {
@@ -89,6 +91,17 @@ public final class StatefulSetRules extends WorkloadRules {
                                     + "'revisionHistoryLimit', "
                                     + "'persistentVolumeClaimRetentionPolicy' and "
                                     + "'minReadySeconds' are forbidden");
+        }
+    }
+
+    /// Each claim template becomes a volume of the pods, and errors name that volume.
+    private static void claimNames(ValidatedField spec) {
+        ValidatedField volumes = spec.at("template").at("spec").at("volumes");
+        for (ValidatedField volume :
+                volumes.with(spec.at("volumeClaimTemplates").value()).elements()) {
+            ValidatedField name = volume.with(volume.at("metadata").value()).at("name");
+            name.requireNonEmpty();
+            name.validateIfNonEmpty(NameRules::dnsLabel);
         }
     }
 

@@ -104,4 +104,15 @@ public class WorkloadRules implements KindRules {
             selector.invalid("field is immutable");
         }
     }
+
+    @Override
+    public void validateStatus(ObjectNode workload, ObjectNode current, List<FieldError> errors) {
+        ValidatedField collisions =
+                ValidatedField.root(workload, errors).at("status").at("collisionCount");
+        JsonNode before = current.at("/status/collisionCount");
+        if (before.isNumber()
+                && (!collisions.isPresent() || collisions.number() < before.asLong())) {
+            collisions.invalid(collisions.number(), "cannot be decremented");
+        }
+    }
 }
