@@ -74,7 +74,7 @@ class CustomResourcesTest extends EngineFixture {
     @Test
     void aDefaultThatCameLaterIsThereWhenAnOlderObjectIsRead() {
         ApiObject boat = create(boats(), boat("'ports':[{'name':'a'}]"));
-        ResourceCatalog before = current.get();
+
         ApiObject definition = definitions().get(name("", "boats.a.example"), "");
         String later =
                 definition
@@ -85,7 +85,7 @@ class CustomResourcesTest extends EngineFixture {
                                 "\"name\":{\"type\":\"string\",\"default\":\"Anna\"},\"cargo\"");
 
         update(definitions(), definition, later);
-        eventually(() -> !current.get().equals(before));
+        eventually(() -> boats().get(boat.name(), "").tree().at("/spec/name").isTextual());
 
         ApiObject read = boats().get(boat.name(), "");
         assertThat(read.tree().at("/spec/name").asText()).isEqualTo("Anna");
