@@ -82,7 +82,8 @@ public final class ObjectDecoder {
 
     /// Decodes the configuration of a server-side apply: YAML, which includes JSON. Zero values are
     /// kept, because the applier owns every field that it names. For the same reason unknown fields
-    /// are refused, whatever the validation.
+    /// are refused, whatever the validation. Quantities stay as they are written, because
+    /// Kubernetes compares their texts when it looks for conflicts.
     ///
     /// @throws io.leme.gateway.meta.status.ApiException BadRequest, or for a wrong field one with
     ///   code 500, as in Kubernetes
@@ -101,7 +102,7 @@ public final class ObjectDecoder {
             throw DecodeErrors.notConfiguration(GroupVersionKind.of(object));
         }
         try {
-            List<String> unknown = prune(object, expected);
+            List<String> unknown = prune(object, expected, true);
             if (!unknown.isEmpty()) {
                 throw DecodeErrors.notTyped(
                         object, "." + unknown.getFirst() + ": field not declared in schema");
@@ -130,7 +131,7 @@ public final class ObjectDecoder {
             fillEnvelope(object, expected);
             requireKind(GroupVersionKind.of(object), expected);
         }
-        List<String> unknown = prune(object, expected);
+        List<String> unknown = prune(object, expected, false);
         boolean inOrder = !unknown.isEmpty() && format == BodyFormat.JSON && !isCustom(expected);
         return reported(
                 object,
@@ -198,7 +199,7 @@ public final class ObjectDecoder {
 
     private DecodedObject pruned(
             ObjectNode object, GroupVersionKind expected, FieldValidation validation) {
-        List<String> unknown = prune(object, expected);
+        List<String> unknown = prune(object, expected, false);
         return reported(
                 object, FieldProblems.sorted(BodyFormat.JSON, List.of(), unknown), validation);
     }
@@ -206,13 +207,14 @@ public final class ObjectDecoder {
     /// Removes the fields that the schema does not have.
     ///
     /// @return their paths
-    private List<String> prune(ObjectNode object, GroupVersionKind expected) {
+    private List<String> prune(
+            ObjectNode object, GroupVersionKind expected, boolean keepsQuantities) {
         Optional<ObjectSchema> schema = schemas.find(expected);
         if (schema.isEmpty()) {
             return List.of();
         }
 
-        SchemaPruning pruning = new SchemaPruning();
+        SchemaPruning pruning = new SchemaPruning(keepsQuantities);
         try {
             pruning.prune(object, schema.get(), true);
         } catch (SchemaPruning.MistypedException mistyped) {

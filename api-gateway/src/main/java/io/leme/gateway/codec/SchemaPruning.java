@@ -77,6 +77,12 @@ final class SchemaPruning {
     }
 
     private final List<String> unknown = new ArrayList<>();
+    private final boolean keepsQuantities;
+
+    /// @param keepsQuantities whether they are only checked, and not made canonical
+    SchemaPruning(boolean keepsQuantities) {
+        this.keepsQuantities = keepsQuantities;
+    }
 
     /// Paths of the dropped fields.
     List<String> unknown() {
@@ -143,7 +149,10 @@ final class SchemaPruning {
             return value;
         }
         return switch (type) {
-            case FieldType.Scalar scalar -> ScalarRules.checked(value, scalar, () -> at(place));
+            case FieldType.Scalar scalar -> {
+                JsonNode canonical = ScalarRules.checked(value, scalar, () -> at(place));
+                yield keepsQuantities && scalar == FieldType.Scalar.QUANTITY ? value : canonical;
+            }
             case FieldType.Anything anything -> value;
             case FieldType.Structure(ObjectSchema inner) -> {
                 ObjectNode object = asObject(value, type, "", place);
@@ -173,7 +182,8 @@ final class SchemaPruning {
         ObjectNode map = asObject(value, element, "map[string]", place);
         for (Map.Entry<String, JsonNode> entry : map.properties()) {
             JsonNode fitted = element(entry.getValue(), element, place.element(entry.getKey()));
-            replace(entry, element == FieldType.Scalar.QUANTITY ? ofResource(fitted) : fitted);
+            boolean rounded = element == FieldType.Scalar.QUANTITY && !keepsQuantities;
+            replace(entry, rounded ? ofResource(fitted) : fitted);
         }
         return map;
     }
