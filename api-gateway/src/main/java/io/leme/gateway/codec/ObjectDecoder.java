@@ -1,8 +1,5 @@
 package io.leme.gateway.codec;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.schema.KindSchemas;
@@ -10,18 +7,14 @@ import io.leme.gateway.codec.schema.ObjectSchema;
 import io.leme.gateway.codec.schema.ProtobufSchemas;
 import io.leme.gateway.codec.schema.SchemaCatalog;
 import io.leme.gateway.codec.schema.ZeroFields;
-import io.leme.gateway.codec.syntax.JsonSyntax;
 import io.leme.gateway.codec.syntax.TreeReader;
 import io.leme.gateway.codec.syntax.YamlErrors;
-import io.leme.gateway.codec.syntax.YamlReader;
 import io.leme.gateway.meta.GroupVersionKind;
 import io.leme.gateway.meta.option.FieldValidation;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /// Decodes request bodies into object trees.
 public final class ObjectDecoder {
@@ -29,18 +22,7 @@ public final class ObjectDecoder {
             new GroupVersionKind("meta.k8s.io", "v1", "DeleteOptions");
     private static final List<String> ENVELOPE = List.of("kind", "apiVersion", "metadata");
 
-    /// Field names have no length limit of their own, because errors have to quote them. They are
-    /// not interned, because clients could send ever new ones.
-    private final JsonFactory json =
-            JsonFactory.builder()
-                    .recyclerPool(JsonText.BUFFERS)
-                    .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
-                    .streamReadConstraints(
-                            StreamReadConstraints.builder()
-                                    .maxNameLength(Integer.MAX_VALUE)
-                                    .build())
-                    .build();
-
+    private final TextBodyReader texts = new TextBodyReader();
     private final SchemaCatalog schemas;
     private final ProtobufReader protobuf;
 
@@ -91,7 +73,7 @@ public final class ObjectDecoder {
             byte[] body, GroupVersionKind expected, FieldValidation validation) {
         TreeReader.Read read;
         try {
-            read = readYaml(body);
+            read = texts.readYaml(body);
         } catch (IOException broken) {
             throw DecodeErrors.notYaml("decoding", String.valueOf(broken.getMessage()));
         }
@@ -122,8 +104,8 @@ public final class ObjectDecoder {
 
     private DecodedObject decodeText(
             BodyFormat format, byte[] body, GroupVersionKind expected, FieldValidation validation) {
-        TreeReader.Read read = readTree(format, body, expected);
-        ObjectNode object = asObject(read, expected, body);
+        TreeReader.Read read = texts.readTree(format, body, expected);
+        ObjectNode object = TextBodyReader.asObject(read, expected, body);
         if (!GroupVersionKind.of(object).equals(expected)) {
             if (isCustom(expected)) {
                 throw DecodeErrors.otherCustomType(object, expected, body);
@@ -136,26 +118,13 @@ public final class ObjectDecoder {
         return reported(
                 object,
                 inOrder
-                        ? inOrder(body, read.problems(), unknown)
+                        ? texts.inOrder(body, read.problems(), unknown)
                         : FieldProblems.sorted(format, read.problems(), unknown),
                 validation);
     }
 
     private boolean isCustom(GroupVersionKind kind) {
         return schemas.find(kind).flatMap(ObjectSchema::openApi).isPresent();
-    }
-
-    /// The problems in the order of the text, which is read again if there are both sorts.
-    private FieldProblems inOrder(byte[] body, List<String> duplicates, List<String> unknown) {
-        try {
-            return new FieldProblems(
-                    List.of(),
-                    duplicates.isEmpty()
-                            ? unknown.stream().map(TreeReader::unknownField).toList()
-                            : readJson(body, Set.copyOf(unknown)).problems());
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
-        }
     }
 
     /// Checks a tree that is not a request body, such as the result of a patch, by the same rules.
@@ -183,8 +152,8 @@ public final class ObjectDecoder {
             return protobuf.readAs(body, DELETE_OPTIONS);
         }
 
-        TreeReader.Read read = readTree(format, body, DELETE_OPTIONS);
-        ObjectNode object = asObject(read, DELETE_OPTIONS, body);
+        TreeReader.Read read = texts.readTree(format, body, DELETE_OPTIONS);
+        ObjectNode object = TextBodyReader.asObject(read, DELETE_OPTIONS, body);
         String kind = object.path("kind").asText("");
         if (!kind.isEmpty() && !kind.equals(DELETE_OPTIONS.kind())) {
             throw DecodeErrors.notOptions(GroupVersionKind.of(object));
@@ -228,54 +197,6 @@ public final class ObjectDecoder {
     private static DecodedObject reported(
             ObjectNode object, FieldProblems problems, FieldValidation validation) {
         return new DecodedObject(ordered(object), problems.warnings(object, validation));
-    }
-
-    private TreeReader.Read readTree(BodyFormat format, byte[] body, GroupVersionKind expected) {
-        try {
-            return format == BodyFormat.YAML ? readYaml(body) : readJson(body, Set.of());
-        } catch (IOException broken) {
-            throw format == BodyFormat.YAML
-                    ? DecodeErrors.unrecognized(expected, String.valueOf(broken.getMessage()), body)
-                    : syntax(expected, JsonSyntax.problem(body, broken), body);
-        }
-    }
-
-    /// Much of what comes as YAML is JSON, which is read faster.
-    private TreeReader.Read readYaml(byte[] body) throws IOException {
-        if (body.length > 0 && body[0] == '{') {
-            try {
-                TreeReader.Read read = readJson(body, Set.of());
-                if (read.problems().isEmpty()) {
-                    return read;
-                }
-            } catch (IOException other) {
-                // It may still be a flow mapping of YAML.
-            }
-        }
-        return YamlReader.read(body);
-    }
-
-    private TreeReader.Read readJson(byte[] body, Set<String> unknown) throws IOException {
-        try (JsonParser parser = json.createParser(body)) {
-            return TreeReader.read(parser, unknown);
-        }
-    }
-
-    private static RuntimeException syntax(GroupVersionKind expected, String why, byte[] body) {
-        return DecodeErrors.unrecognized(
-                expected, "couldn't get version/kind; json parse error: " + why, body);
-    }
-
-    private static ObjectNode asObject(
-            TreeReader.Read read, GroupVersionKind expected, byte[] body) {
-        if (read.tree() instanceof ObjectNode object) {
-            return object;
-        }
-
-        if (read.tree().isNull()) {
-            return JsonNodeFactory.instance.objectNode();
-        }
-        throw syntax(expected, JsonSyntax.wrongType(read.tree(), DecodeErrors.TYPE_FIELDS), body);
     }
 
     private static void fillEnvelope(ObjectNode object, GroupVersionKind expected) {
