@@ -47,6 +47,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -99,6 +100,11 @@ class BadInputTest {
                                 clock),
                         metrics,
                         new ProtobufWriter(schemas.builtIn()));
+    }
+
+    /// Anew for each test, because some delete all objects.
+    @BeforeEach
+    void createTheObjectToChange() {
         post(MAPS, JSON, "{'metadata':{'name':'there'},'data':{'a':'b'}}");
     }
 

@@ -1,11 +1,14 @@
 package io.leme.gateway.http.resource;
 
+import io.leme.gateway.codec.patch.ObjectPatch;
 import io.leme.gateway.codec.patch.PatchReader;
 import io.leme.gateway.codec.patch.PatchType;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.request.NegotiatedMediaType;
 import io.leme.gateway.meta.option.WriteOptions;
 import io.leme.gateway.meta.status.ApiErrors;
+import io.leme.gateway.meta.status.ApiException;
+import io.leme.gateway.meta.status.StatusReason;
 import io.leme.gateway.registry.Resource;
 
 /// Patches an object; the content type selects the type of the patch.
@@ -33,7 +36,7 @@ final class PatchHandler implements VerbHandler {
                 WriteOptions.forPatch(call.request().query())
                         .managedBy(call.request().header("user-agent"));
         byte[] body = call.request().body().get();
-        var patch = patches.read(type, body, call.definition().kind());
+        var patch = read(call, type, body);
         var written =
                 call.resource()
                         .patch(
@@ -43,6 +46,20 @@ final class PatchHandler implements VerbHandler {
                                 patch,
                                 options);
         return responses.written(call, negotiated, written);
+    }
+
+    /// As in Kubernetes, a missing object is reported before a patch that can't be read.
+    private ObjectPatch read(ResourceCall call, PatchType type, byte[] body) {
+        try {
+            return patches.read(type, body, call.definition().kind());
+        } catch (ApiException unreadable) {
+            if (unreadable.is(StatusReason.UNSUPPORTED_MEDIA_TYPE)) {
+                throw unreadable;
+            }
+            return _ -> {
+                throw unreadable;
+            };
+        }
     }
 
     /// Applies the configuration in the body (server-side apply).
