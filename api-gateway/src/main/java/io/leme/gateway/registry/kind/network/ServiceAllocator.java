@@ -9,6 +9,7 @@ import io.leme.gateway.meta.format.IpAddress;
 import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.meta.status.ApiException;
 import io.leme.gateway.meta.status.FieldError;
+import io.leme.gateway.registry.kind.validation.ValidatedField;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -123,12 +124,19 @@ public record ServiceAllocator(
         spec.putArray(ServiceClusterIps.ALL).add(asked);
     }
 
-    /// Refuses an IPv4 address outside of the network, and node ports outside of their range.
+    /// Refuses IP families, addresses and node ports that the cluster lacks, in this order.
     void requireInRange(ObjectNode service, boolean dryRun) {
         JsonNode spec = service.path("spec");
+        if (ServiceTypes.isExternalName(spec)) {
+            return;
+        }
+        List<FieldError> errors = new ArrayList<>();
+        ServiceClusterIps.check(ValidatedField.root(service, errors).at("spec"));
+        if (!errors.isEmpty()) {
+            throw ApiErrors.invalid(KIND, ObjectMeta.of(service).name(), errors);
+        }
         String asked = spec.path(ServiceClusterIps.FIRST).asText("");
-        if (!ServiceTypes.isExternalName(spec)
-                && IpAddress.parse(asked).filter(each -> each.family() == 4).isPresent()
+        if (IpAddress.parse(asked).filter(each -> each.family() == 4).isPresent()
                 && !network.contains(asked)) {
             throw outOfRange(service, asked, dryRun);
         }
