@@ -134,8 +134,7 @@ public final class GarbageCollector implements AutoCloseable {
                 if (type == WatchSignal.ChangeType.DELETED) {
                     processDeleted(object.meta().uid());
                 } else {
-                    graph.put(OwnerGraphNode.of(resource, object));
-                    attemptToCollect(object.meta().uid());
+                    processChanged(OwnerGraphNode.of(resource, object));
                 }
             }
             case Event.Synced(Resource resource, Set<String> uids) -> {
@@ -151,6 +150,17 @@ public final class GarbageCollector implements AutoCloseable {
                 pendingRetries.remove(uid);
                 attemptToCollect(uid);
             }
+        }
+    }
+
+    /// An owner whose reference was removed or changed may have nothing left to wait for.
+    private void processChanged(OwnerGraphNode node) {
+        List<OwnerGraphNode.Owner> before =
+                graph.find(node.uid()).map(OwnerGraphNode::owners).orElse(List.of());
+        graph.put(node);
+        attemptToCollect(node.uid());
+        if (!before.equals(node.owners())) {
+            before.forEach(owner -> attemptToCollect(owner.uid()));
         }
     }
 
@@ -195,23 +205,35 @@ public final class GarbageCollector implements AutoCloseable {
         if (dependents.stream().noneMatch(each -> each.blocks(node.uid()))) {
             client.removeFinalizer(node, OwnerGraphNode.FOREGROUND);
         }
-        dependents.forEach(each -> attemptToCollect(each.uid()));
+        // Held dependents are processed by their own events. In a cycle this would never end.
+        dependents.stream()
+                .filter(each -> each.collectorFinalizers().isEmpty())
+                .forEach(each -> attemptToCollect(each.uid()));
     }
 
+    /// Deletes an object whose owners are all gone, or wait for it. If one owner stays, the object
+    /// only loses its references to the others.
     private void deleteUnlessOwned(OwnerGraphNode node) {
         boolean ownerIsDeleting = false;
+        List<String> leaving = new ArrayList<>();
         for (OwnerGraphNode.Owner owner : node.owners()) {
             OwnerGraphNode known =
                     graph.find(owner.uid()).filter(each -> each.matches(owner, node)).orElse(null);
-            if (known != null && !known.isForegroundDeleting()) {
-                return;
-            }
-            ownerIsDeleting |= known != null;
-            if (known == null && client.exists(owner, node)) {
-                return;
+            if (known == null ? !client.exists(owner, node) : known.isForegroundDeleting()) {
+                leaving.add(owner.uid());
+                ownerIsDeleting |= known != null;
             }
         }
-        boolean foreground = ownerIsDeleting && !graph.dependentsOf(node.uid()).isEmpty();
+        if (leaving.size() < node.owners().size()) {
+            leaving.forEach(uid -> client.removeOwnerReference(node, uid));
+            return;
+        }
+        List<OwnerGraphNode> dependents = graph.dependentsOf(node.uid());
+        boolean foreground = ownerIsDeleting && !dependents.isEmpty();
+        if (foreground && dependents.stream().anyMatch(OwnerGraphNode::isForegroundDeleting)) {
+            // The objects may own each other in a cycle, in which each would wait for the next.
+            client.unblockOwners(node);
+        }
         client.delete(
                 node, foreground ? PropagationPolicy.FOREGROUND : PropagationPolicy.BACKGROUND);
     }

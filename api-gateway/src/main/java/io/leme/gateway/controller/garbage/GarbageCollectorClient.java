@@ -1,5 +1,6 @@
 package io.leme.gateway.controller.garbage;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.ApiObject;
@@ -100,6 +101,20 @@ final class GarbageCollectorClient {
                         }
                         if (all.isEmpty()) {
                             ObjectMeta.of(object).writable().remove("ownerReferences");
+                        }
+                    }
+                });
+    }
+
+    /// Lets the owners of a dependent be deleted before it.
+    void unblockOwners(OwnerGraphNode dependent) {
+        change(
+                dependent,
+                object -> {
+                    for (JsonNode each : object.at("/metadata/ownerReferences")) {
+                        if (each instanceof ObjectNode reference
+                                && reference.has("blockOwnerDeletion")) {
+                            reference.put("blockOwnerDeletion", false);
                         }
                     }
                 });

@@ -11,7 +11,10 @@ import io.leme.gateway.codec.schema.KindSchemas;
 import io.leme.gateway.codec.schema.ProtobufSchemas;
 import io.leme.gateway.controller.SystemObjectsBootstrap;
 import io.leme.gateway.meta.GroupVersionResource;
+import io.leme.gateway.meta.NamespacedName;
+import io.leme.gateway.meta.option.ApiDeleteOptions;
 import io.leme.gateway.meta.option.ListOptions;
+import io.leme.gateway.meta.option.PropagationPolicy;
 import io.leme.gateway.meta.option.WriteOptions;
 import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.registry.RequestContext;
@@ -27,8 +30,12 @@ import io.leme.gateway.storage.keyed.KeyObjectStore;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class GarbageCollectorTest {
     private static final GroupVersionResource CONFIG_MAPS = core("configmaps");
@@ -75,6 +82,57 @@ class GarbageCollectorTest {
 
         assertThat(names(CONFIG_MAPS)).contains("owner", "owned").doesNotContain("abroad");
         assertThat(names(VOLUMES)).containsExactly("unknown");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3, 6})
+    void objectsThatOwnEachOtherAreDeletedInTheForeground(int length) {
+        new SystemObjectsBootstrap(catalog).run();
+        IntStream.range(0, length).forEach(i -> create(CONFIG_MAPS, "ConfigMap", "m" + i, ""));
+        IntStream.range(0, length).forEach(i -> addBlockedOwner("m" + i, "m" + (i + 1) % length));
+
+        try (GarbageCollector _ = GarbageCollector.start(catalog)) {
+            deleteInTheForeground("m0");
+            eventually(() -> names(CONFIG_MAPS).isEmpty());
+        }
+    }
+
+    @Test
+    void aDependentWithAnotherOwnerStaysAndHoldsNobodyUp() {
+        new SystemObjectsBootstrap(catalog).run();
+        List.of("goes", "shared", "stays")
+                .forEach(name -> create(CONFIG_MAPS, "ConfigMap", name, ""));
+        addBlockedOwner("shared", "goes");
+        addBlockedOwner("shared", "stays");
+
+        try (GarbageCollector _ = GarbageCollector.start(catalog)) {
+            deleteInTheForeground("goes");
+            eventually(() -> names(CONFIG_MAPS).equals(List.of("shared", "stays")));
+        }
+    }
+
+    private void addBlockedOwner(String dependent, String owner) {
+        Resource maps = catalog.find(CONFIG_MAPS).orElseThrow();
+        String uid = maps.get(new NamespacedName("default", owner), "").meta().uid();
+        var name = new NamespacedName("default", dependent);
+        ObjectNode owned = maps.get(name, "").copy();
+        owned.withArray("/metadata/ownerReferences")
+                .addObject()
+                .put("apiVersion", "v1")
+                .put("kind", "ConfigMap")
+                .put("name", owner)
+                .put("uid", uid)
+                .put("blockOwnerDeletion", true);
+        maps.update(RequestContext.GATEWAY, name, "", owned, WriteOptions.DEFAULT);
+    }
+
+    private void deleteInTheForeground(String name) {
+        var options =
+                new ApiDeleteOptions(
+                        false, "", "", Optional.empty(), Optional.of(PropagationPolicy.FOREGROUND));
+        catalog.find(CONFIG_MAPS)
+                .orElseThrow()
+                .delete(RequestContext.GATEWAY, new NamespacedName("default", name), options);
     }
 
     /// The same kinds, but whatever converts secrets does not answer.
