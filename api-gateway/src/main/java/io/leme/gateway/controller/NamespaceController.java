@@ -1,5 +1,7 @@
 package io.leme.gateway.controller;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.meta.GroupVersionResource;
 import io.leme.gateway.meta.ObjectMeta;
 import io.leme.gateway.meta.option.ListOptions;
 import io.leme.gateway.registry.ResourceCatalog;
@@ -9,14 +11,17 @@ import io.leme.gateway.storage.WatchSignal;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// Reconciles namespaces for as long as the gateway runs: active ones get their service account and
 /// CA certificate, terminating ones are emptied and finalized.
 ///
-/// Threads. One follows the namespaces. One reconciles active namespaces, and [#DELETION_THREADS]
-/// others the terminating ones, so that a new namespace never waits for the deletion of a large
-/// one.
+/// Threads. Three follow the namespaces and those two objects. One reconciles active namespaces,
+/// and [#DELETION_THREADS] others the terminating ones, so that a new namespace never waits for the
+/// deletion of a large one.
 public final class NamespaceController implements AutoCloseable {
     /// The delay between the deletion of a namespace and that of its content, about as long as in
     /// Kubernetes. Objects admitted by a gateway that had not yet seen the deletion are stored by
@@ -29,7 +34,7 @@ public final class NamespaceController implements AutoCloseable {
     private final InstantSource clock;
     private final NamespaceWorkQueue activeQueue;
     private final NamespaceWorkQueue terminatingQueue;
-    private final ResourceReflector follower;
+    private final List<ResourceReflector> followers = new ArrayList<>();
 
     private NamespaceController(
             Supplier<ResourceCatalog> catalogs,
@@ -44,14 +49,52 @@ public final class NamespaceController implements AutoCloseable {
         this.terminatingQueue =
                 new NamespaceWorkQueue(
                         "namespace-emptying", DELETION_THREADS, reconciler::reconcileTerminating);
-        this.follower =
+        ResourceCatalog catalog = catalogs.get();
+        follow(catalog, SystemObjectsBootstrap.NAMESPACES, ListOptions.ALL, this::read);
+        if (settings.createsServiceAccounts()) {
+            follow(
+                    catalog,
+                    NamespaceReconciler.SERVICE_ACCOUNTS,
+                    ListOptions.ALL.named(NamespaceReconciler.DEFAULT_ACCOUNT),
+                    open -> restore(open, _ -> false));
+        }
+        if (settings.rootCertificate().isPresent()) {
+            // Other certificates are replaced only when the namespace is reconciled again, because
+            // two publishers that disagree would otherwise overwrite each other without a pause.
+            follow(
+                    catalog,
+                    NamespaceReconciler.CONFIG_MAPS,
+                    ListOptions.ALL.named(NamespaceReconciler.CA_CONFIG_MAP),
+                    open ->
+                            restore(
+                                    open,
+                                    map -> !NamespaceReconciler.bundle(map).contains("-BEGIN")));
+        }
+    }
+
+    private void follow(
+            ResourceCatalog catalog,
+            GroupVersionResource resource,
+            ListOptions selection,
+            ResourceReflector.WatchHandler handler) {
+        followers.add(
                 new ResourceReflector(
-                        catalogs.get().find(SystemObjectsBootstrap.NAMESPACES).orElseThrow(),
-                        ListOptions.ALL,
+                        catalog.find(resource).orElseThrow(),
+                        selection,
                         new ResourceReflector.Pauses(
                                 NamespaceWorkQueue.FIRST_PAUSE, NamespaceWorkQueue.LONGEST_PAUSE),
                         "namespace-follower",
-                        this::read);
+                        handler));
+    }
+
+    /// Reconciles the namespaces of objects that were deleted or damaged.
+    private void restore(ObjectWatch open, Predicate<ObjectNode> damaged)
+            throws InterruptedException {
+        while (open.next() instanceof WatchSignal.Changed(var type, var object)) {
+            if (type == WatchSignal.ChangeType.DELETED || damaged.test(object.tree())) {
+                activeQueue.schedule(object.name().namespace(), Duration.ZERO);
+            }
+        }
     }
 
     /// @param catalogs supplies the current catalog; its kinds may change
@@ -65,7 +108,7 @@ public final class NamespaceController implements AutoCloseable {
             InstantSource clock) {
         NamespaceController cleaner =
                 new NamespaceController(catalogs, settings, deletionDelay, clock);
-        cleaner.follower.start();
+        cleaner.followers.forEach(ResourceReflector::start);
         return cleaner;
     }
 
@@ -73,7 +116,7 @@ public final class NamespaceController implements AutoCloseable {
     public void close() {
         activeQueue.close();
         terminatingQueue.close();
-        follower.close();
+        followers.forEach(ResourceReflector::close);
     }
 
     private void read(ObjectWatch open) throws InterruptedException {

@@ -31,12 +31,12 @@ final class NamespaceReconciler {
             RequestContext.ofController("namespace-controller");
 
     private static final Logger LOG = LoggerFactory.getLogger(NamespaceReconciler.class);
-    private static final GroupVersionResource SERVICE_ACCOUNTS =
+    static final GroupVersionResource SERVICE_ACCOUNTS =
             new GroupVersionResource("", "v1", "serviceaccounts");
-    private static final String DEFAULT_ACCOUNT = "default";
-    private static final GroupVersionResource CONFIG_MAPS =
+    static final String DEFAULT_ACCOUNT = "default";
+    static final GroupVersionResource CONFIG_MAPS =
             new GroupVersionResource("", "v1", "configmaps");
-    private static final String CA_CONFIG_MAP = "kube-root-ca.crt";
+    static final String CA_CONFIG_MAP = "kube-root-ca.crt";
     private static final String CA_DESCRIPTION =
             "The authorities by which pods verify the API server at kubernetes.default.svc.";
 
@@ -64,25 +64,40 @@ final class NamespaceReconciler {
     /// @return whether nothing is left to be done until the namespace changes again
     boolean reconcileActive(String name) {
         try {
+            if (namespaces.get(new NamespacedName("", name), "").meta().isTerminating()) {
+                return true;
+            }
             if (settings.createsServiceAccounts()) {
                 ensuring.ensure(
                         SERVICE_ACCOUNTS,
                         name,
                         SystemObjectsBootstrap.object("v1", "ServiceAccount", DEFAULT_ACCOUNT));
             }
-            settings.rootCertificate()
-                    .ifPresent(certificate -> {
-                        ObjectNode map =
-                                SystemObjectsBootstrap.object("v1", "ConfigMap", CA_CONFIG_MAP);
-                        map.withObject("/metadata/annotations")
-                                .put("kubernetes.io/description", CA_DESCRIPTION);
-                        map.putObject("data").put("ca.crt", certificate);
-                        ensuring.ensure(CONFIG_MAPS, name, map);
-                    });
+            settings.rootCertificate().ifPresent(certificate -> publish(certificate, name));
             return true;
         } catch (ApiException failure) {
             return failure.is(StatusReason.NOT_FOUND) || failure.is(StatusReason.FORBIDDEN);
         }
+    }
+
+    /// Leaves a bundle alone that contains the certificate, as that of a controller manager may.
+    private void publish(String certificate, String namespace) {
+        ObjectNode map = SystemObjectsBootstrap.object("v1", "ConfigMap", CA_CONFIG_MAP);
+        map.withObject("/metadata/annotations").put("kubernetes.io/description", CA_DESCRIPTION);
+        map.putObject("data").put("ca.crt", certificate);
+        ensuring.ensure(CONFIG_MAPS, namespace, map);
+        Resource maps = ensuring.resource(CONFIG_MAPS);
+        var name = new NamespacedName(namespace, CA_CONFIG_MAP);
+        ObjectNode stored = maps.get(name, "").copy();
+        if (!bundle(stored).contains(certificate.strip())) {
+            stored.putObject("data").put("ca.crt", certificate);
+            maps.update(RequestContext.GATEWAY, name, "", stored, ControllerWrites.OPTIONS);
+        }
+    }
+
+    /// The certificates in a config map [#CA_CONFIG_MAP].
+    static String bundle(ObjectNode map) {
+        return map.path("data").path("ca.crt").asText();
     }
 
     /// Deletes the content of a terminating namespace, and removes the finalizer once it is empty.

@@ -176,4 +176,18 @@ public record ListOptions(
     private static FieldError forbiddenMatch(String why) {
         return FieldError.forbidden("resourceVersionMatch", why);
     }
+
+    /// These options for the objects with one name.
+    public ListOptions named(String name) {
+        return new ListOptions(
+                labelSelector,
+                FieldSelector.parse("metadata.name=" + name),
+                resourceVersion,
+                match,
+                limit,
+                continueToken,
+                timeoutSeconds,
+                allowWatchBookmarks,
+                sendInitialEvents);
+    }
 }

@@ -8,6 +8,7 @@ import io.leme.gateway.codec.ApiObject;
 import io.leme.gateway.codec.patch.PatchType;
 import io.leme.gateway.controller.NamespaceController;
 import io.leme.gateway.controller.NamespaceControllerSettings;
+import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.option.ApiDeleteOptions;
 import io.leme.gateway.meta.option.ListOptions;
 import io.leme.gateway.meta.option.WriteOptions;
@@ -22,6 +23,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 /// How namespaces begin and end.
@@ -61,6 +63,31 @@ class NamespacesTest extends EngineFixture {
                             .contains("kube-root-ca.crt"));
         }
         assertThat(configMaps.list("team", ListOptions.ALL).items()).isEmpty();
+    }
+
+    @Test
+    void theDefaultAccountAndTheRootCertificateComeBack() {
+        var map = new NamespacedName("kube-system", "kube-root-ca.crt");
+        BooleanSupplier published =
+                () ->
+                        configMaps
+                                .list("kube-system", ListOptions.ALL.named(map.name()))
+                                .items()
+                                .stream()
+                                .anyMatch(each -> each.tree().path("data").has("ca.crt"));
+        try (NamespaceController _ = cleaner(catalog, Duration.ZERO, NOW)) {
+            eventually(published);
+            patch(configMaps.get(map, ""), PatchType.MERGE_PATCH, "{'data':null}");
+            eventually(published);
+            configMaps.delete(RequestContext.GATEWAY, map, ApiDeleteOptions.DEFAULT);
+            eventually(published);
+            resource("", "serviceaccounts")
+                    .delete(
+                            RequestContext.GATEWAY,
+                            new NamespacedName("kube-system", "default"),
+                            ApiDeleteOptions.DEFAULT);
+            eventually(() -> hasDefaultAccount("kube-system"));
+        }
     }
 
     @Test
