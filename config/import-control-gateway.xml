@@ -13,6 +13,8 @@
   <allow pkg="javax.security"/>
   <allow pkg="org.jspecify"/>
   <allow pkg="org.slf4j"/>
+  <!-- Whatever takes memory for a request charges it. -->
+  <allow pkg="io.leme.gateway.memory"/>
 
   <!-- The root wires: it may see everything. -->
   <allow pkg="io.leme" local-only="true"/>
@@ -38,6 +40,7 @@
   <!-- Pure values; imports nothing of ours. -->
   <subpackage name="meta">
     <disallow pkg="org.slf4j"/>
+    <disallow pkg="io.leme.gateway.memory"/>
     <allow pkg="com.fasterxml.jackson"/>
     <allow pkg="io.leme.gateway.meta"/>
   </subpackage>
@@ -46,6 +49,10 @@
     <allow class="io.leme.gateway.codec.GoDuration"/>
     <allow pkg="io.leme.gateway.meta"/>
     <allow pkg="io.leme.gateway.config"/>
+  </subpackage>
+
+  <subpackage name="memory">
+    <allow pkg="io.leme.gateway.meta"/>
   </subpackage>
 
   <subpackage name="telemetry">

@@ -6,7 +6,6 @@ import java.time.Duration;
 ///
 /// @param historyLimit maximum number of changes per type that are kept for watches with an older
 ///   start revision
-/// @param historyByteLimit maximum total size of the changed objects, in bytes
 /// @param freshWait how long a read waits for the cache to reach a revision
 /// @param progressEvery interval at which a waiting read requests progress from the store
 /// @param shortestPause first delay before a broken watch of the store is reopened; doubles up to
@@ -14,19 +13,14 @@ import java.time.Duration;
 /// @param longestPause maximum delay
 public record CacheSettings(
         int historyLimit,
-        long historyByteLimit,
         Duration freshWait,
         Duration progressEvery,
         Duration shortestPause,
         Duration longestPause) {
-    private static final long STANDARD_HISTORY_BYTES = 32L << 20;
-
-    /// The 3 s and 100 ms of kube-apiserver. The history lasts for 75 s at 130 changes per second
-    /// of 2.5 KB each.
+    /// The values of kube-apiserver.
     public static final CacheSettings STANDARD =
             new CacheSettings(
-                    10_000,
-                    STANDARD_HISTORY_BYTES,
+                    100 * 1024,
                     Duration.ofSeconds(3),
                     Duration.ofMillis(100),
                     Duration.ofMillis(50),

@@ -29,20 +29,28 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
     private final CacheSettings settings;
     private final WatchCache state;
     private final Reflector reflector;
+    private final RequestCharges charges;
 
     private CachedObjectStore(
-            ObjectStore below, CacheSettings settings, WatchCache state, Reflector reflector) {
+            ObjectStore below,
+            CacheSettings settings,
+            WatchCache state,
+            Reflector reflector,
+            RequestCharges charges) {
         this.below = below;
         this.settings = settings;
         this.state = state;
         this.reflector = reflector;
+        this.charges = charges;
     }
 
     /// Creates the cache of a type and starts to fill it.
-    static CachedObjectStore open(ObjectStore below, StoredType type, CacheSettings settings) {
-        WatchCache state = new WatchCache(type, settings);
+    static CachedObjectStore open(
+            ObjectStore below, StoredType type, CacheSettings settings, CacheMemory memory) {
+        WatchCache state = memory.open(type, settings);
         Reflector reflector = Reflector.start(below, type, state, settings);
-        return new CachedObjectStore(below, settings, state, reflector);
+        return new CachedObjectStore(
+                below, settings, state, reflector, new RequestCharges(type, state, memory));
     }
 
     /// Whether the cache has been filled.
@@ -59,8 +67,10 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
     @Override
     public Optional<ApiObject> get(NamespacedName name, ReadVersion version) {
         return switch (version) {
-            case ReadVersion.MostRecent most -> below.get(name, version);
-            case ReadVersion.Exact exact -> below.get(name, version);
+            case ReadVersion.MostRecent _, ReadVersion.Exact _ -> {
+                charges.read(name);
+                yield below.get(name, version);
+            }
             case ReadVersion.Any any -> {
                 requireReady();
                 yield state.find(name);
@@ -90,27 +100,32 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
 
     @Override
     public ApiObject create(NamespacedName name, ObjectNode object) {
+        charges.requireRoomForObject();
         return below.create(name, object);
     }
 
     @Override
     public UpdateOutcome guaranteedUpdate(NamespacedName name, ObjectUpdate update) {
         Optional<ApiObject> cached = state.find(name);
-        return cached.isPresent()
-                ? below.guaranteedUpdate(name, cached.get(), update)
-                : below.guaranteedUpdate(name, update);
+        ObjectUpdate checked = charges.withinRoom(update);
+        return charges.write(
+                cached,
+                () ->
+                        cached.isPresent()
+                                ? below.guaranteedUpdate(name, cached.get(), checked)
+                                : below.guaranteedUpdate(name, checked));
     }
 
     @Override
     public ApiObject delete(NamespacedName name, Consumer<ApiObject> check) {
-        return below.delete(name, check);
+        return charges.write(state.find(name), () -> below.delete(name, check));
     }
 
     /// Shares the cache.
     @Override
     public ObjectStore withPrecondition(CreatePrecondition precondition) {
         return new CachedObjectStore(
-                below.withPrecondition(precondition), settings, state, reflector);
+                below.withPrecondition(precondition), settings, state, reflector, charges);
     }
 
     @Override
@@ -126,6 +141,7 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
     @Override
     public ObjectWatch watch(WatchQuery query) {
         requireReady();
+        charges.requireRoomForWatch();
         return switch (query.start()) {
             case WatchQuery.Start.After(long revision) -> state.watchAfter(query, revision);
             case WatchQuery.Start.Now now -> state.watchNow(query);
@@ -157,10 +173,12 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
         WatchCache.Snapshot snapshot = state.snapshot(query.selection());
         List<ApiObject> objects = snapshot.objects();
         if (limit == 0 || objects.size() <= limit) {
+            charges.list(objects, snapshot.position());
             return new ObjectPage(snapshot.revision(), objects, "", OptionalLong.empty());
         }
 
         List<ApiObject> first = objects.subList(0, (int) limit);
+        charges.list(first, snapshot.position());
         ContinueToken token =
                 ContinueToken.after(
                         snapshot.revision(), pathInScope(first.getLast(), query.selection()));

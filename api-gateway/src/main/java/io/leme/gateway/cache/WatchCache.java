@@ -13,7 +13,6 @@ import io.leme.gateway.storage.WatchSignal.ChangeType;
 import io.leme.gateway.watch.BufferedWatch;
 import io.leme.gateway.watch.ObjectChange;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,26 +20,33 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The cached state of one type: the objects, their revision, the latest changes and the open
 /// watches.
 ///
 /// Threads: one lock guards everything. Watches have their own locks, which are acquired while this
-/// one is held. Only the reflector changes objects, revision and history.
+/// one is held. Only the reflector changes objects and revision.
 final class WatchCache {
+    /// What an object takes beside its text: its name, labels, and entries in maps and in the owner
+    /// graph.
+    private static final long OBJECT_BYTES = 600;
+
     private final StoredType type;
     private final int historyLimit;
-    private final long historyByteLimit;
+    private final CacheMemory memory;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition advanced = lock.newCondition();
     private final TreeMap<String, ApiObject> objects = new TreeMap<>();
-    private final ArrayDeque<ObjectChange> history = new ArrayDeque<>();
-
-    /// Total size of the objects in the history.
-    private long historyBytes;
+    private final ChangeHistory history;
+    private final OpenSnapshots snapshots = new OpenSnapshots();
+    private final AtomicLong objectBytes = new AtomicLong();
 
     /// The open watches. A watch removes itself when it ends, possibly while a change is delivered
     /// to it, and without the lock, because an event loop may end it.
@@ -49,17 +55,17 @@ final class WatchCache {
     /// 0 until the first list has been read.
     private long revision;
 
-    /// The history contains every change after this revision.
-    private long historyStart;
-
-    WatchCache(StoredType type, CacheSettings settings) {
+    WatchCache(StoredType type, CacheSettings settings, ChangeHistory history, CacheMemory memory) {
         this.type = type;
         this.historyLimit = settings.historyLimit();
-        this.historyByteLimit = settings.historyByteLimit();
+        this.history = history;
+        this.memory = memory;
     }
 
     /// Objects of a scope at one revision.
-    record Snapshot(long revision, List<ApiObject> objects) {}
+    ///
+    /// @param position of the history at that revision
+    record Snapshot(long revision, long position, List<ApiObject> objects) {}
 
     /// Replaces the state by a new list. Open watches may have missed changes, so they end with
     /// 410.
@@ -71,11 +77,10 @@ final class WatchCache {
             watches.forEach(watch -> watch.fail(expired));
             watches.clear();
             objects.clear();
-            history.clear();
-            historyBytes = 0;
+            history.reset(page.resourceVersion(), objectBytes.get());
+            count(page.items().stream().mapToLong(WatchCache::bytes).sum() - objectBytes.get());
             page.items().forEach(object -> objects.put(object.name().path(), object));
             revision = page.resourceVersion();
-            historyStart = revision;
             advanced.signalAll();
         } finally {
             lock.unlock();
@@ -97,13 +102,15 @@ final class WatchCache {
             ObjectChange change =
                     new ObjectChange(
                             name, before, deleted ? null : object, object.resourceVersion());
-            addToHistory(change);
+            count(bytes(change.after()) - bytes(before));
+            history.add(change, memory.nanoTime(), historyLimit);
             watches.forEach(watch -> watch.offer(change));
             revision = Math.max(revision, change.revision());
             advanced.signalAll();
         } finally {
             lock.unlock();
         }
+        memory.trim();
     }
 
     /// Records that every change up to this revision has been applied.
@@ -168,7 +175,7 @@ final class WatchCache {
         Snapshot scope;
         lock.lock();
         try {
-            scope = new Snapshot(revision, scope(selection));
+            scope = new Snapshot(revision, history.position(), scope(selection));
         } finally {
             lock.unlock();
         }
@@ -177,6 +184,7 @@ final class WatchCache {
         }
         return new Snapshot(
                 scope.revision(),
+                scope.position(),
                 scope.objects().stream()
                         .filter(object -> selection.matches(object, type.fields()))
                         .toList());
@@ -195,11 +203,11 @@ final class WatchCache {
 
     private BufferedWatch watch(WatchQuery query, List<ApiObject> initial, long after) {
         BufferedWatch watch = BufferedWatch.open(query, type.fields(), initial, after);
-        if (after < historyStart) {
-            watch.fail(ApiErrors.tooOldResourceVersion(after, historyStart).status());
+        if (after < history.start()) {
+            watch.fail(ApiErrors.tooOldResourceVersion(after, history.start()).status());
             return watch;
         }
-        history.forEach(watch::replay);
+        history.after(after).forEach(watch::replay);
         watch.advance(revision);
         register(watch);
         return watch;
@@ -234,8 +242,49 @@ final class WatchCache {
                             .filter(object -> query.selection().matches(object, type.fields()))
                             .toList();
             BufferedWatch watch = BufferedWatch.open(query, type.fields(), state, revision);
+            snapshots.add(state, history.position(), watch::hasState, watch::evict);
             register(watch);
             return watch;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// The memory of the current objects.
+    long objectBytes() {
+        return objectBytes.get();
+    }
+
+    long historyBytes() {
+        return history.bytes();
+    }
+
+    OpenSnapshots snapshots() {
+        return snapshots;
+    }
+
+    void trimHistory(Consumer<ChangeHistory> trim) {
+        lock.lock();
+        try {
+            trim.accept(history);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    List<LaggingReader> laggingReaders() {
+        lock.lock();
+        try {
+            return Stream.concat(
+                            snapshots.lagging(history),
+                            watches.stream()
+                                    .map(watch ->
+                                            new LaggingReader(
+                                                    watch.bufferedUpTo(history.start()),
+                                                    0,
+                                                    watch::evict))
+                                    .filter(reader -> !reader.buffered().isEmpty()))
+                    .toList();
         } finally {
             lock.unlock();
         }
@@ -254,18 +303,20 @@ final class WatchCache {
 
     private void register(BufferedWatch watch) {
         watches.add(watch);
-        watch.onEnd(() -> watches.remove(watch));
+        memory.countWatches(1);
+        watch.onEnd(() -> {
+            watches.remove(watch);
+            memory.countWatches(-1);
+        });
     }
 
-    private void addToHistory(ObjectChange change) {
-        history.add(change);
-        historyBytes += change.bytes();
-        while (history.size() > historyLimit
-                || (historyBytes > historyByteLimit && history.size() > 1)) {
-            ObjectChange oldest = history.remove();
-            historyBytes -= oldest.bytes();
-            historyStart = oldest.revision();
-        }
+    private void count(long added) {
+        objectBytes.addAndGet(added);
+        memory.budget().addResident(added);
+    }
+
+    private static long bytes(@Nullable ApiObject object) {
+        return object == null ? 0 : object.json().length + OBJECT_BYTES;
     }
 
     private List<ApiObject> scope(SelectionPredicate selection) {

@@ -25,6 +25,11 @@ public sealed interface Reply {
             fields = List.copyOf(fields);
         }
 
+        /// The body, and its copies before and after encryption.
+        public long bytesWhileSent() {
+            return 3L * body.length;
+        }
+
         @Override
         public Full with(String name, String value) {
             return new Full(code, appended(fields, name, value), body);
@@ -35,6 +40,9 @@ public sealed interface Reply {
     ///
     /// @param source writes the body after the header has been sent
     record Chunked(int code, List<HttpField> fields, Source source) implements Reply {
+        /// The pieces on their way to the socket, and the state of a compressor.
+        public static final long BYTES_WHILE_SENT = 512 * 1024;
+
         public Chunked {
             fields = List.copyOf(fields);
         }

@@ -24,6 +24,7 @@ import io.leme.gateway.controller.ResourceQuotaController;
 import io.leme.gateway.controller.StorageProtectionController;
 import io.leme.gateway.controller.SystemObjectsBootstrap;
 import io.leme.gateway.controller.garbage.GarbageCollector;
+import io.leme.gateway.memory.MemoryBudget;
 import io.leme.gateway.meta.GroupVersion;
 import io.leme.gateway.meta.status.ApiException;
 import io.leme.gateway.pki.IdentityFiles;
@@ -98,7 +99,7 @@ final class ApiWiring implements AutoCloseable {
     /// Waits for the store, then starts to serve its objects.
     ///
     /// @throws IOException if the store refuses the gateway or its writes
-    static ApiWiring open(GatewayServer.Settings settings, KindSchemas schemas)
+    static ApiWiring open(GatewayServer.Settings settings, KindSchemas schemas, MemoryBudget memory)
             throws IOException, InterruptedException {
         var closer = new Closer();
         String endpoints = String.join(",", settings.store().endpoints());
@@ -107,7 +108,8 @@ final class ApiWiring implements AutoCloseable {
             closer.add(store);
             var wait = new StoreRetry(endpoints);
             wait.untilDone(store::requireWritable);
-            return open(store, wait, settings, schemas, closer);
+            CachedObjectStores stores = openCaches(store, settings, memory, closer);
+            return open(store, stores, wait, settings, schemas, closer);
         } catch (InterruptedException | StartupException e) {
             closer.close();
             throw e;
@@ -121,18 +123,26 @@ final class ApiWiring implements AutoCloseable {
         }
     }
 
+    private static CachedObjectStores openCaches(
+            StoreConnection store,
+            GatewayServer.Settings settings,
+            MemoryBudget memory,
+            Closer closer) {
+        var below = new EtcdObjectStores(store.client(), settings.store().prefix());
+        var stores = new CachedObjectStores(below, CacheSettings.STANDARD, memory);
+        closer.add(stores);
+        return stores;
+    }
+
     private static ApiWiring open(
             StoreConnection store,
+            CachedObjectStores stores,
             StoreRetry wait,
             GatewayServer.Settings settings,
             KindSchemas schemas,
             Closer closer)
             throws InterruptedException {
-        var stores =
-                new CachedObjectStores(
-                        new EtcdObjectStores(store.client(), settings.store().prefix()),
-                        CacheSettings.STANDARD);
-        closer.add(stores);
+
         closer.add(Compactor.start(store.client().kv(), stores::requestProgress));
         var catalog = new ServedCatalog();
         var lookup = new CatalogLookup(catalog);
@@ -284,6 +294,10 @@ final class ApiWiring implements AutoCloseable {
 
     KindSchemas schemas() {
         return schemas;
+    }
+
+    CachedObjectStores caches() {
+        return stores;
     }
 
     /// The aggregated API servers.

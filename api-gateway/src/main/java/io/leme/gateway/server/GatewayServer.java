@@ -17,9 +17,11 @@ import io.leme.gateway.http.engine.ArmeriaServer;
 import io.leme.gateway.http.engine.TlsSettings;
 import io.leme.gateway.http.filter.HandlerChain;
 import io.leme.gateway.http.filter.RequestDeadlineFilter;
+import io.leme.gateway.memory.MemoryBudget;
 import io.leme.gateway.pki.Identity;
 import io.leme.gateway.pki.PemFiles;
 import io.leme.gateway.pki.PkiException;
+import io.leme.gateway.telemetry.MemoryMetrics;
 import io.leme.gateway.telemetry.RequestMetrics;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -44,7 +46,10 @@ public final class GatewayServer implements AutoCloseable {
     /// Interval at which the certificate files are read again; the store's client uses the same.
     private static final Duration CERTIFICATE_RELOAD_INTERVAL = Duration.ofMinutes(1);
 
+    private static final Duration MEMORY_SWEEP_INTERVAL = Duration.ofSeconds(2);
+
     private final Settings settings;
+    private final MemoryBudget memory;
     private final KindSchemas schemas;
     private final ReadinessChecks checks;
     private final AtomicReference<Handler> handler;
@@ -62,7 +67,9 @@ public final class GatewayServer implements AutoCloseable {
             KindSchemas schemas,
             ReadinessChecks checks,
             AtomicReference<Handler> handler,
-            ArmeriaServer port) {
+            ArmeriaServer port,
+            MemoryBudget memory) {
+        this.memory = memory;
         this.settings = settings;
         this.schemas = schemas;
         this.checks = checks;
@@ -180,13 +187,15 @@ public final class GatewayServer implements AutoCloseable {
         var handler =
                 new AtomicReference<>(
                         HandlerChain.beforeStart(GatewayRoutes.beforeStart(checks), writer));
+        var memory = MemoryBudget.ofHeap();
         var port =
                 ArmeriaServer.start(
                         settings.listen(),
                         tls(settings),
-                        exchange -> handler.get().handle(exchange));
+                        exchange -> handler.get().handle(exchange),
+                        memory);
         LOG.info("The gateway listens on {}", port.address());
-        return new GatewayServer(settings, schemas, checks, handler, port);
+        return new GatewayServer(settings, schemas, checks, handler, port, memory);
     }
 
     /// Waits for the store, serves all requests, and returns when the gateway is ready.
@@ -196,9 +205,11 @@ public final class GatewayServer implements AutoCloseable {
     public void serve() throws IOException, InterruptedException {
         starting = Thread.currentThread();
         try {
-            ApiWiring api = ApiWiring.open(settings.withPort(address().getPort()), schemas);
+            ApiWiring api = ApiWiring.open(settings.withPort(address().getPort()), schemas, memory);
             closer.add(api);
+            closer.add(PeriodicTask.start("memory", MEMORY_SWEEP_INTERVAL, () -> sweep(api)));
             var metrics = new RequestMetrics();
+            metrics.bind(new MemoryMetrics(memory, api.caches()::historyBytes));
             var flows =
                     new FlowControl(
                             FlowControl.STANDARD_SEATS, FlowControl.STANDARD_WAIT, metrics.flows());
@@ -217,6 +228,11 @@ public final class GatewayServer implements AutoCloseable {
         } finally {
             starting = null;
         }
+    }
+
+    private void sweep(ApiWiring api) {
+        api.caches().sweep();
+        memory.requests().disconnectStalled();
     }
 
     private Handler chain(ApiWiring api, FlowControl flows, RequestMetrics metrics) {

@@ -108,6 +108,10 @@ public final class RequestMetrics {
         return Timer.builder(name).tags(tags).serviceLevelObjectives(BUCKETS).register(registry);
     }
 
+    public void bind(MemoryMetrics memory) {
+        memory.bindTo(registry);
+    }
+
     /// The metrics of priority and fairness, which are scraped with these.
     public FlowMetrics flows() {
         return flows;

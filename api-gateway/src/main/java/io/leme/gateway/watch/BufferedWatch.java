@@ -2,6 +2,7 @@ package io.leme.gateway.watch;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.ApiObject;
+import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.meta.status.ApiStatus;
 import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.SelectionPredicate;
@@ -140,6 +141,41 @@ public final class BufferedWatch implements ObjectWatch {
         end();
     }
 
+    /// Whether a part of the initial state has not been read yet.
+    public boolean hasState() {
+        lock.lock();
+        try {
+            return state.hasNext();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// The objects of the unread changes up to a revision.
+    public List<ApiObject> bufferedUpTo(long revision) {
+        lock.lock();
+        try {
+            return buffer.objectsUpTo(revision);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// Frees all that is unread, and ends the watch with 410, so that its client lists again.
+    public void evict() {
+        lock.lock();
+        try {
+            discard();
+            buffer.add(
+                    new WatchSignal.Failed(
+                            ApiErrors.expired("the watch has fallen too far behind").status()));
+            end();
+        } finally {
+            lock.unlock();
+            runEndAction();
+        }
+    }
+
     /// Delivers a change from the history, before any other thread uses the watch. The size of the
     /// history limits the buffer here, not the usual bounds.
     public void replay(ObjectChange change) {
@@ -158,7 +194,7 @@ public final class BufferedWatch implements ObjectWatch {
     public void put(ObjectChange change) throws InterruptedException {
         lock.lock();
         try {
-            while (!ended && buffer.isFull()) {
+            while (!ended && buffer.isFullForFeed()) {
                 changed.await();
             }
             if (!ended) {
@@ -174,7 +210,7 @@ public final class BufferedWatch implements ObjectWatch {
     public void putProgress(long revision) throws InterruptedException {
         lock.lock();
         try {
-            while (!ended && buffer.isFull()) {
+            while (!ended && buffer.isFullForFeed()) {
                 changed.await();
             }
             if (!ended && revision >= deliveredRevision) {
@@ -217,9 +253,7 @@ public final class BufferedWatch implements ObjectWatch {
     public void close() {
         lock.lock();
         try {
-            state = Collections.emptyIterator();
-            initialBookmarkDue = false;
-            buffer.clear();
+            discard();
             end();
         } finally {
             lock.unlock();
@@ -286,6 +320,8 @@ public final class BufferedWatch implements ObjectWatch {
         if (state.hasNext()) {
             return new WatchSignal.Changed(WatchSignal.ChangeType.ADDED, state.next());
         }
+        // An exhausted iterator still refers to all objects.
+        state = Collections.emptyIterator();
         if (initialBookmarkDue) {
             initialBookmarkDue = false;
             return new WatchSignal.Bookmark(startsAfter, true);
@@ -333,6 +369,12 @@ public final class BufferedWatch implements ObjectWatch {
             buffer.add(signal.get());
             notifyReader();
         }
+    }
+
+    private void discard() {
+        state = Collections.emptyIterator();
+        initialBookmarkDue = false;
+        buffer.clear();
     }
 
     private void notifyReader() {

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 /// At least one of the two states is present. The signals for watches are created once and shared,
 /// except when threads race, so that an event is encoded once for any number of watches.
 public final class ObjectChange {
+    /// The change itself, with its signal and the fields of the old object.
+    private static final long OVERHEAD_BYTES = 300;
+
     private final NamespacedName name;
     private final @Nullable ApiObject before;
     private final @Nullable ApiObject after;
@@ -49,11 +52,11 @@ public final class ObjectChange {
         return revision;
     }
 
-    /// The memory that this change needs in addition to the current objects: the size of the state
-    /// after it, or of the last state.
+    /// The memory that this change needs in addition to the current objects and later changes: the
+    /// state before it, and for a deletion its copy with the new revision.
     public long bytes() {
-        ApiObject kept = after == null ? before : after;
-        return kept == null ? 0 : kept.json().length;
+        long replaced = before == null ? 0 : before.json().length;
+        return OVERHEAD_BYTES + (after == null ? 2 * replaced : replaced);
     }
 
     /// Null for a deletion.

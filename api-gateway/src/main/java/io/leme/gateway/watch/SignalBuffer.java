@@ -1,7 +1,10 @@
 package io.leme.gateway.watch;
 
+import io.leme.gateway.codec.ApiObject;
 import io.leme.gateway.storage.WatchSignal;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The buffered signals of a watch, in order.
@@ -10,9 +13,11 @@ import org.jspecify.annotations.Nullable;
 final class SignalBuffer {
     static final int MAX_SIGNALS = 1024;
 
-    /// Half of the history that a cache keeps, so that a disconnected reader can still resume from
-    /// there.
+    /// The objects are shared with the history of the cache, which also limits what outlasts it.
     static final int MAX_BYTES = 16 << 20;
+
+    /// For a writer that can wait, and whose objects nothing else accounts for.
+    private static final int MAX_BYTES_OF_FEED = 256 << 10;
 
     private final ArrayDeque<WatchSignal> signals = new ArrayDeque<>();
 
@@ -26,6 +31,23 @@ final class SignalBuffer {
     /// Whether the limits are reached. Replayed signals don't count.
     boolean isFull() {
         return signals.size() - replayed >= MAX_SIGNALS || bytes >= MAX_BYTES;
+    }
+
+    boolean isFullForFeed() {
+        return isFull() || bytes >= MAX_BYTES_OF_FEED;
+    }
+
+    /// The objects of the buffered changes up to a revision.
+    List<ApiObject> objectsUpTo(long revision) {
+        List<ApiObject> objects = new ArrayList<>();
+        for (WatchSignal signal : signals) {
+            if (!(signal instanceof WatchSignal.Changed changed)
+                    || changed.object().resourceVersion() > revision) {
+                break;
+            }
+            objects.add(changed.object());
+        }
+        return objects;
     }
 
     void add(WatchSignal signal) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.gateway.codec.ApiObject;
+import io.leme.gateway.memory.MemoryBudget;
 import io.leme.gateway.meta.status.ApiException;
 import io.leme.gateway.storage.ListQuery;
 import io.leme.gateway.storage.ObjectPage;
@@ -29,7 +30,10 @@ class CachedObjectStoreTest extends ObjectStoreContract {
 
     private final HeapKeySpace keys = new HeapKeySpace();
     private final CachedObjectStores stores =
-            new CachedObjectStores(type -> new KeyObjectStore(keys, type), settings(PATIENT));
+            new CachedObjectStores(
+                    type -> new KeyObjectStore(keys, type),
+                    settings(PATIENT),
+                    new MemoryBudget(12 << 20));
     private final ObjectStore store = stores.open(TYPE);
 
     @AfterEach
@@ -201,16 +205,14 @@ class CachedObjectStoreTest extends ObjectStoreContract {
     }
 
     private CachedObjectStores hastyStores() {
-        return new CachedObjectStores(type -> new KeyObjectStore(keys, type), settings(HASTY));
+        return new CachedObjectStores(
+                type -> new KeyObjectStore(keys, type),
+                settings(HASTY),
+                new MemoryBudget(12 << 20));
     }
 
     private static CacheSettings settings(Duration freshWait) {
         return new CacheSettings(
-                8,
-                1 << 20,
-                freshWait,
-                Duration.ofMillis(10),
-                Duration.ofMillis(1),
-                Duration.ofMillis(20));
+                8, freshWait, Duration.ofMillis(10), Duration.ofMillis(1), Duration.ofMillis(20));
     }
 }

@@ -1,6 +1,5 @@
 package io.leme.gateway.controller.garbage;
 
-import io.leme.gateway.codec.ApiObject;
 import io.leme.gateway.meta.GroupResource;
 import io.leme.gateway.meta.option.PropagationPolicy;
 import io.leme.gateway.meta.status.ApiException;
@@ -48,8 +47,7 @@ public final class GarbageCollector implements AutoCloseable {
 
     /// Events for the worker.
     sealed interface Event {
-        record Changed(Resource resource, WatchSignal.ChangeType type, ApiObject object)
-                implements Event {}
+        record Changed(WatchSignal.ChangeType type, OwnerGraphNode node) implements Event {}
 
         /// The initial list of a resource is complete: these are its objects.
         record Synced(Resource resource, Set<String> uids) implements Event {}
@@ -130,11 +128,11 @@ public final class GarbageCollector implements AutoCloseable {
 
     private void process(Event event) {
         switch (event) {
-            case Event.Changed(Resource resource, var type, ApiObject object) -> {
+            case Event.Changed(var type, OwnerGraphNode node) -> {
                 if (type == WatchSignal.ChangeType.DELETED) {
-                    processDeleted(object.meta().uid());
+                    processDeleted(node.uid());
                 } else {
-                    processChanged(OwnerGraphNode.of(resource, object));
+                    processChanged(node);
                 }
             }
             case Event.Synced(Resource resource, Set<String> uids) -> {

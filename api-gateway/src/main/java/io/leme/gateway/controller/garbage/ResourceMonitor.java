@@ -70,10 +70,12 @@ final class ResourceMonitor implements AutoCloseable {
         while (true) {
             switch (open.next()) {
                 case WatchSignal.Changed(var type, var object) -> {
+                    // Not the object, because the queue is limited by number.
+                    OwnerGraphNode node = OwnerGraphNode.of(resource, object);
                     if (reading) {
-                        present.add(object.meta().uid());
+                        present.add(node.uid());
                     }
-                    events.put(new GarbageCollector.Event.Changed(resource, type, object));
+                    events.put(new GarbageCollector.Event.Changed(type, node));
                 }
                 case WatchSignal.Bookmark(long _, boolean initialEventsEnd) -> {
                     if (initialEventsEnd) {

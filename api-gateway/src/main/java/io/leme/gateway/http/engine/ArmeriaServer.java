@@ -6,6 +6,7 @@ import com.linecorp.armeria.server.Server;
 import com.linecorp.armeria.server.ServerBuilder;
 import com.linecorp.armeria.server.ServerPort;
 import io.leme.gateway.http.Handler;
+import io.leme.gateway.memory.MemoryBudget;
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -32,7 +33,14 @@ public final class ArmeriaServer implements AutoCloseable {
     private static final int MAX_STREAMS_PER_CONNECTION = 250;
     private static final int MAX_REQUEST_LINE = 64 * 1024;
     private static final int MAX_HEADER = 64 * 1024;
-    private static final int WINDOW_BYTES = 1024 * 1024;
+
+    /// What a request may send before its body is read. The window of a connection has room for all
+    /// its streams, so that those that wait for memory don't block the others.
+    private static final int WINDOW_BYTES = 64 * 1024;
+
+    /// What an idle connection takes, with its state of TLS.
+    private static final int CONNECTION_BYTES = 32 * 1024;
+
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(90);
     private static final Duration STOP_QUIET_PERIOD = Duration.ofMillis(50);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(3);
@@ -69,14 +77,18 @@ public final class ArmeriaServer implements AutoCloseable {
     /// @param address port 0 selects any free port
     /// @throws IOException if the port can't be opened
     public static ArmeriaServer start(
-            InetSocketAddress address, TlsSettings settings, Handler handler) throws IOException {
+            InetSocketAddress address, TlsSettings settings, Handler handler, MemoryBudget memory)
+            throws IOException {
         var tls = new TlsTermination(settings);
         ExecutorService workers =
                 Executors.newThreadPerTaskExecutor(
                         Thread.ofVirtual().name("request-", 0).factory());
-        var service = new ArmeriaService(handler, workers);
+        var service = new ArmeriaService(handler, workers, memory.requests());
         EventLoopGroup eventLoops = EventLoopGroups.newEventLoopGroup(EVENT_LOOPS, "http");
-        ServerBuilder builder = Server.builder().http(address);
+        ServerBuilder builder =
+                Server.builder()
+                        .http(address)
+                        .maxNumConnections((int) (memory.totalBytes() / CONNECTION_BYTES));
         configure(builder, tls, service, eventLoops);
         Server server = builder.build();
         try {
@@ -154,7 +166,7 @@ public final class ArmeriaServer implements AutoCloseable {
                 .http1MaxHeaderSize(MAX_HEADER)
                 .http2MaxHeaderListSize(MAX_HEADER)
                 .http2MaxStreamsPerConnection(MAX_STREAMS_PER_CONNECTION)
-                .http2InitialConnectionWindowSize(WINDOW_BYTES)
+                .http2InitialConnectionWindowSize(MAX_STREAMS_PER_CONNECTION * WINDOW_BYTES)
                 .http2InitialStreamWindowSize(WINDOW_BYTES)
                 .gracefulShutdownTimeout(STOP_QUIET_PERIOD, STOP_TIMEOUT)
                 .meterRegistry(NoopMeterRegistry.get())

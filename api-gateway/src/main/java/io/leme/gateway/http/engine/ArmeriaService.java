@@ -2,7 +2,6 @@ package io.leme.gateway.http.engine;
 
 import com.linecorp.armeria.common.ExchangeType;
 import com.linecorp.armeria.common.HttpData;
-import com.linecorp.armeria.common.HttpHeaderNames;
 import com.linecorp.armeria.common.HttpMethod;
 import com.linecorp.armeria.common.HttpRequest;
 import com.linecorp.armeria.common.HttpResponse;
@@ -12,16 +11,15 @@ import com.linecorp.armeria.server.HttpService;
 import com.linecorp.armeria.server.RoutingContext;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import com.linecorp.armeria.server.websocket.WebSocketService;
-import io.leme.gateway.authn.Credentials;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
-import io.leme.gateway.http.Request;
 import io.leme.gateway.http.StatusReply;
-import io.leme.gateway.http.request.Query;
+import io.leme.gateway.memory.RequestMemory;
+import io.leme.gateway.memory.RequestPool;
+import io.leme.gateway.memory.Reservation;
 import io.leme.gateway.meta.status.ApiErrors;
 import io.netty.channel.EventLoop;
-import io.netty.util.AsciiString;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +27,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,16 +37,20 @@ import org.slf4j.LoggerFactory;
 /// once. The set of open streams is shared with the thread that stops the server.
 final class ArmeriaService implements HttpService {
     private static final Logger LOG = LoggerFactory.getLogger(ArmeriaService.class);
-    private static final String BEARER = "bearer ";
+
+    /// A response up to this size goes into the socket's buffer, and is not waited for.
+    private static final int SMALL_RESPONSE_BYTES = 16 * 1024;
 
     private final Handler handler;
     private final Executor workers;
+    private final RequestPool memory;
     private final WebSocketStreams webSockets;
     private final Set<Reply.Source> openStreams = ConcurrentHashMap.newKeySet();
     private final Map<EventLoop, WatchWriteScheduler> writeSchedulers = new ConcurrentHashMap<>();
     private volatile boolean stopping;
 
-    ArmeriaService(Handler handler, Executor workers) {
+    ArmeriaService(Handler handler, Executor workers, RequestPool memory) {
+        this.memory = memory;
         this.handler = handler;
         this.workers = workers;
         this.webSockets = new WebSocketStreams(workers, this::runUntilStopped);
@@ -60,19 +61,16 @@ final class ArmeriaService implements HttpService {
         if (stopping) {
             return shuttingDown();
         }
-        var response = new CompletableFuture<HttpResponse>();
-        var body = new RequestBodyReader(request);
-        Runnable start =
-                () -> workers.execute(() -> answerOrFail(context, request, body, response));
-        if (body.isSmall()) {
+        var call = ArmeriaCall.of(context, request, memory);
+        Runnable start = () -> workers.execute(() -> answerOrFail(call));
+        if (call.body().prefetch()) {
             // The rest of this read usually contains the body. With the body at hand, the worker
             // does not wait for this event loop.
-            body.prefetch();
             context.eventLoop().withoutContext().execute(start);
         } else {
             start.run();
         }
-        return HttpResponse.of(response);
+        return HttpResponse.of(call.response());
     }
 
     /// Responses to writes are complete, so that header and body are sent together.
@@ -105,66 +103,62 @@ final class ArmeriaService implements HttpService {
         return HttpResponse.of(headers(reply), HttpData.wrap(reply.body()));
     }
 
-    private void answerOrFail(
-            ServiceRequestContext context,
-            HttpRequest request,
-            RequestBodyReader body,
-            CompletableFuture<HttpResponse> response) {
-        try {
-            answer(context, request, body, response);
+    private void answerOrFail(ArmeriaCall call) {
+        try (Reservation reservation = call.memory()) {
+            Reply reply =
+                    RequestMemory.with(
+                            reservation, () -> handler.handle(new Exchange(call.request())));
+            call.body().release();
+            answer(call, reply);
         } catch (Throwable e) {
-            response.completeExceptionally(e);
+            call.response().completeExceptionally(e);
             throw e;
         }
     }
 
-    private void answer(
-            ServiceRequestContext context,
-            HttpRequest request,
-            RequestBodyReader body,
-            CompletableFuture<HttpResponse> response) {
-        boolean head = request.method() == HttpMethod.HEAD;
-        Reply reply = handler.handle(new Exchange(request(context, request, body)));
+    private void answer(ArmeriaCall call, Reply reply) {
+        boolean head = call.http().method() == HttpMethod.HEAD;
         switch (reply) {
+            case Reply.Full _, Reply.Chunked _ when head ->
+                    call.response().complete(HttpResponse.of(headers(reply), HttpData.empty()));
             case Reply.Full full -> {
-                HttpData content = head ? HttpData.empty() : HttpData.wrap(full.body());
-                response.complete(HttpResponse.of(headers(reply), content));
+                call.response()
+                        .complete(HttpResponse.of(headers(reply), HttpData.wrap(full.body())));
+                if (full.body().length > SMALL_RESPONSE_BYTES) {
+                    call.awaitSent(full.bytesWhileSent());
+                }
             }
-            case Reply.Stream stream when WebSocketStreams.isUpgrade(request) ->
-                    response.complete(webSockets.open(context, request, stream.source()));
-            case Reply.Stream stream ->
-                    stream.source()
-                            .nonBlocking()
-                            .ifPresentOrElse(
-                                    nonBlocking ->
-                                            sendBatched(
-                                                    stream,
-                                                    nonBlocking,
-                                                    response,
-                                                    context.eventLoop().withoutContext()),
-                                    () ->
-                                            send(
-                                                    reply,
-                                                    stream.source(),
-                                                    response,
-                                                    this::runUntilStopped));
-            case Reply.Chunked _ when head ->
-                    response.complete(HttpResponse.of(headers(reply), HttpData.empty()));
-            case Reply.Chunked chunked ->
-                    send(reply, chunked.source(), response, ArmeriaService::run);
+            case Reply.Chunked chunked -> {
+                send(reply, chunked.source(), call, ArmeriaService::run);
+                call.awaitSent(Reply.Chunked.BYTES_WHILE_SENT);
+            }
+            case Reply.Stream stream -> answerStream(call, stream);
         }
     }
 
-    private static void send(
-            Reply reply,
-            Reply.Source source,
-            CompletableFuture<HttpResponse> response,
-            Runner runner) {
+    /// The memory of an open watch is accounted for by its cache.
+    private void answerStream(ArmeriaCall call, Reply.Stream stream) {
+        call.memory().settle(0);
+        if (WebSocketStreams.isUpgrade(call.http())) {
+            call.response().complete(webSockets.open(call.context(), call.http(), stream.source()));
+            return;
+        }
+        EventLoop loop = call.context().eventLoop().withoutContext();
+        stream.source()
+                .nonBlocking()
+                .ifPresentOrElse(
+                        nonBlocking -> sendBatched(stream, nonBlocking, call.response(), loop),
+                        () -> send(stream, stream.source(), call, this::runUntilStopped));
+    }
+
+    private static void send(Reply reply, Reply.Source source, ArmeriaCall call, Runner runner) {
         HttpResponseWriter writer = HttpResponse.streaming();
         writer.write(headers(reply));
-        response.complete(writer);
+        call.response().complete(writer);
         var _ = writer.whenComplete().whenComplete((_, _) -> source.stop());
-        if (runner.run(source, new ResponseBodySink(writer))) {
+        Optional<Reservation> held =
+                reply instanceof Reply.Chunked ? Optional.of(call.memory()) : Optional.empty();
+        if (runner.run(source, new ResponseBodySink(writer, held))) {
             writer.close();
         } else {
             writer.close(new IOException("the body could not be written to its end"));
@@ -231,28 +225,5 @@ final class ArmeriaService implements HttpService {
         var headers = ResponseHeaders.builder(reply.code());
         reply.fields().forEach(field -> headers.add(field.name(), field.value()));
         return headers.build();
-    }
-
-    private static Request request(
-            ServiceRequestContext context, HttpRequest request, RequestBodyReader body) {
-        String query = context.query();
-        return new Request(
-                request.method().name(),
-                context.decodedPath(),
-                query == null ? Query.EMPTY : Query.parse(query),
-                request.headers()::getAll,
-                () ->
-                        request.headers().names().stream()
-                                .map(AsciiString::toString)
-                                .collect(Collectors.toUnmodifiableSet()),
-                new Credentials(TlsTermination.clientCertificates(context), token(request)),
-                context.remoteAddress().toString(),
-                body);
-    }
-
-    private static Optional<String> token(HttpRequest request) {
-        String header = request.headers().get(HttpHeaderNames.AUTHORIZATION, "");
-        boolean isBearer = header.regionMatches(true, 0, BEARER, 0, BEARER.length());
-        return isBearer ? Optional.of(header.substring(BEARER.length()).strip()) : Optional.empty();
     }
 }

@@ -4,7 +4,9 @@ import com.linecorp.armeria.common.HttpData;
 import com.linecorp.armeria.common.HttpResponseWriter;
 import io.leme.gateway.http.Message;
 import io.leme.gateway.http.Reply;
+import io.leme.gateway.memory.Reservation;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /// Joins messages and writes them into a response body.
@@ -15,22 +17,41 @@ import java.util.concurrent.CompletableFuture;
 /// Threads: the one that writes the source.
 final class ResponseBodySink implements Reply.Sink {
     private final HttpResponseWriter writer;
+    private final Optional<Reservation> held;
     private CompletableFuture<Void> consumed = CompletableFuture.completedFuture(null);
 
-    ResponseBodySink(HttpResponseWriter writer) {
+    /// @param held memory that others may need while the client does not read
+    ResponseBodySink(HttpResponseWriter writer, Optional<Reservation> held) {
+        this.held = held;
         this.writer = writer;
     }
 
     @Override
     public boolean write(List<Message> messages) throws InterruptedException {
-        if (!WriteBackpressure.await(consumed)) {
-            return false;
+        if (!MessageBuffers.isLarge(messages)) {
+            return awaitConsumed() && write(HttpData.wrap(MessageBuffers.join(messages)));
         }
-        // Armeria releases the buffer even if it refuses the write.
-        if (!writer.tryWrite(HttpData.wrap(MessageBuffers.join(messages)))) {
-            return false;
+        for (HttpData slice : MessageBuffers.slices(messages)) {
+            if (!awaitConsumed() || !write(slice)) {
+                return false;
+            }
         }
-        consumed = writer.whenConsumed();
         return true;
+    }
+
+    /// Armeria releases the buffer even if it refuses the write.
+    private boolean write(HttpData data) {
+        boolean accepted = writer.tryWrite(data);
+        consumed = writer.whenConsumed();
+        return accepted;
+    }
+
+    private boolean awaitConsumed() throws InterruptedException {
+        held.ifPresent(Reservation::awaitClient);
+        try {
+            return WriteBackpressure.await(consumed);
+        } finally {
+            held.ifPresent(Reservation::clientResponded);
+        }
     }
 }

@@ -180,7 +180,7 @@ final class WatchWriteBatcher {
             List<Message> messages = new ArrayList<>();
             Reply.NonBlockingSource.State state = source.take(messages);
             // Armeria releases the buffer even if it refuses the write.
-            if (!messages.isEmpty() && !writer.tryWrite(joined(messages))) {
+            if (!messages.isEmpty() && !tryWrite(messages)) {
                 end();
                 return;
             }
@@ -196,6 +196,12 @@ final class WatchWriteBatcher {
                     writer.close();
                 }
             }
+        }
+
+        private boolean tryWrite(List<Message> messages) {
+            return MessageBuffers.isLarge(messages)
+                    ? MessageBuffers.slices(messages).stream().allMatch(writer::tryWrite)
+                    : writer.tryWrite(joined(messages));
         }
 
         private void writeWhenConsumed() {

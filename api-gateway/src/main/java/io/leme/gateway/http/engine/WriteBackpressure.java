@@ -13,7 +13,7 @@ final class WriteBackpressure {
     private WriteBackpressure() {}
 
     /// @return false if the client has disconnected
-    static boolean await(CompletableFuture<Void> consumed) throws InterruptedException {
+    static boolean await(CompletableFuture<?> consumed) throws InterruptedException {
         try {
             consumed.get();
             return true;

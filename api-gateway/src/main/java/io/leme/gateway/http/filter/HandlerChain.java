@@ -55,7 +55,8 @@ public final class HandlerChain {
                         new AuthenticationFilter(parts.authenticator()),
                         new ImpersonationFilter(parts.authorizer()),
                         new FlowControlFilter(parts.flows()),
-                        new AuthorizationFilter(parts.authorizer())),
+                        new AuthorizationFilter(parts.authorizer()),
+                        new MemoryFilter()),
                 handler);
     }
 

@@ -1,6 +1,7 @@
 package io.leme.gateway.storage.etcd;
 
 import io.leme.client.LemeClient;
+import io.leme.client.error.ErrorCode;
 import io.leme.client.error.ErrorReason;
 import io.leme.client.error.StoreException;
 import io.leme.client.kv.ByteSequence;
@@ -125,7 +126,11 @@ public final class EtcdKeySpace implements KeySpace {
     static StorageFailure translate(StoreException failure) {
         StorageFailure.Kind kind =
                 switch (failure.family()) {
-                    case NOT_NOW -> StorageFailure.Kind.UNAVAILABLE;
+                    case NOT_NOW ->
+                            failure.code() == ErrorCode.RESOURCE_EXHAUSTED
+                                            && !failure.is(ErrorReason.NO_SPACE)
+                                    ? StorageFailure.Kind.OVERLOADED
+                                    : StorageFailure.Kind.UNAVAILABLE;
                     case UNKNOWN_OUTCOME -> StorageFailure.Kind.UNKNOWN_OUTCOME;
                     case BROKEN -> StorageFailure.Kind.BROKEN;
                     case REJECTED -> rejected(failure.reason());

@@ -24,22 +24,25 @@ import org.jspecify.annotations.Nullable;
 final class FeedWatch implements ObjectWatch, KeySpace.Listener {
     private final StoredType type;
     private final BufferedWatch session;
+    private final PageReader pages;
     private volatile KeySpace.@Nullable Feed feed;
 
-    private FeedWatch(StoredType type, BufferedWatch session) {
+    private FeedWatch(StoredType type, BufferedWatch session, PageReader pages) {
+        this.pages = pages;
         this.type = type;
         this.session = session;
     }
 
     static ObjectWatch open(KeySpace keys, StoredType type, WatchQuery query, PageReader pages) {
         return switch (query.start()) {
-            case WatchQuery.Start.After(long revision) -> start(keys, type, query, null, revision);
+            case WatchQuery.Start.After(long revision) ->
+                    start(keys, type, query, pages, null, revision);
             case WatchQuery.Start.Now now ->
-                    start(keys, type, query, null, keys.read(type.keyPrefix()).revision());
+                    start(keys, type, query, pages, null, keys.read(type.keyPrefix()).revision());
             case WatchQuery.Start.WithState state -> {
                 ObjectPage page =
                         pages.read(new ListQuery(query.selection(), state.version(), 0, ""));
-                yield start(keys, type, query, page, page.resourceVersion());
+                yield start(keys, type, query, pages, page, page.resourceVersion());
             }
         };
     }
@@ -48,11 +51,12 @@ final class FeedWatch implements ObjectWatch, KeySpace.Listener {
             KeySpace keys,
             StoredType type,
             WatchQuery query,
+            PageReader pages,
             @Nullable ObjectPage state,
             long revision) {
         List<ApiObject> items = state == null ? List.of() : state.items();
         BufferedWatch session = BufferedWatch.open(query, type.fields(), items, revision);
-        FeedWatch watch = new FeedWatch(type, session);
+        FeedWatch watch = new FeedWatch(type, session, pages);
         KeySpace.Feed feed = keys.feed(type.keyPrefix(), revision, watch);
         watch.feed = feed;
         session.onEnd(feed::close);
@@ -81,6 +85,9 @@ final class FeedWatch implements ObjectWatch, KeySpace.Listener {
     public void onChange(
             String key, byte @Nullable [] before, byte @Nullable [] after, long revision)
             throws InterruptedException {
+        if (after != null) {
+            pages.noteValue(after);
+        }
         NamespacedName name = type.nameOf(key);
         ApiObject then = before == null ? null : ObjectValues.decode(type, key, before, revision);
         ApiObject now = after == null ? null : ObjectValues.decode(type, key, after, revision);
@@ -111,7 +118,12 @@ final class FeedWatch implements ObjectWatch, KeySpace.Listener {
                                             "The resourceVersion for the provided watch is "
                                                     + "too old.")
                                     .status();
-                    case UNAVAILABLE, UNKNOWN_OUTCOME, FUTURE_REVISION, TOO_LARGE, BROKEN ->
+                    case UNAVAILABLE,
+                            OVERLOADED,
+                            UNKNOWN_OUTCOME,
+                            FUTURE_REVISION,
+                            TOO_LARGE,
+                            BROKEN ->
                             ApiErrors.internal(why.text()).status();
                 };
         session.fail(status);

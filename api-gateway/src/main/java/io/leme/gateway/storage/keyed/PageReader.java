@@ -1,6 +1,7 @@
 package io.leme.gateway.storage.keyed;
 
 import io.leme.gateway.codec.ApiObject;
+import io.leme.gateway.memory.RequestMemory;
 import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.storage.ContinueToken;
 import io.leme.gateway.storage.ListQuery;
@@ -11,11 +12,17 @@ import io.leme.gateway.storage.StoredType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// Reads the pages of a list from a key space, all at the same revision.
 final class PageReader {
-    /// Maximum number of keys per read.
-    private static final int CHUNK = 500;
+    /// A page ends at this size, even if it has fewer objects than the client's limit.
+    private static final long PAGE_BYTES = 8 << 20;
+
+    /// Assumed until a value of the type has been seen.
+    private static final long UNKNOWN_VALUE_BYTES = 128 * 1024;
+
+    private final AtomicLong largestValueBytes = new AtomicLong();
 
     private final KeySpace keys;
     private final StoredType type;
@@ -41,6 +48,13 @@ final class PageReader {
             throw failure.kind() == StorageFailure.Kind.COMPACTED
                     ? errors.expiredToken(token)
                     : errors.translate(failure, "list");
+        }
+    }
+
+    /// Learns how large the values of the type can be.
+    void noteValue(byte[] value) {
+        if (value.length > largestValueBytes.get()) {
+            largestValueBytes.accumulateAndGet(value.length, Math::max);
         }
     }
 
@@ -73,21 +87,31 @@ final class PageReader {
 
     private ObjectPage collect(ListQuery query, String scope, String from, long revision) {
         List<ApiObject> items = new ArrayList<>();
-        String end = KeyRanges.endOfPrefix(scope);
-        String next = from;
-        long pinned = revision;
+        long largest = largestValueBytes.get();
+        var range =
+                new ChunkedRange(
+                        keys,
+                        from,
+                        KeyRanges.endOfPrefix(scope),
+                        revision,
+                        largest == 0 ? UNKNOWN_VALUE_BYTES : largest);
+        long bytes = 0;
         while (true) {
-            KeySpace.Found found = keys.range(next, end, CHUNK, pinned);
-            pinned = pinned == 0 ? found.revision() : pinned;
+            KeySpace.Found found = range.next();
+            long pinned = range.revision();
             int seen = 0;
             for (KeySpace.Entry entry : found.entries()) {
                 seen++;
+                noteValue(entry.value());
                 ApiObject object =
                         ObjectValues.decode(type, entry.key(), entry.value(), entry.modRevision());
                 if (query.selection().matches(object, type.fields())) {
+                    RequestMemory.charge(entry.value().length);
+                    bytes += entry.value().length;
                     items.add(object);
                 }
-                boolean full = query.limit() > 0 && items.size() >= query.limit();
+                boolean full =
+                        query.limit() > 0 && (items.size() >= query.limit() || bytes >= PAGE_BYTES);
                 if (full && found.count() > seen) {
                     return partialPage(
                             query,
@@ -100,7 +124,6 @@ final class PageReader {
             if (found.count() <= seen) {
                 return new ObjectPage(pinned, items, "", OptionalLong.empty());
             }
-            next = found.entries().getLast().key() + "\0";
         }
     }
 

@@ -44,6 +44,7 @@ final class StorageErrors {
         ApiException plain =
                 switch (failure.kind()) {
                     case UNAVAILABLE -> ApiErrors.serverTimeout(resource, operation);
+                    case OVERLOADED -> ApiErrors.tooManyRequests(failure.text(), 1);
                     case UNKNOWN_OUTCOME ->
                             ApiErrors.timeout(
                                     "request did not complete within requested timeout - "

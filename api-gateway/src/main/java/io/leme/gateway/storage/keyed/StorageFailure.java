@@ -8,6 +8,8 @@ public final class StorageFailure extends RuntimeException {
     public enum Kind {
         /// Nothing was changed; a retry may succeed.
         UNAVAILABLE,
+        /// The store has no memory for the request now; it had no effect.
+        OVERLOADED,
         /// A write was sent, but its outcome is unknown.
         UNKNOWN_OUTCOME,
         /// The revision has been compacted.

@@ -3,6 +3,7 @@ package io.leme.gateway.http.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.gateway.http.Reply;
+import io.leme.gateway.memory.MemoryBudget;
 import io.leme.gateway.pki.CertificateProfile;
 import io.leme.gateway.pki.Identity;
 import io.leme.gateway.pki.PkiDirectory;
@@ -35,7 +36,9 @@ class ArmeriaServerTest {
         TlsSettings before = settings("before");
         TlsSettings after = settings("after");
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        try (var server = ArmeriaServer.start(address, before, _ -> Reply.text(200, "fine"))) {
+        try (var server =
+                ArmeriaServer.start(
+                        address, before, _ -> Reply.text(200, "fine"), MemoryBudget.ofHeap())) {
             assertThat(greeting(server.address())).isEqualTo(expected(before));
 
             server.updateTls(after);

@@ -6,6 +6,7 @@ import io.leme.client.kv.ByteSequence;
 import io.leme.gateway.cache.CacheSettings;
 import io.leme.gateway.cache.CachedObjectStores;
 import io.leme.gateway.codec.ApiObject;
+import io.leme.gateway.memory.MemoryBudget;
 import io.leme.gateway.storage.ListQuery;
 import io.leme.gateway.storage.ObjectPage;
 import io.leme.gateway.storage.ObjectStore;
@@ -23,7 +24,6 @@ class CachedEtcdStoreTest extends EtcdStoreContract {
     private static final CacheSettings PATIENT =
             new CacheSettings(
                     CacheSettings.STANDARD.historyLimit(),
-                    CacheSettings.STANDARD.historyByteLimit(),
                     Duration.ofMinutes(4),
                     CacheSettings.STANDARD.progressEvery(),
                     CacheSettings.STANDARD.shortestPause(),
@@ -34,7 +34,9 @@ class CachedEtcdStoreTest extends EtcdStoreContract {
 
     @BeforeEach
     void open() {
-        stores = new CachedObjectStores(new EtcdObjectStores(client()), PATIENT);
+        stores =
+                new CachedObjectStores(
+                        new EtcdObjectStores(client()), PATIENT, MemoryBudget.ofHeap());
         store = stores.open(TYPE);
     }
 

@@ -1,0 +1,53 @@
+package io.leme.gateway.http.filter;
+
+import io.leme.gateway.codec.TreeCost;
+import io.leme.gateway.http.Exchange;
+import io.leme.gateway.http.Handler;
+import io.leme.gateway.http.Reply;
+import io.leme.gateway.http.request.RequestInfo;
+import io.leme.gateway.memory.RequestMemory;
+import io.leme.gateway.memory.Reservation;
+import io.leme.gateway.meta.status.ApiException;
+
+/// Charges a request for its body and its response. What depends on stored objects is charged where
+/// they are read. Health checks are not charged, so that they answer under any load.
+final class MemoryFilter implements Filter {
+    /// A request's thread, headers, and work on a small object.
+    private static final long REQUEST_BYTES = 32 * 1024;
+
+    @Override
+    public Reply handle(Exchange exchange, Handler next) {
+        Reservation memory = RequestMemory.current().orElse(null);
+        if (memory == null) {
+            return next.handle(exchange);
+        }
+        memory.assignTo(exchange.user().name());
+        if (exchange.info() instanceof RequestInfo.OfResource) {
+            memory.charge(REQUEST_BYTES);
+        }
+        return exchange.info().isReading()
+                ? charged(next.handle(exchange), memory)
+                : write(exchange, next, memory);
+    }
+
+    /// The response of a write is part of its first charge: it must not be refused afterwards.
+    private static Reply write(Exchange exchange, Handler next, Reservation memory) {
+        byte[] body = exchange.request().body().get();
+        memory.charge(TreeCost.ofText(body.length) + TreeCost.ofJson(body));
+        return RequestMemory.preemptibly(body.length, () -> next.handle(exchange));
+    }
+
+    private static Reply charged(Reply reply, Reservation memory) {
+        if (reply instanceof Reply.Full full && full.bytesWhileSent() > REQUEST_BYTES) {
+            memory.requireWorkspace(full.bytesWhileSent());
+        } else if (reply instanceof Reply.Chunked chunked) {
+            try {
+                memory.charge(Reply.Chunked.BYTES_WHILE_SENT);
+            } catch (ApiException refused) {
+                chunked.source().stop();
+                throw refused;
+            }
+        }
+        return reply;
+    }
+}
