@@ -62,7 +62,10 @@ public final class AccessExpressions {
     public AccessExpression compile(String text, ResultType type) throws EvaluationException {
         try {
             CelAbstractSyntaxTree tree = language.compile(text).getAst();
-            RequestExpressions.requireType(tree.getResultType(), type);
+            // The type of a claim is known only when a token is checked.
+            if (!tree.getResultType().equals(SimpleType.DYN)) {
+                RequestExpressions.requireType(tree.getResultType(), type);
+            }
             CelRuntime.Program program = language.createProgram(tree);
             return value -> evaluate(text, program, value);
         } catch (CelValidationException wrong) {
