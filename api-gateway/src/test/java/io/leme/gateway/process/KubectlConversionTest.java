@@ -141,7 +141,8 @@ class KubectlConversionTest extends KubectlAndGateway {
                                         "apply --server-side --field-manager=second -f "
                                                 + file("second", second))
                                 .output())
-                .contains("conflict with \"first\": .spec.paint");
+                // The field has its name in the version of its owner.
+                .contains("conflict with \"first\": .spec.colour");
     }
 
     /// As in Kubernetes, whoever reads gets what would be filled in today.

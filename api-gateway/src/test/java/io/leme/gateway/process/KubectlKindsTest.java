@@ -24,7 +24,9 @@ class KubectlKindsTest extends KubectlAndGateway {
 
         assertThat(lines(run("apply -f " + file)))
                 .hasSize(19)
-                .allMatch(line -> line.endsWith(" unchanged"));
+                // As with kube-apiserver: kubectl always sends the selector of a budget again.
+                .filteredOn(line -> !line.endsWith(" unchanged"))
+                .containsExactly("poddisruptionbudget.policy/web configured");
         assertThat(run("diff -f " + file)).isEmpty();
         assertThat(run("-n shop get deploy web -o wide"))
                 .containsPattern("web +0/2 +0 +0 +[\\dms]+ +web +registry.example/web:1 +app=web");
@@ -45,9 +47,11 @@ class KubectlKindsTest extends KubectlAndGateway {
         assertThat(kubectl.run("diff -f " + changed).output())
                 .contains("-  replicas: 2", "+  replicas: 3");
         assertThat(lines(run("apply -f " + changed)))
-                .contains("deployment.apps/web configured")
+                .contains(
+                        "deployment.apps/web configured",
+                        "poddisruptionbudget.policy/web configured")
                 .filteredOn(line -> line.endsWith(" unchanged"))
-                .hasSize(18);
+                .hasSize(17);
         assertThat(
                         run(
                                 "-n shop get deploy web -o jsonpath={.spec.replicas}/{.me"

@@ -103,7 +103,9 @@ class KubectlSessionTest {
                 .hasSize(ApplicationManifest.OBJECTS - 1);
         assertThat(session.succeeds("apply -f application.yaml"))
                 .hasSize(ApplicationManifest.OBJECTS)
-                .allMatch(line -> line.endsWith(" unchanged"));
+                // As with kube-apiserver: a newer kubectl sends the selector of a budget again.
+                .filteredOn(line -> !line.endsWith(" unchanged"))
+                .isSubsetOf("poddisruptionbudget.policy/web configured");
     }
 
     private static String text() throws IOException {
