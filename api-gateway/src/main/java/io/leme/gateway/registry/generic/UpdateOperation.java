@@ -152,11 +152,12 @@ final class UpdateOperation {
                 request.mode() == Mode.APPLY);
     }
 
-    private Decision updateExisting(UpdateRequest request, ObjectNode object, ApiObject current) {
-        requireCurrent(request, ObjectMeta.of(object), current);
-        restore(object, current.tree());
+    private Decision updateExisting(UpdateRequest request, ObjectNode object, ApiObject stored) {
+        requireCurrent(request, ObjectMeta.of(object), stored);
+        restore(object, stored.tree());
         OwnerReferences.deduplicate(object, request.context());
         resource.strategy().defaults(object);
+        ApiObject current = baseline(object, stored);
         if (request.mode() == Mode.REPLACE || request.mode() == Mode.PATCH) {
             resource.track(current.tree(), object, request.options(), request.subresource());
         }
@@ -169,6 +170,18 @@ final class UpdateOperation {
         resource.requireValid(object, current.tree());
         resource.admit(admission(request, object, current), object, current.tree());
         return isFinished(object) ? new Decision.Delete(object) : new Decision.Write(object);
+    }
+
+    /// The state that an update is compared with. An object of an earlier release may lack
+    /// defaults, and getting them must not count as a new generation.
+    private ApiObject baseline(ObjectNode object, ApiObject stored) {
+        if (!resource.strategy().countsGenerations()
+                || content(object).equals(content(stored.tree()))) {
+            return stored;
+        }
+        ObjectNode defaulted = stored.tree().deepCopy();
+        resource.strategy().defaults(defaulted);
+        return ApiObject.own(defaulted, stored.resourceVersion());
     }
 
     /// Whether a terminating object has neither finalizers nor a grace period left.

@@ -2,6 +2,7 @@ package io.leme.gateway.registry.kind;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.ApiObject;
 import io.leme.gateway.codec.patch.PatchType;
 import io.leme.gateway.meta.option.WriteOptions;
@@ -10,6 +11,8 @@ import io.leme.gateway.registry.Resource;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// An object that was stored before its kind had all of its rules.
 class StoredMistakesTest extends EngineFixture {
@@ -44,6 +47,38 @@ class StoredMistakesTest extends EngineFixture {
                         + "spec.matchingPrecedence: Invalid value: 99998: must not be greater than "
                         + "10000",
                 () -> patch("{'spec':{'matchingPrecedence':99998}}"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Deployment,deployments", "DaemonSet,daemonsets", "StatefulSet,statefulsets"})
+    void laterDefaultsAreNoNewGeneration(String kind, String plural) {
+        ObjectNode stored =
+                tree(
+                        """
+                        {'kind':'%s','apiVersion':'apps/v1',
+                         'metadata':{'name':'w','namespace':'default','uid':'u','generation':4},
+                         'spec':{'selector':{'matchLabels':{'a':'b'}},'template':{
+                          'metadata':{'labels':{'a':'b'}},
+                          'spec':{'containers':[{'name':'c','image':'i'}]}}}}
+                        """
+                                .formatted(kind));
+        keys.put(
+                "/registry/" + plural + "/default/w",
+                stored.toString().getBytes(StandardCharsets.UTF_8),
+                0);
+
+        ApiObject written =
+                resource("apps", plural)
+                        .patch(
+                                RequestContext.GATEWAY,
+                                name("default", "w"),
+                                "",
+                                ObjectNode::deepCopy,
+                                WriteOptions.DEFAULT)
+                        .object();
+
+        assertThat(written.tree().at("/spec/revisionHistoryLimit").asInt()).isEqualTo(10);
+        assertThat(written.meta().generation()).isEqualTo(4);
     }
 
     private ApiObject patch(String change) {
