@@ -19,7 +19,8 @@ final class FieldManagerTimes {
 
     /// Restores the `managedFields` of the current object if the new one has only other times.
     static void restoreIfSame(ObjectNode object, ObjectNode current) {
-        if (JsonEquality.same(withoutTimes(object), withoutTimes(current))
+        if (current.path(METADATA).has(ENTRIES)
+                && JsonEquality.same(withoutTimes(object), withoutTimes(current))
                 && entriesWithoutTimes(object).equals(entriesWithoutTimes(current))) {
             ObjectMeta.of(object).writable().set(ENTRIES, current.path(METADATA).path(ENTRIES));
         }
