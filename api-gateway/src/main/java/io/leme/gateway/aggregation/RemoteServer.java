@@ -14,8 +14,10 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,8 +44,8 @@ public final class RemoteServer implements AutoCloseable {
             Availability.missing("NotChecked", "the server has not been asked yet");
     private volatile List<Resource> resources = List.of();
     private volatile boolean closed;
-    private volatile HttpClient client;
-    private Instant connected;
+    private volatile @Nullable HttpClient client;
+    private Instant connected = Instant.EPOCH;
 
     /// Makes a client with the certificates that are valid now.
     @FunctionalInterface
@@ -56,15 +58,13 @@ public final class RemoteServer implements AutoCloseable {
             RemoteApi api,
             Connector connector,
             ServiceCheck service,
-            Consumer<RemoteServer> checked)
-            throws GeneralSecurityException, IOException {
+            Consumer<RemoteServer> checked) {
         this.api = api;
         this.connector = connector;
-        this.client = connector.connect();
-        this.connected = Instant.now();
+
         this.service = service;
         this.checked = checked;
-        this.requests = new RemoteClient(api, () -> client);
+        this.requests = new RemoteClient(api, this::client);
         this.openApi = new RemoteOpenApi(requests);
         this.checks = Thread.ofVirtual().name("api-" + api.name()).unstarted(this::checkRepeatedly);
     }
@@ -90,15 +90,15 @@ public final class RemoteServer implements AutoCloseable {
         return resources;
     }
 
-    /// Sends a request of a caller.
+    /// Sends a request of a caller. The server must have been available.
     ///
     /// @param target path and query, encoded
     /// @param request everything but the address
     public HttpResponse<InputStream> send(String target, HttpRequest.Builder request)
             throws IOException, InterruptedException {
-        return client.send(
-                request.uri(URI.create(api.root() + target)).build(),
-                HttpResponse.BodyHandlers.ofInputStream());
+        return client().send(
+                        request.uri(URI.create(api.root() + target)).build(),
+                        HttpResponse.BodyHandlers.ofInputStream());
     }
 
     @Override
@@ -136,7 +136,9 @@ public final class RemoteServer implements AutoCloseable {
 
     /// The gateway's certificate may have been renewed since the client was made.
     private void renewClient() {
-        if (isAvailable() || connected.plus(SHORTEST_CLIENT).isAfter(Instant.now())) {
+        if (client == null
+                || isAvailable()
+                || connected.plus(SHORTEST_CLIENT).isAfter(Instant.now())) {
             return;
         }
         try {
@@ -147,7 +149,20 @@ public final class RemoteServer implements AutoCloseable {
         }
     }
 
+    private HttpClient client() {
+        return Objects.requireNonNull(client, "the server has never been asked");
+    }
+
+    /// The first call makes the client, which is slow and not needed while the service is missing.
     private Availability discover() throws InterruptedException {
+        if (client == null) {
+            try {
+                client = connector.connect();
+                connected = Instant.now();
+            } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
+                return Availability.missing("FailedDiscoveryCheck", "its caBundle: " + e);
+            }
+        }
         try {
             HttpResponse<byte[]> answer =
                     requests.send(requests.request(api.path()), MAX_RESOURCE_LIST_BYTES);

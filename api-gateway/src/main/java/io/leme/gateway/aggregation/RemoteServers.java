@@ -101,14 +101,10 @@ public final class RemoteServers implements RuleSink, AutoCloseable {
     }
 
     private void start(RemoteApi api) {
-        try {
-            var server = new RemoteServer(api, () -> connect(api), services, this::checked);
-            servers.put(api.name(), server);
-            publish();
-            server.start();
-        } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
-            report(api, Availability.missing("FailedDiscoveryCheck", "its caBundle: " + e));
-        }
+        var server = new RemoteServer(api, () -> connect(api), services, this::checked);
+        servers.put(api.name(), server);
+        publish();
+        server.start();
     }
 
     private HttpClient connect(RemoteApi api) throws GeneralSecurityException, IOException {
