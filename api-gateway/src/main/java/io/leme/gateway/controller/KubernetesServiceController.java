@@ -134,6 +134,7 @@ public final class KubernetesServiceController {
         ObjectNode spec = service.putObject("spec");
         spec.put("type", "ClusterIP")
                 .put("clusterIP", services.first())
+                .put("ipFamilyPolicy", "SingleStack")
                 .put("sessionAffinity", "None");
         spec.putArray("ports")
                 .addObject()

@@ -57,7 +57,9 @@ final class ObjectListEncoder {
     /// The metadata of a list in any representation.
     static ObjectNode metadata(ResourceList list) {
         ObjectNode metadata = JsonNodeFactory.instance.objectNode();
-        metadata.put("resourceVersion", Long.toString(list.resourceVersion()));
+        if (list.resourceVersion() != 0) {
+            metadata.put("resourceVersion", Long.toString(list.resourceVersion()));
+        }
         if (!list.continueToken().isEmpty()) {
             metadata.put("continue", list.continueToken());
         }

@@ -24,6 +24,8 @@ import java.util.List;
 record TableConverter(
         ResourceDefinition definition, String version, Included included, InstantSource clock) {
     private static final GroupVersionKind POD = new GroupVersionKind("", "v1", "Pod");
+    private static final GroupVersionKind IP_ADDRESS =
+            new GroupVersionKind("networking.k8s.io", "v1", "IPAddress");
 
     /// How much of its object each row contains.
     enum Included {
@@ -112,6 +114,9 @@ record TableConverter(
         }
         if (definition.kind().equals(POD)) {
             addCompletion(row, object.path("status").path("phase").asText(""));
+        } else if (definition.kind().equals(IP_ADDRESS)) {
+            // Kubernetes sends the age, although it declares no column for it.
+            cells.add(TableColumn.AGE.cell().of(object, now));
         }
         switch (included) {
             case NONE -> row.putNull("object");

@@ -23,8 +23,8 @@ import java.util.function.Supplier;
 
 /// A cluster-scoped, read-only resource whose objects are computed for each request.
 final class ComputedResource implements Resource {
-    /// The resourceVersion of all objects, which have no history.
-    private static final long VERSION = 1;
+    /// The objects have no history, and so no resourceVersion.
+    private static final long VERSION = 0;
 
     private static final long LONGEST_WATCH_SECONDS = 1800;
 
@@ -74,7 +74,7 @@ final class ComputedResource implements Resource {
                         start,
                         options.allowWatchBookmarks(),
                         Duration.ofSeconds(seconds));
-        boolean fromNow = options.version().orElse(0L) >= VERSION;
+        boolean fromNow = options.version().orElse(0L) > VERSION;
         return BufferedWatch.open(
                 query, this::text, fromNow ? List.of() : selected(options), VERSION);
     }

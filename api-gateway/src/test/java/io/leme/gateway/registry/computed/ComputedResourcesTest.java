@@ -46,6 +46,7 @@ class ComputedResourcesTest extends EngineFixture {
     private static String health(Optional<String> fault) {
         Resource components = ComponentStatuses.resource(() -> fault);
         ResourceList list = components.list("", ListOptions.ALL);
+        assertThat(list.items().getFirst().meta().resourceVersion()).isEmpty();
         return cells(components, list.items().getFirst().tree());
     }
 
