@@ -19,6 +19,7 @@ public record FieldError(Type type, String field, String detail) {
         TOO_LONG("Too long", "FieldValueTooLong"),
         TOO_MANY("Too many", "FieldValueTooMany"),
         TYPE_INVALID("Invalid value", "FieldValueTypeInvalid"),
+        INTERNAL("Internal error", "InternalError"),
         NOT_FOUND("Not found", "FieldValueNotFound");
 
         private final String text;

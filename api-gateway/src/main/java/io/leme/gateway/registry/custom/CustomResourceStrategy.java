@@ -176,7 +176,7 @@ final class CustomResourceStrategy implements ResourceStrategy {
     private static boolean blocks(FieldError error) {
         return switch (error.type()) {
             case NOT_SUPPORTED, REQUIRED, TOO_LONG, TOO_MANY, TYPE_INVALID -> true;
-            case INVALID, DUPLICATE, FORBIDDEN, NOT_FOUND -> false;
+            case INVALID, DUPLICATE, FORBIDDEN, NOT_FOUND, INTERNAL -> false;
         };
     }
 

@@ -22,6 +22,7 @@ import io.leme.gateway.registry.kind.rules.ResourceSliceRules;
 import io.leme.gateway.registry.kind.rules.RoleBindingRules;
 import io.leme.gateway.registry.kind.rules.RoleRules;
 import io.leme.gateway.registry.kind.rules.RuntimeClassRules;
+import io.leme.gateway.registry.kind.rules.StorageClassRules;
 import io.leme.gateway.registry.kind.rules.WebhookConfigurationRules;
 import io.leme.gateway.registry.kind.workload.CronJobRules;
 import io.leme.gateway.registry.kind.workload.DaemonSetRules;
@@ -64,6 +65,7 @@ final class KindRulesByName {
                         Map.entry("PodDisruptionBudget", new PodDisruptionBudgetRules()),
                         Map.entry("PersistentVolume", new PersistentVolumeRules(clock)),
                         Map.entry("PersistentVolumeClaim", new PersistentVolumeClaimRules()),
+                        Map.entry("StorageClass", new StorageClassRules()),
                         Map.entry("CSINode", new CsiNodeRules()),
                         Map.entry("PriorityClass", new PriorityClassRules()),
                         Map.entry("RuntimeClass", new RuntimeClassRules()),

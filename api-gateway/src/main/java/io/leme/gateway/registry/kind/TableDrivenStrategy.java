@@ -128,8 +128,7 @@ final class TableDrivenStrategy implements ResourceStrategy {
                 .allMatch(name -> object.path(name).equals(current.path(name)))) {
             rules.validateUpdate(object, current, errors);
             if (!object.path(STATUS).equals(current.path(STATUS))) {
-                errors.addAll(tables.rules().checkStatus(object, schema));
-                rules.validateStatus(object, current, errors);
+                errors.addAll(validateStatus(object, current));
             }
             return errors;
         }
@@ -145,6 +144,17 @@ final class TableDrivenStrategy implements ResourceStrategy {
             errors.removeAll(before);
         }
         errors.addAll(changes);
+        return errors;
+    }
+
+    private List<FieldError> validateStatus(ObjectNode object, ObjectNode current) {
+        List<FieldError> errors = new ArrayList<>(tables.rules().checkStatus(object, schema));
+        rules.validateStatus(object, current, errors);
+        if (!errors.isEmpty()) {
+            List<FieldError> before = new ArrayList<>(tables.rules().checkStatus(current, schema));
+            rules.validateStatus(current, current, before);
+            errors.removeAll(before);
+        }
         return errors;
     }
 

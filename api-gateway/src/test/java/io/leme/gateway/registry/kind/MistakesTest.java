@@ -116,7 +116,7 @@ class MistakesTest extends EngineFixture {
                     resource.patch(
                             RequestContext.GATEWAY,
                             made.name(),
-                            "",
+                            tree(json).has("status") ? "status" : "",
                             read(PatchType.MERGE_PATCH, json),
                             WriteOptions.DEFAULT);
                 } finally {

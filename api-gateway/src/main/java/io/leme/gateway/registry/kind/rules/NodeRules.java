@@ -7,6 +7,7 @@ import io.leme.gateway.meta.format.IpNetwork;
 import io.leme.gateway.meta.format.NameRules;
 import io.leme.gateway.meta.status.FieldError;
 import io.leme.gateway.registry.kind.validation.IpAddressValidation;
+import io.leme.gateway.registry.kind.validation.ResourceNameValidation;
 import io.leme.gateway.registry.kind.validation.ValidatedField;
 import java.util.HashSet;
 import java.util.List;
@@ -36,6 +37,7 @@ public final class NodeRules implements KindRules {
     public void validate(ObjectNode node, List<FieldError> errors) {
         // Kubernetes names the taints as if they were metadata.
         taints(new ValidatedField("metadata", node.path("spec"), errors).at("taints"));
+        amounts(ValidatedField.root(node, errors).at("status"));
         ValidatedField networks = ValidatedField.root(node, errors).at("spec").at("podCIDRs");
         Set<Integer> families = new HashSet<>();
         for (ValidatedField network : networks.elements()) {
@@ -43,7 +45,23 @@ public final class NodeRules implements KindRules {
             read.ifPresent(each -> families.add(each.address().family()));
         }
         if (networks.elements().size() > Math.max(1, families.size())) {
+            reportFirstUnreadable(networks);
             networks.invalid("may specify no more than one CIDR for each IP family");
+        }
+    }
+
+    /// Kubernetes adds this error when it can't tell the families of several networks.
+    private static void reportFirstUnreadable(ValidatedField networks) {
+        for (ValidatedField each : networks.elements()) {
+            if (IpNetwork.parse(each.text()).isEmpty()) {
+                String detail =
+                        ": invalid PodCIDRs. failed to check with dual stack with error:"
+                                + "invalid CIDR[%s]: <nil> (invalid CIDR address: %s)"
+                                        .formatted(each.name(), each.text());
+                networks.errors()
+                        .add(new FieldError(FieldError.Type.INTERNAL, networks.path(), detail));
+                return;
+            }
         }
     }
 
@@ -88,6 +106,31 @@ public final class NodeRules implements KindRules {
         if (!provider.isEmpty() && !provider.equals(spec.at("providerID").text())) {
             spec.at("providerID")
                     .forbidden("node updates may not change providerID except from \"\" to valid");
+        }
+    }
+
+    @Override
+    public void validateStatus(ObjectNode node, ObjectNode current, List<FieldError> errors) {
+        ValidatedField status = ValidatedField.root(node, errors).at("status");
+        amounts(status);
+        Set<JsonNode> seen = new HashSet<>();
+        for (ValidatedField address : status.at("addresses").elements()) {
+            if (!seen.add(address.value())) {
+                address.with(
+                                JsonNodeFactory.instance
+                                        .objectNode()
+                                        .put("Type", address.at("type").text())
+                                        .put("Address", address.at("address").text()))
+                        .duplicate();
+            }
+        }
+    }
+
+    private static void amounts(ValidatedField status) {
+        for (ValidatedField map : List.of(status.at("capacity"), status.at("allocatable"))) {
+            map.value()
+                    .fieldNames()
+                    .forEachRemaining(name -> ResourceNameValidation.amount(map.at(name)));
         }
     }
 }

@@ -3,8 +3,11 @@ package io.leme.gateway.registry.kind.rules;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.leme.gateway.meta.format.NameRules;
 import io.leme.gateway.meta.format.Quantity;
 import io.leme.gateway.meta.status.FieldError;
+import io.leme.gateway.registry.kind.validation.ResourceNameValidation;
 import io.leme.gateway.registry.kind.validation.ValidatedField;
 import java.math.BigDecimal;
 import java.util.List;
@@ -20,6 +23,13 @@ public final class PersistentVolumeClaimRules implements KindRules {
     private static final Set<String> COPIED =
             Set.of("/PersistentVolumeClaim", "snapshot.storage.k8s.io/VolumeSnapshot");
     private static final String ATTRIBUTES = "volumeAttributesClassName";
+    private static final List<String> RESIZE_STATES =
+            List.of(
+                    "ControllerResizeInProgress",
+                    "ControllerResizeInfeasible",
+                    "NodeResizeInProgress",
+                    "NodeResizeInfeasible",
+                    "NodeResizePending");
 
     @Override
     public void prepareForCreate(ObjectNode claim) {
@@ -135,6 +145,41 @@ public final class PersistentVolumeClaimRules implements KindRules {
         if (less && wanted.compareTo(amount(current.at("/status/capacity/storage"))) <= 0) {
             root.at("spec.resources.requests.storage")
                     .forbidden("field can not be less than status.capacity");
+        }
+    }
+
+    @Override
+    public void validateStatus(ObjectNode claim, ObjectNode current, List<FieldError> errors) {
+        ValidatedField status = ValidatedField.root(claim, errors).at("status");
+        status.at("capacity").entries().forEach(PersistentVolumeClaimRules::checkSize);
+        ValidatedField states = status.at("allocatedResourceStatuses");
+        for (ValidatedField state : states.entries()) {
+            ValidatedField key = states.with(TextNode.valueOf(state.name()));
+            checkResource(key);
+            if (!RESIZE_STATES.contains(state.text())) {
+                key.notSupported(RESIZE_STATES);
+            }
+        }
+        ValidatedField allocated = status.at("allocatedResources");
+        for (ValidatedField size : allocated.entries()) {
+            checkResource(allocated.with(TextNode.valueOf(size.name())));
+            checkSize(size);
+        }
+    }
+
+    /// Of the resources of Kubernetes itself, a claim has only storage.
+    private static void checkResource(ValidatedField name) {
+        if (!NameRules.qualifiedName(name.text()).isEmpty()) {
+            name.validate(NameRules::qualifiedName);
+        } else if (ResourceNameValidation.isNative(name.text())) {
+            name.oneOfIfPresent(List.of(STORAGE));
+        }
+    }
+
+    private static void checkSize(ValidatedField size) {
+        BigDecimal bytes = amount(size.value());
+        if (bytes.signum() < 0) {
+            size.invalid(bytes.longValue(), "must be a valid resource quantity");
         }
     }
 

@@ -62,6 +62,13 @@ public final class ResourceQuotaRules implements KindRules {
                 chosen);
     }
 
+    @Override
+    public void validateStatus(ObjectNode quota, ObjectNode current, List<FieldError> errors) {
+        ValidatedField status = ValidatedField.root(quota, errors).at("status");
+        status.at("hard").entries().forEach(ResourceNameValidation::ofQuota);
+        status.at("used").entries().forEach(ResourceNameValidation::ofQuota);
+    }
+
     private static boolean isKnown(String scope) {
         return scope.equals(BEST_EFFORT) || scope.equals(OF_VOLUMES) || POD_SCOPES.contains(scope);
     }

@@ -77,6 +77,12 @@ public final class ResourceNameValidation {
         if (!name.contains("/") && !isOfQuotas(name)) {
             amount.invalid(name, "must be a standard resource for quota");
         }
+        amount(amount);
+    }
+
+    /// A quantity that is not negative, and whole if its resource can't be divided.
+    public static void amount(ValidatedField amount) {
+        String name = amount.name();
         quantity(amount);
         boolean whole = WHOLE.contains(name) || !isNative(name);
         if (whole && number(amount).stripTrailingZeros().scale() > 0) {
@@ -102,7 +108,7 @@ public final class ResourceNameValidation {
     }
 
     /// Whether it is a resource of Kubernetes itself.
-    static boolean isNative(String name) {
+    public static boolean isNative(String name) {
         return !name.contains("/") || name.contains("kubernetes.io/");
     }
 
