@@ -55,7 +55,11 @@ public final class RequestPool {
     }
 
     private record Waiter(
-            Reservation reservation, long bytes, Stage stage, CountDownLatch granted) {}
+            Reservation reservation,
+            long bytes,
+            Stage stage,
+            long endNanos,
+            CountDownLatch granted) {}
 
     /// @param limitBytes may change at any time
     RequestPool(LongSupplier limitBytes, Duration longestWait, LongSupplier nanoTime) {
@@ -105,7 +109,13 @@ public final class RequestPool {
                 return;
             }
             requirePossible(reservation.bytes + bytes);
-            waiter = new Waiter(reservation, bytes, stage, new CountDownLatch(1));
+            waiter =
+                    new Waiter(
+                            reservation,
+                            bytes,
+                            stage,
+                            now() + longestWait.toNanos(),
+                            new CountDownLatch(1));
             waiters.add(waiter);
             dispatch();
             if (waiter.granted.getCount() > 0 && !mayWait(waiter)) {
@@ -218,9 +228,9 @@ public final class RequestPool {
     }
 
     private void await(Waiter waiter) {
-        long end = now() + longestWait.toNanos();
+
         try {
-            while (waiter.granted.getCount() > 0 && end - now() > 0) {
+            while (waiter.granted.getCount() > 0 && waiter.endNanos - now() > 0) {
                 disconnectStalledFor(
                         waiter.stage == Stage.SMALL ? STALL_BEFORE_SMALL : STALL_BEFORE_LARGE);
                 boolean _ = waiter.granted.await(STALL_CHECK_MILLIS, TimeUnit.MILLISECONDS);

@@ -19,6 +19,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// What every object store does, whatever it keeps its objects in.
@@ -323,6 +325,24 @@ public abstract class ObjectStoreContract extends CreatePreconditionContract {
         try (ObjectWatch watch = store().watch(query)) {
             assertThat(watch.next()).isInstanceOf(WatchSignal.Ended.class);
         }
+    }
+
+    @Test
+    void pagesOfLargeObjectsEndEarlyAndLoseNothing() {
+        List<String> all = IntStream.range(10, 34).mapToObj(i -> "n" + i).toList();
+        all.forEach(name -> create("default", name, "x".repeat(450_000)));
+
+        ObjectPage first = store().list(page(1, ""));
+        ObjectPage second = store().list(page(500, first.continueToken()));
+        ObjectPage third = store().list(page(500, second.continueToken()));
+
+        assertThat(second.continueToken()).isNotEmpty();
+        assertThat(third.continueToken()).isEmpty();
+        assertThat(
+                        Stream.of(first, second, third)
+                                .flatMap(each -> each.items().stream())
+                                .map(each -> each.name().name()))
+                .containsExactlyElementsOf(all);
     }
 
     protected ApiObject create(String namespace, String name, String color) {

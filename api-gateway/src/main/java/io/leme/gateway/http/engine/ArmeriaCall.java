@@ -10,10 +10,10 @@ import io.leme.gateway.http.request.Query;
 import io.leme.gateway.memory.RequestPool;
 import io.leme.gateway.memory.Reservation;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandlerContext;
 import io.netty.util.AsciiString;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /// A request that Armeria has received, with its memory and its future response.
@@ -24,6 +24,7 @@ record ArmeriaCall(
         RequestBodyReader body,
         CompletableFuture<HttpResponse> response) {
     private static final String BEARER = "bearer ";
+    private static final long RESET_MILLIS = 200;
 
     static ArmeriaCall of(ServiceRequestContext context, HttpRequest http, RequestPool pool) {
         Reservation memory = pool.open(() -> disconnect(context));
@@ -68,18 +69,27 @@ record ArmeriaCall(
         return isBearer ? Optional.of(header.substring(BEARER.length()).strip()) : Optional.empty();
     }
 
-    /// Resets an HTTP/2 stream. Otherwise, and if the whole connection is stalled, closes the
-    /// socket below TLS, because an orderly end would queue behind what the client does not read.
+    /// Resets an HTTP/2 stream. Armeria can't do so after it has taken the whole response, or if
+    /// the connection is stalled; then the connection is closed, as with HTTP/1.1.
     private static void disconnect(ServiceRequestContext context) {
-        Channel channel = context.log().partial().channel();
-        ChannelHandlerContext socket = channel == null ? null : channel.pipeline().firstContext();
-        if (socket == null) {
-            return;
-        }
-        if (context.sessionProtocol().isMultiplex() && socket.channel().isWritable()) {
+        boolean shared = context.sessionProtocol().isMultiplex();
+        if (shared) {
             context.cancel();
-        } else {
-            var _ = socket.close();
+        }
+        var _ =
+                context.eventLoop()
+                        .withoutContext()
+                        .schedule(
+                                () -> closeUnlessComplete(context),
+                                shared ? RESET_MILLIS : 0,
+                                TimeUnit.MILLISECONDS);
+    }
+
+    /// Closes the socket below TLS, whose orderly end would queue behind what is not read.
+    private static void closeUnlessComplete(ServiceRequestContext context) {
+        Channel channel = context.log().partial().channel();
+        if (channel != null && channel.isActive() && !context.log().isComplete()) {
+            var _ = channel.pipeline().firstContext().close();
         }
     }
 }
