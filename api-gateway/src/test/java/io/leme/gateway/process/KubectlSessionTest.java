@@ -103,9 +103,7 @@ class KubectlSessionTest {
                 .hasSize(ApplicationManifest.OBJECTS - 1);
         assertThat(session.succeeds("apply -f application.yaml"))
                 .hasSize(ApplicationManifest.OBJECTS)
-                // As with kube-apiserver: a newer kubectl sends the selector of a budget again.
-                .filteredOn(line -> !line.endsWith(" unchanged"))
-                .isSubsetOf("poddisruptionbudget.policy/web configured");
+                .allMatch(line -> line.endsWith(" unchanged"));
     }
 
     private static String text() throws IOException {
