@@ -3,6 +3,7 @@ package io.leme.gateway;
 import io.leme.gateway.cli.CommandRunner;
 import io.leme.gateway.cli.EnvCommand;
 import io.leme.gateway.cli.UpCommand;
+import io.leme.store.base.StoreBudget;
 import java.util.List;
 
 /// `leme up` and `leme env`.
@@ -10,6 +11,7 @@ public final class LemeMain {
     private LemeMain() {}
 
     public static void main(String[] arguments) {
+        System.setProperty(StoreBudget.SHARED_HEAP, "true");
         List<String> words = List.of(arguments);
         String command = words.isEmpty() ? "" : words.getFirst();
         List<String> rest = words.isEmpty() ? words : words.subList(1, words.size());

@@ -2,6 +2,7 @@ package io.leme.store.apply;
 
 import io.leme.store.auth.AuthState;
 import io.leme.store.base.MalformedBytesException;
+import io.leme.store.base.StoreBudget;
 import io.leme.store.command.Alarm;
 import io.leme.store.command.Envelope;
 import io.leme.store.command.EnvelopeCodec;
@@ -46,8 +47,7 @@ import java.util.concurrent.CompletableFuture;
 public final class Applier implements ReplicatedState, ReadViewSource, AutoCloseable {
     /// Size of a memtable before it is drained to the engine. There may be two, which would fill a
     /// small heap.
-    private static final long MEMTABLE_BYTES =
-            Math.min(16L << 20, Runtime.getRuntime().maxMemory() / 64);
+    private static final long MEMTABLE_BYTES = StoreBudget.ofHeap().memTableBytes();
 
     private final StateDirectory directory;
     private final BackendFactory backends;

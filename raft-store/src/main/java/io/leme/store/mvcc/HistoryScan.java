@@ -1,6 +1,7 @@
 package io.leme.store.mvcc;
 
 import io.leme.store.base.Bytes;
+import io.leme.store.base.StoreBudget;
 import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.mvcc.range.KeyReader;
 import io.leme.store.mvcc.revision.Event;
@@ -21,7 +22,8 @@ import java.util.function.Predicate;
 /// revision.
 final class HistoryScan {
     private static final int MAX_SCANNED_ROWS = 100_000;
-    private static final int MAX_COLLECTED_BYTES = 8 << 20;
+    private static final long MAX_COLLECTED_BYTES =
+            Math.min(8 << 20, StoreBudget.ofHeap().watchHubBytes());
 
     private final Reader rows;
     private final KeyReader keys;

@@ -156,7 +156,8 @@ public final class ClientPort implements AutoCloseable {
                                         settings.member().security().client().map(ServerTls::of),
                                         endpoints,
                                         traffic,
-                                        new UnaryMethods(guarded, interceptors, traffic)))
+                                        new UnaryMethods(guarded, interceptors, traffic),
+                                        grpc.inboundLimits()))
                         .build();
         Function<String, LoopbackServer> inProcess =
                 commonName -> grpc.inProcess(definitions, common, commonName);

@@ -7,12 +7,14 @@ import io.grpc.ServerInterceptor;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
 import io.grpc.protobuf.services.HealthStatusManager;
+import io.leme.store.base.BytePool;
 import io.leme.store.base.Ticker;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.rpc.ClientPort.Services;
 import io.leme.store.rpc.ClientPort.Upkeep;
 import io.leme.store.rpc.call.AuthInterceptor;
 import io.leme.store.rpc.call.CredentialsForwarder;
+import io.leme.store.rpc.call.InboundMemory;
 import io.leme.store.rpc.call.LearnerInterceptor;
 import io.leme.store.rpc.call.LoopbackServer;
 import io.leme.store.rpc.call.OpenStreams;
@@ -37,6 +39,7 @@ import io.leme.store.rpc.telemetry.CurrentStages;
 import io.leme.store.rpc.telemetry.SlowCallLog;
 import io.leme.store.rpc.telemetry.TracingInterceptor;
 import io.leme.store.rpc.watch.WatchService;
+import io.leme.store.telemetry.Metrics;
 import io.netty.channel.EventLoopGroup;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,6 +73,26 @@ final class GrpcServices {
 
     static int maxMessageBytes(StoreSettings settings) {
         return settings.cluster().maxRequestBytes() + MESSAGE_OVERHEAD;
+    }
+
+    /// Creates the limits for requests, and their metrics.
+    InboundMemory.Limits inboundLimits() {
+        InboundMemory.Limits limits = InboundMemory.Limits.standard(maxMessageBytes(settings));
+        BytePool pool = limits.pool();
+        Metrics metrics = environment.metrics();
+        metrics.gauge(
+                "leme_store_request_memory_bytes",
+                "Bytes that requests have reserved.",
+                pool::reservedBytes);
+        metrics.gauge(
+                "leme_store_request_memory_limit_bytes",
+                "Bytes that large requests may reserve.",
+                pool::limitBytes);
+        metrics.counter(
+                "leme_store_request_memory_refusals_total",
+                "Requests that were refused because they could not reserve their bytes.",
+                pool::refusals);
+        return limits;
     }
 
     /// Has to be called before the first connection is assigned to `loops`.

@@ -1,7 +1,9 @@
 package io.leme.store.rpc;
 
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
+import io.leme.store.rpc.call.InboundMemory;
 import io.leme.store.rpc.http.Http2RequestHandler;
+import io.leme.store.rpc.http2.MessageAdmission;
 import io.leme.store.rpc.http2.MessageStreamFactory;
 import io.leme.store.rpc.http2.UnaryFastPath;
 import io.netty.buffer.ByteBuf;
@@ -26,18 +28,21 @@ final class Http2FrameRouter extends Http2FrameListenerDecorator {
     private final Http2RequestHandler requests;
     private final MessageStreamFactory streams;
     private final UnaryFastPath unary;
+    private final MessageAdmission admission;
 
     private Http2FrameRouter(
             Http2FrameListener grpc,
             GrpcHttp2ConnectionHandler handler,
             Http2RequestHandler requests,
             MessageStreamFactory streams,
-            UnaryFastPath unary) {
+            UnaryFastPath unary,
+            MessageAdmission admission) {
         super(grpc);
         this.handler = handler;
         this.requests = requests;
         this.streams = streams;
         this.unary = unary;
+        this.admission = admission;
     }
 
     /// @param streams is notified before and after gRPC starts a call
@@ -45,16 +50,20 @@ final class Http2FrameRouter extends Http2FrameListenerDecorator {
             GrpcHttp2ConnectionHandler handler,
             Http2RequestHandler requests,
             MessageStreamFactory streams,
-            UnaryFastPath unary) {
+            UnaryFastPath unary,
+            InboundMemory memory) {
         Http2FrameListener grpc = handler.decoder().frameListener();
+        MessageAdmission admission = new MessageAdmission(handler, grpc, memory);
         handler.decoder()
-                .frameListener(new Http2FrameRouter(grpc, handler, requests, streams, unary));
+                .frameListener(
+                        new Http2FrameRouter(grpc, handler, requests, streams, unary, admission));
         handler.connection()
                 .addListener(
                         new Http2ConnectionAdapter() {
                             @Override
                             public void onStreamClosed(Http2Stream stream) {
                                 unary.closed(stream);
+                                admission.closed(stream);
                                 var _ = requests.cancel(stream.id());
                             }
                         });
@@ -116,7 +125,7 @@ final class Http2FrameRouter extends Http2FrameListenerDecorator {
         }
         return requests.receive(context, stream, data, endOfStream)
                 ? bytes + padding
-                : super.onDataRead(context, stream, data, padding, endOfStream);
+                : admission.receive(context, stream, data, padding, endOfStream);
     }
 
     @Override

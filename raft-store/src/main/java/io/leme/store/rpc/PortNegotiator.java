@@ -4,10 +4,11 @@ import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.InternalProtocolNegotiator;
+import io.leme.store.rpc.call.InboundMemory;
+import io.leme.store.rpc.http.BodyAdmission;
 import io.leme.store.rpc.http.Http1Handler;
 import io.leme.store.rpc.http.Http2RequestHandler;
 import io.leme.store.rpc.http.HttpEndpoints;
-import io.leme.store.rpc.http.RequestBodyBudget;
 import io.leme.store.rpc.http2.FrameCoalescer;
 import io.leme.store.rpc.http2.MessageStreamFactory;
 import io.leme.store.rpc.http2.UnaryFastPath;
@@ -37,7 +38,7 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
     private final HttpEndpoints endpoints;
     private final CallTraffic traffic;
     private final UnaryMethods unary;
-    private final RequestBodyBudget bodyBudget = new RequestBodyBudget();
+    private final InboundMemory.Limits limits;
     private final ChannelGroup httpConnections =
             new DefaultChannelGroup("http", GlobalEventExecutor.INSTANCE);
 
@@ -45,11 +46,13 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
             Optional<SslContext> tls,
             HttpEndpoints endpoints,
             CallTraffic traffic,
-            UnaryMethods unary) {
+            UnaryMethods unary,
+            InboundMemory.Limits limits) {
         this.tls = tls;
         this.endpoints = endpoints;
         this.traffic = traffic;
         this.unary = unary;
+        this.limits = limits;
     }
 
     @Override
@@ -85,11 +88,13 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
         }
         Attributes attributes = attributesBuilder.build();
         FrameCoalescer frames = new FrameCoalescer();
+        InboundMemory memory = new InboundMemory(limits);
         Http2FrameRouter.install(
                 grpc,
-                new Http2RequestHandler(grpc, endpoints, bodyBudget),
+                new Http2RequestHandler(grpc, endpoints, memory),
                 streams,
-                new UnaryFastPath(grpc, frames, unary, attributes));
+                new UnaryFastPath(grpc, frames, unary, attributes),
+                memory);
         channel.pipeline().addAfter(current.name(), null, grpc);
         channel.pipeline().addAfter(current.name(), null, frames);
         grpc.handleProtocolNegotiationCompleted(attributes, null);
@@ -101,6 +106,10 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
         httpConnections.add(current.channel());
         pipeline.addAfter(current.name(), null, new Http1Handler(endpoints));
         pipeline.addAfter(current.name(), null, new HttpObjectAggregator(MAX_HTTP_BODY_BYTES));
+        pipeline.addAfter(
+                current.name(),
+                null,
+                new BodyAdmission(new InboundMemory(limits), MAX_HTTP_BODY_BYTES));
         pipeline.addAfter(current.name(), null, new HttpServerCodec());
         grpc.notifyUnused();
     }

@@ -1,5 +1,6 @@
 package io.leme.store.rpc;
 
+import io.leme.store.base.StoreBudget;
 import io.netty.buffer.AbstractByteBufAllocator;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -44,12 +45,12 @@ public final class ResponseBufferAllocator extends AbstractByteBufAllocator {
         this.maxUnreadBytes = maxUnreadBytes;
     }
 
-    /// Keeps a thirty-second of the size of the heap, and at most 32 MiB. Unread responses may take
-    /// half of the memory beside the heap, and at most 1 GiB: the length of one response is a
-    /// 31-bit number.
+    /// Keeps as many pieces as the budget of the member allows. Unread responses may take half of
+    /// the memory beside the heap, and at most 1 GiB: the length of one response is a 31-bit
+    /// number.
     static ResponseBufferAllocator sizedForMemory() {
         return new ResponseBufferAllocator(
-                Math.min(32L << 20, Runtime.getRuntime().maxMemory() / 32),
+                StoreBudget.ofHeap().bufferPoolBytes(),
                 Math.min(1L << 30, PlatformDependent.maxDirectMemory() / 2));
     }
 

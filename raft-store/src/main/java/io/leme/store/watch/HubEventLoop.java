@@ -1,5 +1,6 @@
 package io.leme.store.watch;
 
+import io.leme.store.base.StoreBudget;
 import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.mvcc.revision.Event;
 import io.leme.store.mvcc.revision.RevisionEvents;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// from the store's history. Tasks are bounded by the client streams, each of which has only a few
 /// pending requests.
 public final class HubEventLoop implements AutoCloseable {
-    private static final long MOST_QUEUED_BYTES = 64L << 20;
+    private static final long MOST_QUEUED_BYTES = StoreBudget.ofHeap().watchHubBytes();
     private static final int MOST_REVISIONS_PER_ROUND = 4096;
     private static final int EVENT_OVERHEAD = 128;
 
@@ -35,6 +36,9 @@ public final class HubEventLoop implements AutoCloseable {
     private final FailureListener failure;
     private final Thread thread;
     private volatile boolean closed;
+
+    /// The size of the revisions that were taken from the queue and are not delivered yet.
+    private long roundBytes;
 
     private sealed interface Entry {
         record Changed(List<RevisionEvents> revisions, long bytes) implements Entry {}
@@ -117,7 +121,9 @@ public final class HubEventLoop implements AutoCloseable {
                 case Entry.Changed changed -> {
                     queuedBytes.addAndGet(-changed.bytes);
                     round.addAll(changed.revisions);
-                    if (round.size() >= MOST_REVISIONS_PER_ROUND) {
+                    roundBytes += changed.bytes;
+                    if (round.size() >= MOST_REVISIONS_PER_ROUND
+                            || roundBytes >= MOST_QUEUED_BYTES / 4) {
                         deliverRound(round);
                     }
                 }
@@ -140,6 +146,7 @@ public final class HubEventLoop implements AutoCloseable {
         if (!round.isEmpty()) {
             deliver.accept(round);
             round.clear();
+            roundBytes = 0;
             flush.run();
         }
     }

@@ -28,9 +28,9 @@ public final class HubWatchStream {
     private int reads;
     private boolean closed;
 
-    HubWatchStream(WatchHub hub, WatchSink sink) {
+    HubWatchStream(WatchHub hub, WatchSink sink, QueuedEvents queued) {
         this.hub = hub;
-        this.sendQueue = new WatchSendQueue(sink, hub::unflushed, this::updateBacklog);
+        this.sendQueue = new WatchSendQueue(sink, queued, hub::unflushed, this::updateBacklog);
     }
 
     public void create(WatcherSpec request) {
@@ -95,6 +95,7 @@ public final class HubWatchStream {
                 updateBacklog(0);
                 unsynced.clear();
                 hub.closed(this);
+                sendQueue.clear();
                 last.run();
             }
         });

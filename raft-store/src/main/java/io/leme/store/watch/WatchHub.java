@@ -1,5 +1,6 @@
 package io.leme.store.watch;
 
+import io.leme.store.base.StoreBudget;
 import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.error.StoreError;
 import io.leme.store.mvcc.ReadView;
@@ -40,6 +41,7 @@ public final class WatchHub implements AutoCloseable {
     private final SyncedWatcherIndex synced = new SyncedWatcherIndex();
     private final List<WatchSendQueue> unflushed = new ArrayList<>();
     private final WatchCounters counters = new WatchCounters();
+    private final QueuedEvents queued = new QueuedEvents(StoreBudget.ofHeap().watchQueueBytes());
 
     /// The last revision that all synced watchers have received.
     private long delivered;
@@ -78,7 +80,7 @@ public final class WatchHub implements AutoCloseable {
 
     public HubWatchStream open(WatchSink sink) {
         counters.streams.incrementAndGet();
-        return new HubWatchStream(this, sink);
+        return new HubWatchStream(this, sink, queued);
     }
 
     /// Passes on applied revisions, in order. Never blocks.

@@ -9,12 +9,13 @@ import org.jspecify.annotations.Nullable;
 /// Queues messages for a client that is not ready to receive them. Events are accepted up to a
 /// limit. Responses to requests of the client are always accepted, because no further requests are
 /// read from a client whose queue is half full. Bytes that several watchers of the stream share are
-/// counted once.
+/// counted once. While the queues of all streams together are full, only an empty one takes events.
 final class WatchSendQueue {
     static final long MOST_BYTES = 16L << 20;
     private static final int MESSAGE_OVERHEAD = 96;
 
     private final WatchSink sink;
+    private final QueuedEvents all;
     private final Consumer<WatchSendQueue> unflushed;
     private final LongConsumer level;
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
@@ -27,8 +28,13 @@ final class WatchSendQueue {
 
     /// @param unflushed called when a message was sent; has to call [#flush] soon
     /// @param level called with the number of queued bytes after each change
-    WatchSendQueue(WatchSink sink, Consumer<WatchSendQueue> unflushed, LongConsumer level) {
+    WatchSendQueue(
+            WatchSink sink,
+            QueuedEvents all,
+            Consumer<WatchSendQueue> unflushed,
+            LongConsumer level) {
         this.sink = sink;
+        this.all = all;
         this.unflushed = unflushed;
         this.level = level;
     }
@@ -39,7 +45,7 @@ final class WatchSendQueue {
             send(message);
             return true;
         }
-        if (bytes >= MOST_BYTES) {
+        if (bytes >= MOST_BYTES || lacksSharedMemory()) {
             return false;
         }
 
@@ -58,6 +64,7 @@ final class WatchSendQueue {
         if (message instanceof WatchMessage.Events events && events.batch() != lastCharged) {
             charge += events.batch().bytes();
             lastCharged = events.batch();
+            all.retain(events.batch());
         }
         waiting.add(new Waiting(message, charge));
         bytes += charge;
@@ -67,15 +74,34 @@ final class WatchSendQueue {
     /// Sends queued messages as long as the client is ready.
     void drain() {
         while (!waiting.isEmpty() && sink.isReady()) {
-            Waiting head = waiting.remove();
-            bytes -= head.charge;
-            send(head.message);
+            send(remove());
         }
         if (waiting.isEmpty()) {
             lastCharged = null;
         }
         level.accept(bytes);
         askForRequests();
+    }
+
+    /// Drops the messages of a stream that has ended.
+    void clear() {
+        while (!waiting.isEmpty()) {
+            var _ = remove();
+        }
+        lastCharged = null;
+    }
+
+    private WatchMessage remove() {
+        Waiting head = waiting.remove();
+        bytes -= head.charge;
+        if (head.charge > MESSAGE_OVERHEAD && head.message instanceof WatchMessage.Events events) {
+            all.release(events.batch());
+        }
+        return head.message;
+    }
+
+    private boolean lacksSharedMemory() {
+        return all.isFull() && !waiting.isEmpty();
     }
 
     void flush() {
@@ -115,6 +141,6 @@ final class WatchSendQueue {
     }
 
     boolean isBelowHalf() {
-        return bytes < MOST_BYTES / 2;
+        return bytes < MOST_BYTES / 2 && !lacksSharedMemory();
     }
 }

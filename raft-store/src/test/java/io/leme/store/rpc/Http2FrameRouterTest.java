@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
+import io.leme.store.base.BytePool;
+import io.leme.store.rpc.call.InboundMemory;
 import io.leme.store.rpc.call.LoopbackServer;
 import io.leme.store.rpc.http.HttpEndpoints;
 import io.leme.store.rpc.http.JsonGateway;
@@ -16,6 +18,7 @@ import io.leme.wire.rpc.WatchGrpc;
 import io.leme.wire.rpc.WatchRequest;
 import io.leme.wire.rpc.WatchResponse;
 import io.netty.handler.codec.http2.Http2Error;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,12 +49,14 @@ class Http2FrameRouterTest {
                         null,
                         Optional.of(new JsonGateway(services.channel(), () -> false)));
         CallTraffic traffic = new CallTraffic(new Metrics(), Map.of());
+        var limits =
+                new InboundMemory.Limits(new BytePool(64 << 20), LARGEST_BODY, Duration.ofHours(1));
         UnaryMethods none = new UnaryMethods(List.of(), List.of(), traffic);
         server =
                 NettyServerBuilder.forPort(0)
                         .directExecutor()
                         .protocolNegotiator(
-                                new PortNegotiator(Optional.empty(), face, traffic, none))
+                                new PortNegotiator(Optional.empty(), face, traffic, none, limits))
                         .build()
                         .start();
         client = HastyClient.connect(server.getPort());
@@ -85,7 +90,7 @@ class Http2FrameRouterTest {
                 .isEqualTo(Http2Error.NO_ERROR);
         assertThat(begun)
                 .filteredOn(request -> request.reset.isDone())
-                .allSatisfy(request -> assertThat(status(request)).isEqualTo("503"));
+                .allSatisfy(request -> assertThat(status(request)).isEqualTo("429"));
 
         client.resetAll();
 

@@ -20,6 +20,7 @@ import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.leme.store.rpc.call.DelayedListener;
+import io.leme.store.rpc.call.InboundMemory;
 import io.leme.store.rpc.call.ServiceDefinitions;
 import io.leme.store.rpc.http.HttpEndpoints;
 import io.leme.store.rpc.http2.UnaryMethods;
@@ -74,7 +75,12 @@ class UnaryFastPathTest {
                         .directExecutor()
                         .addService(puts)
                         .protocolNegotiator(
-                                new PortNegotiator(Optional.empty(), face, traffic, methods))
+                                new PortNegotiator(
+                                        Optional.empty(),
+                                        face,
+                                        traffic,
+                                        methods,
+                                        InboundMemory.Limits.standard(4 << 20)))
                         .build()
                         .start();
         channel = channel().build();

@@ -1,5 +1,6 @@
 package io.leme.store.consensus.groupcommit;
 
+import io.leme.store.base.StoreBudget;
 import java.time.Duration;
 
 /// Limits of [GroupCommit].
@@ -26,7 +27,7 @@ public record GroupCommitLimits(
                 1024,
                 1 << 20,
                 50_000,
-                256L << 20,
+                Math.max(StoreBudget.ofHeap().requestBytes(), 2L * maxRequestBytes),
                 maxRequestBytes,
                 Duration.ofSeconds(5).plus(electionTimeout.multipliedBy(2)));
     }

@@ -1,5 +1,6 @@
 package io.leme.store.consensus.groupcommit;
 
+import io.leme.store.base.BytePool;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,10 +28,13 @@ final class ProposalQueue {
         return proposals.isEmpty();
     }
 
+    /// Large commands leave an eighth of the bytes to small ones.
+    ///
     /// @return false when the queue is full
     boolean offer(Proposal proposal) {
+        long spared = proposal.bytes() > BytePool.SMALL_BYTES ? limits.maxQueuedBytes() / 8 : 0;
         if (proposals.size() >= limits.maxQueuedCommands()
-                || bytes + proposal.bytes() > limits.maxQueuedBytes()) {
+                || bytes + proposal.bytes() > limits.maxQueuedBytes() - spared) {
             return false;
         }
         proposals.add(proposal);

@@ -1,6 +1,7 @@
 package io.leme.store.mvcc.cache;
 
 import io.leme.store.base.Bytes;
+import io.leme.store.base.StoreBudget;
 import io.leme.store.mvcc.revision.StoredVersion;
 import io.leme.store.storage.Reader;
 import io.leme.store.storage.Table;
@@ -22,9 +23,9 @@ public final class LatestVersionCache {
         rows = new RowCache(maxBytes);
     }
 
-    /// A cache of a sixteenth of the heap, and at most 128 MiB.
+    /// A cache of its part of the member's budget, and at most 128 MiB.
     public static LatestVersionCache sizedForHeap() {
-        return new LatestVersionCache(Math.min(128L << 20, Runtime.getRuntime().maxMemory() / 16));
+        return new LatestVersionCache(Math.min(128L << 20, StoreBudget.ofHeap().cacheBytes()));
     }
 
     boolean contains(Bytes key) {

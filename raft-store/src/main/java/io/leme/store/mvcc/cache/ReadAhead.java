@@ -2,6 +2,7 @@ package io.leme.store.mvcc.cache;
 
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
+import io.leme.store.base.StoreBudget;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.DeleteRange;
@@ -50,7 +51,7 @@ public final class ReadAhead implements AutoCloseable {
     private static final int SLOW_READS = 3;
 
     /// Bounds the memory for rows, because small commands may name many large ones.
-    private static final long MAX_BYTES = 8 << 20;
+    private static final long MAX_BYTES = Math.min(8 << 20, StoreBudget.ofHeap().cacheBytes());
 
     private static final Logger LOG = LoggerFactory.getLogger(ReadAhead.class);
 

@@ -26,6 +26,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /// Handles the HTTP/1.1 requests of a connection, one after the other. A client may send the next
@@ -41,7 +42,8 @@ public final class Http1Handler extends SimpleChannelInboundHandler<FullHttpRequ
     /// Whether the connection closes after the current response. Later requests are then ignored.
     private boolean closing;
 
-    private record Request(ReceivedRequest call, boolean keepAlive, boolean withBody) {}
+    private record Request(
+            ReceivedRequest call, boolean keepAlive, boolean withBody, boolean refused) {}
 
     public Http1Handler(HttpEndpoints endpoints) {
         this.endpoints = endpoints;
@@ -63,7 +65,8 @@ public final class Http1Handler extends SimpleChannelInboundHandler<FullHttpRequ
                 new Request(
                         call,
                         HttpUtil.isKeepAlive(request),
-                        !request.method().equals(HttpMethod.HEAD));
+                        !request.method().equals(HttpMethod.HEAD),
+                        request.decoderResult().equals(BodyAdmission.REFUSED));
         if (cancel == null) {
             handle(context, next);
         } else {
@@ -74,7 +77,11 @@ public final class Http1Handler extends SimpleChannelInboundHandler<FullHttpRequ
 
     private void handle(ChannelHandlerContext context, Request request) {
         closing = !request.keepAlive;
-        var pending = endpoints.handle(request.call);
+        var pending =
+                request.refused
+                        ? CompletableFuture.<HttpReply>completedFuture(
+                                JsonResponses.tooManyRequests())
+                        : endpoints.handle(request.call);
         cancel = () -> pending.cancel(true);
         var _ =
                 pending.exceptionally(failure ->

@@ -2,6 +2,7 @@ package io.leme.store.rpc.http;
 
 import com.google.protobuf.ByteString;
 import io.leme.store.rpc.call.CommonName;
+import io.leme.store.rpc.call.InboundMemory;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
@@ -26,22 +27,22 @@ public final class Http2RequestHandler {
 
     private final Http2ConnectionHandler handler;
     private final HttpEndpoints endpoints;
-    private final RequestBodyBudget budget;
+    private final InboundMemory memory;
 
     /// The requests that have no complete response yet, by stream.
     private final Map<Integer, Pending> pendingRequests = new HashMap<>();
 
     public Http2RequestHandler(
-            Http2ConnectionHandler handler, HttpEndpoints endpoints, RequestBodyBudget budget) {
+            Http2ConnectionHandler handler, HttpEndpoints endpoints, InboundMemory memory) {
         this.handler = handler;
         this.endpoints = endpoints;
-        this.budget = budget;
+        this.memory = memory;
     }
 
     public void start(
             ChannelHandlerContext context, int stream, Http2Headers headers, boolean endOfStream) {
-        Pending pending = new Pending(headers);
-        pending.cancel = () -> budget.release(pending.body.size());
+        Runnable evict = () -> refuse(context, stream, JsonResponses.tooManyRequests());
+        Pending pending = new Pending(headers, memory.begin(context.executor(), evict));
         pendingRequests.put(stream, pending);
         if (endOfStream) {
             handle(context, stream, pending);
@@ -58,9 +59,12 @@ public final class Http2RequestHandler {
         }
         int bytes = data.readableBytes();
         if (pending.body.size() + bytes > MAX_BODY_BYTES) {
-            refuse(context, stream, HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE, "too large\n");
-        } else if (!budget.tryReserve(bytes)) {
-            refuse(context, stream, HttpResponseStatus.SERVICE_UNAVAILABLE, "too many requests\n");
+            refuse(
+                    context,
+                    stream,
+                    TextReply.text(HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE, "too large\n"));
+        } else if (!pending.upload.tryGrow(bytes)) {
+            refuse(context, stream, JsonResponses.tooManyRequests());
         } else {
             pending.body = pending.body.concat(ByteString.copyFrom(data.nioBuffer()));
             if (endOfStream) {
@@ -77,13 +81,14 @@ public final class Http2RequestHandler {
         if (cancelled == null) {
             return false;
         }
+        cancelled.upload.close();
         cancelled.cancel.run();
         return true;
     }
 
     private void handle(ChannelHandlerContext context, int stream, Pending pending) {
         ReceivedRequest request = pending.toRequest(CommonName.of(context.pipeline()));
-        budget.release(pending.body.size());
+        pending.upload.complete();
         pending.body = ByteString.EMPTY;
         var result = endpoints.handle(request);
         pending.cancel = () -> result.cancel(true);
@@ -98,6 +103,7 @@ public final class Http2RequestHandler {
             // The client has cancelled the request in the meantime.
             return;
         }
+        pending.upload.close();
         switch (reply) {
             case TextReply text -> {
                 pendingRequests.remove(stream);
@@ -121,12 +127,9 @@ public final class Http2RequestHandler {
 
     /// Responds to a request that is still being received. The reset tells the client not to send
     /// the rest.
-    private void refuse(
-            ChannelHandlerContext context, int stream, HttpResponseStatus status, String reason) {
+    private void refuse(ChannelHandlerContext context, int stream, TextReply reply) {
         var _ = cancel(stream);
-        var _ =
-                write(context, stream, TextReply.text(status, reason), true)
-                        .addListener(written -> reset(context, stream));
+        var _ = write(context, stream, reply, true).addListener(written -> reset(context, stream));
     }
 
     private void reset(ChannelHandlerContext context, int stream) {
@@ -161,7 +164,7 @@ public final class Http2RequestHandler {
                             .writeData(
                                     context,
                                     stream,
-                                    Unpooled.wrappedBuffer(body),
+                                    context.alloc().directBuffer(body.length).writeBytes(body),
                                     0,
                                     true,
                                     context.newPromise());
@@ -174,10 +177,12 @@ public final class Http2RequestHandler {
     /// A request that is being received, and then its response that is being sent.
     private static final class Pending {
         private final Http2Headers headers;
+        private final InboundMemory.Upload upload;
         private ByteString body = ByteString.EMPTY;
         private Runnable cancel = () -> {};
 
-        Pending(Http2Headers headers) {
+        Pending(Http2Headers headers, InboundMemory.Upload upload) {
+            this.upload = upload;
             this.headers = headers;
         }
 

@@ -6,6 +6,8 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageOrBuilder;
 import com.google.protobuf.util.JsonFormat;
 import io.grpc.Status;
+import io.leme.store.error.StoreError;
+import io.leme.store.rpc.call.Statuses;
 import io.netty.handler.codec.http.HttpResponseStatus;
 
 /// Formats messages and errors as etcd's gateway does.
@@ -36,6 +38,10 @@ final class JsonResponses {
         body.put("message", message(status));
         body.putArray("details");
         return TextReply.json(httpStatus(status), body.toString());
+    }
+
+    static TextReply tooManyRequests() {
+        return error(Statuses.of(StoreError.TOO_MANY_REQUESTS));
     }
 
     static String streamError(Status status) {

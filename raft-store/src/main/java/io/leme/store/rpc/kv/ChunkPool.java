@@ -1,5 +1,6 @@
 package io.leme.store.rpc.kv;
 
+import io.leme.store.base.StoreBudget;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 
@@ -20,9 +21,8 @@ final class ChunkPool {
         free = new ArrayBlockingQueue<>((int) Math.max(1, maxBytes / CHUNK_BYTES));
     }
 
-    /// Keeps a thirty-second of the heap, and at most 32 MiB.
     static ChunkPool sizedForHeap() {
-        return new ChunkPool(Math.min(32L << 20, Runtime.getRuntime().maxMemory() / 32));
+        return new ChunkPool(StoreBudget.ofHeap().bufferPoolBytes());
     }
 
     byte[] take() {

@@ -1,14 +1,19 @@
 package io.leme.store.rpc.kv;
 
+import io.grpc.Context;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
+import io.leme.store.base.BytePool;
+import io.leme.store.base.StoreBudget;
 import io.leme.store.command.Range;
 import io.leme.store.command.Result;
+import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.mvcc.ReadView;
+import io.leme.store.mvcc.revision.KeySink;
 import io.leme.store.rpc.call.BlockingCall;
 import io.leme.store.rpc.call.BlockingSender;
 import io.leme.store.rpc.call.CallerCredentials;
@@ -44,6 +49,7 @@ public final class RangeHandler {
     private final CurrentStages current;
     private final BooleanSupplier responseMemoryFull;
     private final ChunkPool chunks = ChunkPool.sizedForHeap();
+    private final BytePool heapRanges = new BytePool(StoreBudget.ofHeap().rangeBytes());
 
     public RangeHandler(
             RequestChecks checks,
@@ -94,7 +100,9 @@ public final class RangeHandler {
                     current);
         } else {
             Responder.send(
-                    read(range, request.getSerializable(), caller),
+                    isReadWhileSent(request)
+                            ? readMetered(range, request.getSerializable(), caller)
+                            : read(range, request.getSerializable(), caller),
                     BufferedRangeResponse::whole,
                     observer,
                     current);
@@ -115,6 +123,22 @@ public final class RangeHandler {
                 : keyValues.range(range, serializable, caller, view -> buffered(view, range));
     }
 
+    /// Reads many keys for a client in this process. Their memory is reserved until the call ends.
+    private CompletableFuture<BufferedRangeResponse> readMetered(
+            Range range, boolean serializable, Caller caller) {
+        BytePool.Claim claim = heapRanges.newShare().newClaim();
+        Context.current().addListener(_ -> claim.close(), Runnable::run);
+        return keyValues.range(
+                range,
+                serializable,
+                caller,
+                view -> {
+                    EncodedKeyValues keys = new EncodedKeyValues(chunks);
+                    KeySink metered = new MeteredKeys(keys, claim, heapRanges.limitBytes());
+                    return response(view.range(range, metered), keys);
+                });
+    }
+
     /// Sends the response while it is read.
     private ReadView sendWhileReading(
             ReadView view, Range range, StreamObserver<InputStream> observer) {
@@ -131,7 +155,17 @@ public final class RangeHandler {
 
     private BufferedRangeResponse buffered(ReadView view, Range range) {
         EncodedKeyValues keys = new EncodedKeyValues(chunks);
-        Result.Ranged ranged = view.range(range, keys);
+        return response(view.range(range, keys), keys);
+    }
+
+    private BufferedRangeResponse response(Result.Ranged ranged, EncodedKeyValues keys) {
+        if (keys.bytes() > BytePool.SMALL_BYTES && responseMemoryFull.getAsBoolean()) {
+            keys.release();
+            throw new StoreErrorException(
+                    keys.count() > 1
+                            ? StoreError.NO_ROOM_FOR_ANSWER
+                            : StoreError.TOO_MANY_REQUESTS);
+        }
         RangeResponse.Builder rest =
                 RangeResponse.newBuilder()
                         .setHeader(headers.at(ranged.revision()))

@@ -1,6 +1,7 @@
 package io.leme.store.storage.memtable;
 
 import io.leme.store.base.Bytes;
+import io.leme.store.base.StoreBudget;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.Batch;
 import io.leme.store.storage.Cursor;
@@ -34,9 +35,6 @@ public final class MemTableBackend implements Backend {
     /// With more rows, the hash chains of [MemTable] would become long.
     private static final int MAX_ROWS = 1 << 17;
 
-    /// The cache of rows that were read from the engine takes at most this fraction of the heap.
-    private static final int CACHE_HEAP_FRACTION = 16;
-
     private final Backend engine;
     private final long maxBytes;
     private final Runnable afterDrain;
@@ -69,7 +67,7 @@ public final class MemTableBackend implements Backend {
         this.engine = engine;
         this.maxBytes = maxBytes;
         this.afterDrain = afterDrain;
-        this.cache = new PointLookupCache(Runtime.getRuntime().maxMemory() / CACHE_HEAP_FRACTION);
+        this.cache = new PointLookupCache(StoreBudget.ofHeap().cacheBytes());
         this.latest =
                 new SuperVersion(newMemTable(), null, engine.snapshot(), drainedMemTables, cache);
         this.thread = Thread.ofPlatform().daemon().name("memtable-drain").unstarted(this::run);

@@ -1,5 +1,6 @@
 package io.leme.store.consensus.ratis.config;
 
+import io.leme.store.base.StoreBudget;
 import io.leme.store.consensus.ratis.config.RatisSettings.Retention;
 import java.util.Map;
 import org.apache.ratis.conf.RaftProperties;
@@ -27,7 +28,9 @@ public final class RatisProperties {
                     Map.entry("raft.server.write.element-limit", "512"),
                     Map.entry("raft.server.write.byte-limit", "64MB"),
                     Map.entry("raft.server.log.queue.element-limit", "4096"),
-                    Map.entry("raft.server.log.queue.byte-limit", "128MB"),
+                    Map.entry(
+                            "raft.server.log.queue.byte-limit",
+                            Long.toString(StoreBudget.ofHeap().logQueueBytes())),
                     Map.entry(
                             "raft.server.log.appender.buffer.byte-limit",
                             Integer.toString(MAX_ENTRY_BYTES)),
@@ -60,7 +63,9 @@ public final class RatisProperties {
                     Map.entry("raft.server.log.preallocated.size", "512KB"),
                     // Entries that stay on the heap: enough for followers that keep up.
                     Map.entry("raft.server.log.segment.cache.num.max", "1"),
-                    Map.entry("raft.server.log.segment.cache.size.max", "8MB"),
+                    Map.entry(
+                            "raft.server.log.segment.cache.size.max",
+                            Integer.toString(StoreBudget.ofHeap().logSegmentBytes())),
                     // Purge what is durable here, also when the slowest member lacks it.
                     Map.entry("raft.server.log.purge.upto.snapshot.index", "true"),
                     // The state machine decides when, and up to which entry, the log is purged.

@@ -1,5 +1,6 @@
 package io.leme.store.consensus.ratis.config;
 
+import io.leme.store.base.StoreBudget;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -104,7 +105,8 @@ public record RatisSettings(
     ///   ([io.leme.store.consensus.ratis.log.LogRetention])
     /// @param segmentBytes size of a file of the log; only whole files are deleted
     public record Retention(int flushEveryEntries, int keepEntries, int segmentBytes) {
-        public static final Retention DEFAULT = new Retention(10_000, 2_000, 8 << 20);
+        public static final Retention DEFAULT =
+                new Retention(10_000, 2_000, StoreBudget.ofHeap().logSegmentBytes());
 
         public Retention {
             if (flushEveryEntries < 10 || keepEntries < 0 || segmentBytes < 4096) {

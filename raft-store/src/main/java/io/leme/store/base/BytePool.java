@@ -1,0 +1,101 @@
+package io.leme.store.base;
+
+/// A number of bytes that clients reserve before they take memory.
+///
+/// A client gets a further reservation only while it leaves half as much free as it holds. Small
+/// reservations may exceed the limit by a quarter, so large ones never keep them out. A reservation
+/// that is alone may have any size, because its owner limits that.
+///
+/// Threads: any.
+public final class BytePool {
+    /// The largest size that counts as small.
+    public static final int SMALL_BYTES = 64 << 10;
+
+    private final long limitBytes;
+    private long reservedBytes;
+    private long refusals;
+
+    public BytePool(long limitBytes) {
+        this.limitBytes = limitBytes;
+    }
+
+    public long limitBytes() {
+        return limitBytes;
+    }
+
+    public synchronized long reservedBytes() {
+        return reservedBytes;
+    }
+
+    public synchronized long refusals() {
+        return refusals;
+    }
+
+    public Share newShare() {
+        return new Share();
+    }
+
+    private synchronized boolean tryAdd(Claim claim, long bytes) {
+        if (claim.closed) {
+            return false;
+        }
+        if (bytes > 0 && !fits(claim, bytes)) {
+            refusals++;
+            return false;
+        }
+        add(claim, bytes);
+        return true;
+    }
+
+    private boolean fits(Claim claim, long bytes) {
+        long free = limitBytes - reservedBytes - bytes;
+        if (claim.bytes + bytes <= SMALL_BYTES) {
+            return free >= -limitBytes / 4;
+        }
+        return reservedBytes == claim.bytes || free >= (claim.share.bytes - claim.bytes) / 2;
+    }
+
+    private void add(Claim claim, long bytes) {
+        claim.bytes += bytes;
+        claim.share.bytes += bytes;
+        reservedBytes += bytes;
+    }
+
+    private synchronized void release(Claim claim) {
+        claim.closed = true;
+        add(claim, -claim.bytes);
+    }
+
+    /// The reservations of one client.
+    public final class Share {
+        private long bytes;
+
+        private Share() {}
+
+        public Claim newClaim() {
+            return new Claim(this);
+        }
+    }
+
+    /// One reservation, which starts empty.
+    public final class Claim implements AutoCloseable {
+        private final Share share;
+        private long bytes;
+        private boolean closed;
+
+        private Claim(Share share) {
+            this.share = share;
+        }
+
+        /// Reserves more, or returns false and changes nothing.
+        public boolean tryGrow(long moreBytes) {
+            return tryAdd(this, moreBytes);
+        }
+
+        /// Returns the bytes. May be called repeatedly.
+        @Override
+        public void close() {
+            release(this);
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package io.leme.store.base;
+
+/// Divides the heap that a member may use among its caches and queues. Members may have different
+/// budgets, so no part decides the result of a command that is in the log.
+public record StoreBudget(long totalBytes) {
+    /// The system property that is true when a gateway runs in the same process.
+    public static final String SHARED_HEAP = "leme.store.sharedHeap";
+
+    private static final long MEBIBYTE = 1 << 20;
+
+    /// Three quarters of the heap, or the sixth that a gateway leaves.
+    public static StoreBudget ofHeap() {
+        long heap = Runtime.getRuntime().maxMemory();
+        return new StoreBudget(Boolean.getBoolean(SHARED_HEAP) ? heap / 6 : heap / 4 * 3);
+    }
+
+    /// For each of the two caches of rows.
+    public long cacheBytes() {
+        return Math.max(2 * MEBIBYTE, totalBytes / 12);
+    }
+
+    /// For each of up to three memtables.
+    public long memTableBytes() {
+        return part(40, 1, 16);
+    }
+
+    /// For a segment of the Raft log. The open one and one more stay on the heap.
+    public int logSegmentBytes() {
+        return (int) part(24, 1, 8);
+    }
+
+    /// For entries that wait to be written to the Raft log, which hold the bytes of proposals.
+    public long logQueueBytes() {
+        return part(6, 32, 128);
+    }
+
+    /// For requests from their first byte, and for the commands that they become.
+    public long requestBytes() {
+        return part(6, 6, 256);
+    }
+
+    /// For the ranges that are built on the heap.
+    public long rangeBytes() {
+        return part(16, 4, 256);
+    }
+
+    /// For each pool of buffers that are kept for the next response.
+    public long bufferPoolBytes() {
+        return part(24, 1, 32);
+    }
+
+    /// For revisions that wait for the watch hub.
+    public long watchHubBytes() {
+        return part(14, 2, 64);
+    }
+
+    /// For events that wait for slow clients, all together.
+    public long watchQueueBytes() {
+        return part(8, 2, 1024);
+    }
+
+    private long part(int divisor, int minMebibytes, int maxMebibytes) {
+        return Math.clamp(totalBytes / divisor, minMebibytes * MEBIBYTE, maxMebibytes * MEBIBYTE);
+    }
+}

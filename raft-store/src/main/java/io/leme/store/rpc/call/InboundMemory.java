@@ -1,0 +1,76 @@
+package io.leme.store.rpc.call;
+
+import io.leme.store.base.BytePool;
+import io.leme.store.base.StoreBudget;
+import java.time.Duration;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/// The memory for the requests of one connection. Belongs to the connection's event loop.
+public final class InboundMemory {
+    private final Limits limits;
+    private final BytePool.Share share;
+
+    /// What all connections of a port have in common.
+    ///
+    /// @param patience time that a request may take to arrive while others are refused
+    public record Limits(BytePool pool, int maxMessageBytes, Duration patience) {
+        public static Limits standard(int maxMessageBytes) {
+            return new Limits(
+                    new BytePool(StoreBudget.ofHeap().requestBytes()),
+                    maxMessageBytes,
+                    Duration.ofSeconds(3));
+        }
+    }
+
+    public InboundMemory(Limits limits) {
+        this.limits = limits;
+        this.share = limits.pool().newShare();
+    }
+
+    public int maxMessageBytes() {
+        return limits.maxMessageBytes();
+    }
+
+    /// @param evict ends the request, if it is slow to arrive while others are refused
+    public Upload begin(ScheduledExecutorService loop, Runnable evict) {
+        return new Upload(loop, evict);
+    }
+
+    /// The memory of one request.
+    public final class Upload implements AutoCloseable {
+        private final BytePool.Claim claim = share.newClaim();
+        private final Future<?> check;
+        private final long refusalsAtStart = limits.pool().refusals();
+
+        private Upload(ScheduledExecutorService loop, Runnable evict) {
+            long nanos = limits.patience().toNanos();
+            this.check =
+                    loop.scheduleWithFixedDelay(
+                            () -> evictIfNeeded(evict), nanos, nanos / 4, TimeUnit.NANOSECONDS);
+        }
+
+        private void evictIfNeeded(Runnable evict) {
+            if (limits.pool().refusals() > refusalsAtStart) {
+                close();
+                evict.run();
+            }
+        }
+
+        public boolean tryGrow(long bytes) {
+            return claim.tryGrow(bytes);
+        }
+
+        /// The request has arrived, and keeps its memory until it is closed.
+        public void complete() {
+            check.cancel(false);
+        }
+
+        @Override
+        public void close() {
+            complete();
+            claim.close();
+        }
+    }
+}

@@ -1,0 +1,184 @@
+package io.leme.store.rpc;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import io.grpc.ManagedChannel;
+import io.grpc.Server;
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.StreamObserver;
+import io.leme.store.base.BytePool;
+import io.leme.store.rpc.call.InboundMemory;
+import io.leme.store.rpc.http.HttpEndpoints;
+import io.leme.store.rpc.http2.UnaryMethods;
+import io.leme.store.rpc.telemetry.CallTraffic;
+import io.leme.store.server.ResourceStack;
+import io.leme.store.service.maintenance.MemberHealth;
+import io.leme.store.telemetry.Metrics;
+import io.leme.testing.Eventually;
+import io.leme.wire.rpc.KVGrpc;
+import io.leme.wire.rpc.PutRequest;
+import io.leme.wire.rpc.PutResponse;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/// Requests share 4 MiB. The service answers large puts when the test lets it.
+class RequestAdmissionTest {
+    private static final int MEBIBYTE = 1 << 20;
+    private static final Duration BOUND = Duration.ofMinutes(1);
+
+    private final BytePool pool = new BytePool(4 * MEBIBYTE);
+    private final CompletableFuture<Void> answer = new CompletableFuture<>();
+    private final ResourceStack resources = new ResourceStack();
+    private int port;
+
+    private void open(Duration patience) throws IOException {
+        var endpoints =
+                new HttpEndpoints(
+                        new MemberHealth(null, null, null, null, null),
+                        () -> "",
+                        null,
+                        Optional.empty());
+        var traffic = new CallTraffic(new Metrics(), Map.of());
+        var limits = new InboundMemory.Limits(pool, 4 * MEBIBYTE, patience);
+        var none = new UnaryMethods(List.of(), List.of(), traffic);
+        Server server =
+                NettyServerBuilder.forAddress(
+                                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                        .directExecutor()
+                        .addService(new SlowPuts())
+                        .protocolNegotiator(
+                                new PortNegotiator(
+                                        Optional.empty(), endpoints, traffic, none, limits))
+                        .build()
+                        .start();
+        resources.<AutoCloseable>add("server", server::shutdownNow);
+        port = server.getPort();
+    }
+
+    @AfterEach
+    void close() {
+        resources.close();
+    }
+
+    @Test
+    void oneConnectionLeavesMemoryToOthersAndToItsSmallRequests() throws Exception {
+        open(BOUND);
+        ManagedChannel greedy = connect();
+        var admitted = List.of(put(greedy, MEBIBYTE), put(greedy, MEBIBYTE));
+        awaitMebibytes(2);
+
+        assertThatThrownBy(put(greedy, MEBIBYTE)::get)
+                .hasMessageEndingWith("RESOURCE_EXHAUSTED: etcdserver: too many requests");
+        put(greedy, 40_000).get();
+        var other = put(connect(), MEBIBYTE);
+        awaitMebibytes(3);
+
+        answer.complete(null);
+        other.get();
+        for (var put : admitted) {
+            put.get();
+        }
+        awaitMebibytes(0);
+    }
+
+    @Test
+    void memoryReturnsWhenClientsVanish() throws Exception {
+        open(BOUND);
+        ManagedChannel channel = connect();
+        var _ = put(channel, MEBIBYTE);
+        Socket halfway = post("Content-Length: " + MEBIBYTE, 1000);
+        awaitMebibytes(2);
+
+        channel.shutdownNow();
+        halfway.close();
+
+        awaitMebibytes(0);
+    }
+
+    @Test
+    void bodiesWithoutMemoryAreRefused() throws Exception {
+        open(BOUND);
+        var _ = post("Content-Length: " + 4 * MEBIBYTE, 0);
+        awaitMebibytes(4);
+
+        assertThat(status(post("Content-Length: 100000", 100_000))).isEqualTo("429");
+        assertThat(status(post("Content-Length: 100000\r\nExpect: 100-continue", 0)))
+                .isEqualTo("429");
+        assertThat(status(post("Content-Length: 100", 100))).isEqualTo("405");
+    }
+
+    @Test
+    void aStalledBodyGivesWayToOthers() throws Exception {
+        open(Duration.ofMillis(20));
+        Socket stalled = post("Content-Length: " + 4 * MEBIBYTE, 0);
+        awaitMebibytes(4);
+
+        assertThatThrownBy(put(connect(), MEBIBYTE)::get).hasMessageEndingWith("too many requests");
+
+        assertThat(stalled.getInputStream().read()).isEqualTo(-1);
+        awaitMebibytes(0);
+    }
+
+    private void awaitMebibytes(int count) {
+        Eventually.eventually(
+                BOUND, count + " MiB are reserved", () -> pool.reservedBytes() / MEBIBYTE == count);
+    }
+
+    private ManagedChannel connect() {
+        ManagedChannel channel =
+                NettyChannelBuilder.forAddress("127.0.0.1", port).usePlaintext().build();
+        resources.<AutoCloseable>add("channel", channel::shutdownNow);
+        return channel;
+    }
+
+    private static Future<PutResponse> put(ManagedChannel channel, int bytes) {
+        return KVGrpc.newFutureStub(channel)
+                .withDeadlineAfter(BOUND)
+                .put(
+                        PutRequest.newBuilder()
+                                .setValue(ByteString.copyFrom(new byte[bytes]))
+                                .build());
+    }
+
+    private Socket post(String headers, int sentBytes) throws IOException {
+        Socket socket = resources.add("socket", new Socket(InetAddress.getLoopbackAddress(), port));
+        socket.setSoTimeout((int) BOUND.toMillis());
+        String request = "POST /none HTTP/1.1\r\n" + headers + "\r\n\r\n" + " ".repeat(sentBytes);
+        socket.getOutputStream().write(request.getBytes(UTF_8));
+        return socket;
+    }
+
+    private static String status(Socket socket) throws IOException {
+        return new String(socket.getInputStream().readNBytes(12), UTF_8).split(" ")[1];
+    }
+
+    private final class SlowPuts extends KVGrpc.KVImplBase {
+        @Override
+        public void put(PutRequest request, StreamObserver<PutResponse> caller) {
+            Runnable respond =
+                    () -> {
+                        caller.onNext(PutResponse.getDefaultInstance());
+                        caller.onCompleted();
+                    };
+            if (request.getValue().size() < MEBIBYTE) {
+                respond.run();
+            } else {
+                var _ = answer.thenRun(respond);
+            }
+        }
+    }
+}
