@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.flow.FlowControl;
 import io.leme.gateway.meta.GroupVersionResource;
 import io.leme.gateway.meta.NamespacedName;
+import io.leme.gateway.meta.option.ListOptions;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceInformer;
@@ -87,13 +88,17 @@ public final class FlowConfigController implements AutoCloseable {
         try {
             while (!closed) {
                 changes.drainPermits();
-                if (restoreAt - System.nanoTime() <= 0) {
+                boolean restores = restoreAt - System.nanoTime() <= 0;
+                if (restores) {
                     Duration pause =
                             attempt(objects::ensureStandard) ? RESTORE_INTERVAL : RETRY_PAUSE;
                     restoreAt = System.nanoTime() + pause.toNanos();
                 }
+                // The cache has what the informers have reported, but not yet what was just
+                // written.
+                ListOptions fresh = restores ? ListOptions.ALL : ListOptions.ALL_FROM_MEMORY;
                 long waitNanos =
-                        attempt(this::publish)
+                        attempt(() -> publish(fresh))
                                 ? restoreAt - System.nanoTime()
                                 : RETRY_PAUSE.toNanos();
                 attempted.countDown();
@@ -106,9 +111,9 @@ public final class FlowConfigController implements AutoCloseable {
         }
     }
 
-    private void publish() {
-        Collection<ObjectNode> schemas = FlowObjects.read(objects.schemas()).values();
-        Map<String, ObjectNode> levels = FlowObjects.read(objects.levels());
+    private void publish(ListOptions fresh) {
+        Collection<ObjectNode> schemas = FlowObjects.read(objects.schemas(), fresh).values();
+        Map<String, ObjectNode> levels = FlowObjects.read(objects.levels(), fresh);
         flows.configure(schemas, levels.values());
         schemas.forEach(schema -> objects.reportLevel(schema, levels.keySet()));
     }

@@ -39,8 +39,8 @@ record FlowObjects(Resource schemas, Resource levels, InstantSource clock) {
     }
 
     /// The objects by name.
-    static Map<String, ObjectNode> read(Resource resource) {
-        return resource.list("", ListOptions.ALL).items().stream()
+    static Map<String, ObjectNode> read(Resource resource, ListOptions options) {
+        return resource.list("", options).items().stream()
                 .collect(Collectors.toMap(each -> each.name().name(), ApiObject::tree));
     }
 
@@ -75,7 +75,7 @@ record FlowObjects(Resource schemas, Resource levels, InstantSource clock) {
     }
 
     private static void ensure(Resource resource, List<ObjectNode> standard) {
-        Map<String, ObjectNode> stored = read(resource);
+        Map<String, ObjectNode> stored = read(resource, ListOptions.ALL);
         for (ObjectNode wanted : standard) {
             NamespacedName name = NamespacedName.of(ObjectMeta.of(wanted));
             ObjectNode present = stored.get(name.name());

@@ -11,6 +11,7 @@ import io.leme.gateway.flow.FlowControl;
 import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.ObjectMeta;
 import io.leme.gateway.meta.option.ApiDeleteOptions;
+import io.leme.gateway.meta.option.ListOptions;
 import io.leme.gateway.meta.option.WriteOptions;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
@@ -124,7 +125,7 @@ class FlowConfigControllerTest extends EngineFixture {
     }
 
     private ObjectNode schema(String name) {
-        return FlowObjects.read(flowSchemas).get(name);
+        return FlowObjects.read(flowSchemas, ListOptions.ALL).get(name);
     }
 
     private String schemaOf(Action action, String user, String... groups) {
@@ -136,7 +137,7 @@ class FlowConfigControllerTest extends EngineFixture {
                                 found -> uids.add(found.schemaUid()),
                                 () -> true))
                 .isPresent();
-        return FlowObjects.read(flowSchemas).values().stream()
+        return FlowObjects.read(flowSchemas, ListOptions.ALL).values().stream()
                 .map(ObjectMeta::of)
                 .filter(each -> uids.contains(each.uid()))
                 .map(ObjectMeta::name)
