@@ -19,6 +19,8 @@ import picocli.CommandLine.Spec;
             WatchCommand.class,
             CompareCommand.class,
             GatewayCommand.class,
+            OverloadCommand.class,
+            SoakCommand.class,
             CertificatesCommand.class,
             MicroCommand.class
         })

@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,6 +20,7 @@ import java.util.regex.Pattern;
 public final class LocalGateway implements AutoCloseable {
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(60);
     private static final int READY_CHECK_MILLIS = 20;
+    private static final int JCMD_SECONDS = 30;
     private static final Pattern TOTAL_BYTES = Pattern.compile("(?m)^Total\\s+\\d+\\s+(\\d+)");
 
     private final ServerProcess process;
@@ -45,6 +48,31 @@ public final class LocalGateway implements AutoCloseable {
                         "--store-endpoints=" + store,
                         "--port=" + freePort(),
                         "--data-dir=" + data));
+        return start(command, directory, data);
+    }
+
+    /// Starts `leme up`, a gateway with its store in the same process, on free ports of the
+    /// loopback interface. Its data directory is the one of the kubeconfig.
+    public static LocalGateway startWithStore(Path directory, List<String> javaOptions)
+            throws IOException, InterruptedException {
+        Path data = directory.resolve("up");
+        List<String> command =
+                new ArrayList<>(
+                        ServerProgram.lemeCommand(
+                                List.of(), "io.leme.gateway.LemeMain", javaOptions));
+        command.addAll(
+                List.of(
+                        "up",
+                        "--gateway-port=0",
+                        "--client-port=0",
+                        "--peer-port=0",
+                        "--exit-on-stdin-close",
+                        "--data-dir=" + data));
+        return start(command, directory, data);
+    }
+
+    private static LocalGateway start(List<String> command, Path directory, Path data)
+            throws IOException, InterruptedException {
         ServerProcess process = ServerProcess.start(command, directory.resolve("gateway.log"));
         LocalGateway gateway = new LocalGateway(process, data.resolve("kubeconfig"));
         try {
@@ -71,11 +99,25 @@ public final class LocalGateway implements AutoCloseable {
         return kubeconfig;
     }
 
+    public boolean isAlive() {
+        return process.isAlive();
+    }
+
+    /// Gives a dying process time to end, because its connections fail before that.
+    public void awaitExit(Duration longest) throws InterruptedException {
+        process.awaitExit(longest);
+    }
+
+    public String logTail() {
+        return process.logTail();
+    }
+
     public long processId() {
         return process.pid();
     }
 
-    /// Heap size after a full garbage collection, in bytes; -1 if the JDK has no `jcmd`.
+    /// Heap size after a full garbage collection, in bytes; -1 if the JDK has no `jcmd`, or the
+    /// process does not answer.
     public long liveHeapBytes() throws IOException, InterruptedException {
         Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
         if (!Files.isExecutable(jcmd)) {
@@ -86,6 +128,8 @@ public final class LocalGateway implements AutoCloseable {
                                 jcmd.toString(), Long.toString(process.pid()), "GC.class_histogram")
                         .redirectErrorStream(true)
                         .start();
+        CompletableFuture.delayedExecutor(JCMD_SECONDS, TimeUnit.SECONDS)
+                .execute(asked.toHandle()::destroyForcibly);
         String text = new String(asked.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         int _ = asked.waitFor();
         Matcher total = TOTAL_BYTES.matcher(text);

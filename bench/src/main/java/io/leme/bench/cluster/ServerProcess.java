@@ -3,6 +3,7 @@ package io.leme.bench.cluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -31,6 +32,10 @@ final class ServerProcess implements AutoCloseable {
 
     boolean isAlive() {
         return process.isAlive();
+    }
+
+    void awaitExit(Duration longest) throws InterruptedException {
+        var _ = process.waitFor(longest);
     }
 
     long pid() {

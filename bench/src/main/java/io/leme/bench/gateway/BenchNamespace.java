@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.UUID;
 
 /// The namespace of one run, with the paths of its objects.
-final class BenchNamespace {
+public final class BenchNamespace {
     private static final String NAMESPACES = "/api/v1/namespaces";
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int FIRST_SLOT = 0;
@@ -31,7 +31,7 @@ final class BenchNamespace {
 
     /// Creates a namespace, and its service account `default`, which pods need. A controller of the
     /// cluster may create the account too.
-    static BenchNamespace create(HttpConnections connections)
+    public static BenchNamespace create(HttpConnections connections)
             throws IOException, InterruptedException {
         String name = "leme-bench-" + UUID.randomUUID().toString().substring(0, 8);
         var created = new BenchNamespace(connections, name);
@@ -40,15 +40,15 @@ final class BenchNamespace {
         return created;
     }
 
-    String name() {
+    public String name() {
         return name;
     }
 
-    String pods() {
+    public String pods() {
         return path() + "/pods";
     }
 
-    String configMaps() {
+    public String configMaps() {
         return path() + "/configmaps";
     }
 
@@ -56,11 +56,11 @@ final class BenchNamespace {
         return "/apis/coordination.k8s.io/v1/namespaces/" + name + "/leases";
     }
 
-    private String serviceAccounts() {
+    public String serviceAccounts() {
         return path() + "/serviceaccounts";
     }
 
-    private String path() {
+    public String path() {
         return NAMESPACES + "/" + name;
     }
 

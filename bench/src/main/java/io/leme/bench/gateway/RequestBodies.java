@@ -10,7 +10,7 @@ import java.util.Locale;
 ///
 /// A pod has the size of one that a deployment creates: about 3 KB in the store, with defaults and
 /// managed fields. A config map contains 256 bytes. A lease is the one that a kubelet renews.
-final class RequestBodies {
+public final class RequestBodies {
     /// Precedes the send time in the config maps that are watched.
     static final String STAMP = "\"sent\":\"";
 
@@ -45,7 +45,7 @@ final class RequestBodies {
     /// created, and a later update with this body would then change an immutable field.
     ///
     /// @param generation differs between two writes of the same pod
-    static byte[] pod(long number, long generation) {
+    public static byte[] pod(long number, long generation) {
         return bytes(
                 """
                 {"apiVersion":"v1","kind":"Pod","metadata":{"name":"%s","labels":{"app":"web",\
@@ -67,11 +67,11 @@ final class RequestBodies {
                         .formatted(podName(number), number % 10, generation, number % 100));
     }
 
-    static String configMapName(long number) {
+    public static String configMapName(long number) {
         return "watched-%06d".formatted(number);
     }
 
-    static byte[] configMap(long number, long sentNanos) {
+    public static byte[] configMap(long number, long sentNanos) {
         return bytes(
                 """
                 {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"%s"},"data":{%s%d",\

@@ -81,7 +81,8 @@ public final class TextTable {
         return text.toString();
     }
 
-    static String layOut(List<List<String>> rows) {
+    /// Aligns the cells of rows of equal length in columns.
+    public static String layOut(List<List<String>> rows) {
         int columns = rows.getFirst().size();
         int[] widths = new int[columns];
         for (List<String> row : rows) {

@@ -63,18 +63,18 @@ final class Http1Sender extends SimpleChannelInboundHandler<HttpObject> implemen
                         HttpVersion.HTTP_1_1,
                         request.method(),
                         endpoint.path(request.path()),
-                        request.body());
+                        request.sentBody());
         encoded.headers()
                 .set(HttpHeaderNames.HOST, endpoint.url().getRawAuthority())
-                .set(HttpHeaderNames.ACCEPT, OutgoingRequest.CONTENT_TYPE)
+                .set(HttpHeaderNames.ACCEPT, request.accept())
                 .set(HttpHeaderNames.USER_AGENT, OutgoingRequest.USER_AGENT);
         endpoint.token()
                 .ifPresent(token ->
                         encoded.headers().set(HttpHeaderNames.AUTHORIZATION, "Bearer " + token));
         if (request.hasBody()) {
             encoded.headers()
-                    .set(HttpHeaderNames.CONTENT_TYPE, OutgoingRequest.CONTENT_TYPE)
-                    .setInt(HttpHeaderNames.CONTENT_LENGTH, request.body().readableBytes());
+                    .set(HttpHeaderNames.CONTENT_TYPE, request.contentType())
+                    .setInt(HttpHeaderNames.CONTENT_LENGTH, request.body().length);
         }
         return encoded;
     }

@@ -91,7 +91,13 @@ final class Http2Sender extends Http2EventAdapter implements RequestSender {
         if (request.hasBody()) {
             var _ =
                     codec.encoder()
-                            .writeData(added, stream, request.body(), 0, true, added.newPromise());
+                            .writeData(
+                                    added,
+                                    stream,
+                                    request.sentBody(),
+                                    0,
+                                    request.complete(),
+                                    added.newPromise());
         }
         codec.flush(added);
     }
@@ -103,13 +109,13 @@ final class Http2Sender extends Http2EventAdapter implements RequestSender {
                         .scheme("https")
                         .authority(endpoint.url().getRawAuthority())
                         .path(endpoint.path(request.path()))
-                        .set(HttpHeaderNames.ACCEPT, OutgoingRequest.CONTENT_TYPE)
+                        .set(HttpHeaderNames.ACCEPT, request.accept())
                         .set(HttpHeaderNames.USER_AGENT, OutgoingRequest.USER_AGENT);
         endpoint.token()
                 .ifPresent(token -> headers.set(HttpHeaderNames.AUTHORIZATION, "Bearer " + token));
         if (request.hasBody()) {
-            headers.set(HttpHeaderNames.CONTENT_TYPE, OutgoingRequest.CONTENT_TYPE)
-                    .setInt(HttpHeaderNames.CONTENT_LENGTH, request.body().readableBytes());
+            headers.set(HttpHeaderNames.CONTENT_TYPE, request.contentType())
+                    .setInt(HttpHeaderNames.CONTENT_LENGTH, request.body().length);
         }
         return headers;
     }

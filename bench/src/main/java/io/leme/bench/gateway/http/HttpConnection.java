@@ -1,6 +1,8 @@
 package io.leme.bench.gateway.http;
 
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 
@@ -30,6 +32,25 @@ record HttpConnection(Channel channel, RequestSender sender) {
         if (protocol == HttpProtocol.HTTP_2
                 && !protocol.alpnName().equals(tls.applicationProtocol())) {
             throw new IOException("the server does not support HTTP/2");
+        }
+    }
+
+    void stopReading() {
+        channel.pipeline().addFirst(new ReadBlocker());
+        channel.config().setAutoRead(false);
+    }
+
+    /// Drops requests for more input, because decoders make them even without automatic reads.
+    private static final class ReadBlocker extends ChannelOutboundHandlerAdapter {
+        @Override
+        public void read(ChannelHandlerContext context) {}
+    }
+
+    /// Closes below TLS and HTTP/2, because they would try to send their last messages first.
+    void disconnect() {
+        ChannelHandlerContext first = channel.pipeline().firstContext();
+        if (first != null) {
+            var _ = first.close();
         }
     }
 

@@ -1,7 +1,5 @@
 package io.leme.bench.gateway.http;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoopGroup;
 import io.netty.handler.codec.http.HttpMethod;
 import java.util.List;
@@ -27,20 +25,27 @@ public final class HttpConnections implements AutoCloseable {
 
     /// Sends a request without a body.
     public void send(int slot, HttpMethod method, String path, ResponseHandler handler) {
-        send(slot, method, path, Unpooled.EMPTY_BUFFER, handler);
+        send(slot, OutgoingRequest.of(method, path), handler);
     }
 
     /// Sends a request with JSON.
     public void send(
             int slot, HttpMethod method, String path, byte[] json, ResponseHandler handler) {
-        send(slot, method, path, Unpooled.wrappedBuffer(json), handler);
+        send(slot, OutgoingRequest.of(method, path, json), handler);
     }
 
-    private void send(
-            int slot, HttpMethod method, String path, ByteBuf body, ResponseHandler handler) {
-        connections
-                .get(slot % connections.size())
-                .send(new OutgoingRequest(method, path, body), handler);
+    public void send(int slot, OutgoingRequest request, ResponseHandler handler) {
+        connections.get(slot % connections.size()).send(request, handler);
+    }
+
+    /// Reads nothing from now on, like a client whose process is suspended.
+    public void stopReading() {
+        connections.forEach(HttpConnection::stopReading);
+    }
+
+    /// Closes the sockets without waiting for unsent data, which fails all open requests.
+    public void disconnect() {
+        connections.forEach(HttpConnection::disconnect);
     }
 
     @Override

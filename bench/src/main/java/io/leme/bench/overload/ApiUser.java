@@ -1,0 +1,132 @@
+package io.leme.bench.overload;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.leme.bench.gateway.BenchNamespace;
+import io.leme.bench.gateway.http.ApiEndpoint;
+import io.leme.bench.gateway.http.BlockingResponse;
+import io.leme.bench.gateway.http.HttpConnections;
+import io.leme.bench.gateway.http.HttpConnector;
+import io.leme.bench.gateway.http.HttpProtocol;
+import io.leme.bench.gateway.http.OutgoingRequest;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+
+/// A user of the gateway with a namespace, and one connection for requests that have to succeed.
+final class ApiUser implements AutoCloseable {
+    private static final String RBAC = "/apis/rbac.authorization.k8s.io/v1";
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final int RETRY_MILLIS = 50;
+
+    private final ApiEndpoint endpoint;
+    private final HttpConnections connection;
+    private final BenchNamespace namespace;
+
+    private ApiUser(ApiEndpoint endpoint, BenchNamespace namespace)
+            throws IOException, InterruptedException {
+        this.endpoint = endpoint;
+        this.namespace = namespace;
+        this.connection = connect(HttpProtocol.HTTP_2, 1);
+    }
+
+    /// Creates a service account with all permissions. The administrator would not do, because its
+    /// group is exempt from limits.
+    static ApiUser create(ApiEndpoint admin) throws IOException, InterruptedException {
+        try (HttpConnections asAdmin = connect(admin, HttpProtocol.HTTP_2, 1)) {
+            BenchNamespace namespace = BenchNamespace.create(asAdmin);
+            String binding =
+                    """
+                    {"metadata":{"name":"%1$s"},"roleRef":{"kind":"ClusterRole",\
+                    "name":"cluster-admin"},"subjects":[{"kind":"ServiceAccount",\
+                    "name":"default","namespace":"%1$s"}]}\
+                    """
+                            .formatted(namespace.name());
+            send(asAdmin, OutgoingRequest.post(RBAC + "/clusterrolebindings", binding)).await(201);
+            var request =
+                    OutgoingRequest.post(
+                            namespace.serviceAccounts() + "/default/token",
+                            "{\"spec\":{\"expirationSeconds\":2592000}}");
+            String token =
+                    new ObjectMapper()
+                            .readTree(send(asAdmin, request).await(201))
+                            .at("/status/token")
+                            .asText();
+            var user =
+                    new ApiUser(
+                            new ApiEndpoint(
+                                    admin.name(),
+                                    admin.url(),
+                                    admin.trust(),
+                                    Optional.empty(),
+                                    Optional.of(token)),
+                            namespace);
+            user.repeatWhile(403, OutgoingRequest.get(namespace.configMaps()));
+            return user;
+        }
+    }
+
+    BenchNamespace namespace() {
+        return namespace;
+    }
+
+    HttpConnections connect(HttpProtocol protocol, int inFlight)
+            throws IOException, InterruptedException {
+        return connect(endpoint, protocol, inFlight);
+    }
+
+    /// Opens one connection for HTTP/2, and one for each request in flight for HTTP/1.1.
+    static HttpConnections connect(ApiEndpoint endpoint, HttpProtocol protocol, int inFlight)
+            throws IOException, InterruptedException {
+        var connector = new HttpConnector(endpoint, protocol);
+        return switch (protocol) {
+            case HTTP_1_1 -> connector.open(inFlight, 1);
+            case HTTP_2 -> withSettings(connector.open(1, inFlight));
+        };
+    }
+
+    /// Waits for one response, because the server's limit of streams is known only then.
+    private static HttpConnections withSettings(HttpConnections connection)
+            throws IOException, InterruptedException {
+        try {
+            send(connection, OutgoingRequest.get("/livez/ping")).await(200);
+            return connection;
+        } catch (IOException | InterruptedException e) {
+            connection.close();
+            throw e;
+        }
+    }
+
+    /// Returns the body of the response.
+    ///
+    /// @throws IOException unless the request succeeds
+    String call(OutgoingRequest request) throws IOException, InterruptedException {
+        return send(connection, request).await(200, 201);
+    }
+
+    /// Repeats a request for as long as it gets this status code.
+    ///
+    /// @throws IOException unless it succeeds in the end
+    void repeatWhile(int code, OutgoingRequest request) throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        while (System.nanoTime() - deadline < 0) {
+            BlockingResponse response = send(connection, request);
+            response.await(200, 201, code);
+            if (response.status() != code) {
+                return;
+            }
+            Thread.sleep(RETRY_MILLIS);
+        }
+        call(request);
+    }
+
+    private static BlockingResponse send(HttpConnections connection, OutgoingRequest request) {
+        var response = new BlockingResponse();
+        connection.send(0, request, response);
+        return response;
+    }
+
+    @Override
+    public void close() {
+        connection.close();
+    }
+}

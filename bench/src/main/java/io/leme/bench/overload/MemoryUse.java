@@ -1,0 +1,10 @@
+package io.leme.bench.overload;
+
+/// The heap of a process after a full collection, and its resident memory; -1 if unknown.
+record MemoryUse(long heapBytes, long residentBytes) {
+    static final MemoryUse UNKNOWN = new MemoryUse(-1, -1);
+
+    static String mebibytes(long bytes) {
+        return bytes < 0 ? "-" : Long.toString(bytes >> 20);
+    }
+}

@@ -1,0 +1,65 @@
+package io.leme.bench.overload;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/// The loads of `leme bench overload`, in the order in which they run. Those with pods come last,
+/// because the pods stay.
+public enum OverloadScenario {
+    HUGE_POD("201", "413", "422", "429"),
+    BAD_LABELS("413", "422", "429"),
+    MERGE_PATCH("200", "413"),
+    LARGE_CREATES("201", "429"),
+    STALLED_WRITERS("408", "429", Outcomes.CLOSED, Outcomes.LEFT),
+    LARGE_PUTS("OK", "RESOURCE_EXHAUSTED"),
+    JSON_RANGE("200", "429"),
+    HISTORY("200"),
+    STALLED_READERS("429", Outcomes.CLOSED, Outcomes.LEFT),
+    LIST_JSON("200"),
+    LIST_PROTOBUF("200"),
+    LIST_TABLE("200"),
+    LIST_METADATA("200"),
+    LIST_YAML("200"),
+    KUBECTL("200", "429"),
+    LISTS_JSON("200", "429"),
+    LISTS_PROTOBUF("200", "429"),
+    LISTS_TABLE("200", "429"),
+    LISTS_METADATA("200", "429"),
+    LISTS_YAML("200", "429");
+
+    @SuppressWarnings("ImmutableEnumChecker")
+    private final Set<String> expected;
+
+    OverloadScenario(String... expected) {
+        this.expected = Set.of(expected);
+    }
+
+    /// @param names of scenarios, or `all`
+    public static List<OverloadScenario> parseAll(List<String> names) {
+        List<String> known = Arrays.stream(values()).map(OverloadScenario::label).toList();
+        for (String name : names) {
+            if (!name.equals("all") && !known.contains(name)) {
+                throw new IllegalArgumentException(
+                        "no scenario '%s'; there are %s".formatted(name, String.join(", ", known)));
+            }
+        }
+        return Arrays.stream(values())
+                .filter(each -> names.contains("all") || names.contains(each.label()))
+                .toList();
+    }
+
+    String label() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /// How the heavy user's requests may end.
+    Set<String> expected() {
+        return expected;
+    }
+
+    boolean listsAllPods() {
+        return compareTo(LIST_JSON) >= 0;
+    }
+}
