@@ -1,14 +1,17 @@
 package io.leme.gateway.codec;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.codec.text.JsonCursor;
+import io.leme.gateway.codec.text.LazyTree;
 import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.ObjectMeta;
 import io.leme.gateway.meta.status.ApiErrors;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
-import java.util.HashMap;
-import java.util.Map;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.function.BiFunction;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// An immutable API object: its JSON tree, its resourceVersion and its JSON text. Tree and text are
@@ -17,22 +20,34 @@ import org.jspecify.annotations.Nullable;
 /// An object that was built here holds its tree, and its text is created on first use. An object
 /// that was read from a store holds its text; its tree is parsed on demand and held by a weak
 /// reference, because a tree takes six times the memory of its text, and lists, watches and single
-/// reads send the text. Labels and selectable fields are cached, so that selecting among many
-/// objects parses each of them once.
+/// reads send the text. Readers of a few fields use [#view], [#meta], [#label] and [#field], which
+/// parse only those.
 ///
 /// The tree has `metadata.resourceVersion` set and is never changed.
 ///
 /// Threads: any. Fields are written without a lock, because two threads that compute the same field
 /// get equal values.
 public final class ApiObject {
+    private static final String[] NO_FIELDS = {};
+    private static final int ABSENT = -1;
+
     private final long resourceVersion;
     private volatile @Nullable NamespacedName name;
     private volatile @Nullable ObjectNode tree;
     private volatile @Nullable WeakReference<ObjectNode> weakTree;
     private volatile byte @Nullable [] json;
-    private volatile @Nullable Map<String, String> labels;
-    private volatile Map<String, String> fields = Map.of();
     private volatile @Nullable Completed completed;
+
+    /// Names and values of selectable fields, in turns; interned, because many objects agree.
+    private volatile String[] fields = NO_FIELDS;
+
+    /// Offsets in the text, and lengths of encodings; 0 until they are needed.
+    private volatile int labelsFrom;
+
+    private volatile int metadataFrom;
+    private volatile int metadataTo;
+    private volatile int protobufBytes;
+    private volatile int metadataProtobufBytes;
 
     /// Adds default values to an object.
     @FunctionalInterface
@@ -42,8 +57,9 @@ public final class ApiObject {
         boolean complete(ObjectNode tree);
     }
 
-    /// The cached result of a completion: null when it changed nothing.
-    private record Completed(Completion by, @Nullable ApiObject result) {}
+    /// The cached result of a completion: null when it changed nothing. It is weak, because no
+    /// budget counts a second text.
+    private record Completed(Completion by, @Nullable WeakReference<ApiObject> result) {}
 
     private ApiObject(long resourceVersion) {
         this.resourceVersion = resourceVersion;
@@ -107,19 +123,96 @@ public final class ApiObject {
     /// This object with the defaults of `by`. The result is cached for the last `by`.
     public ApiObject completed(Completion by) {
         Completed known = completed;
-        if (known == null || !known.by.equals(by)) {
-            ObjectNode filled = copy();
-            known = new Completed(by, by.complete(filled) ? withText(filled) : null);
-            completed = known;
+        if (known != null && known.by.equals(by)) {
+            ApiObject result = known.result == null ? this : known.result.get();
+            if (result != null) {
+                return result;
+            }
         }
-        return known.result == null ? this : known.result;
+        ObjectNode filled = copy();
+        boolean changed = by.complete(filled);
+        ApiObject result = changed ? withText(JsonText.compact(filled)) : this;
+        completed = new Completed(by, changed ? new WeakReference<>(result) : null);
+        return result;
     }
 
-    private ApiObject withText(ObjectNode changed) {
+    /// The same object without a tree, for those that hold many.
+    public ApiObject textOnly() {
+        return tree == null ? this : withText(json());
+    }
+
+    public String apiVersion() {
+        return front().path("apiVersion").asText("");
+    }
+
+    /// The same content under another `apiVersion`.
+    public ApiObject withApiVersion(String apiVersion) {
+        byte[] text = tree == null ? StoredJson.withApiVersion(json(), apiVersion) : null;
+        return text == null
+                ? own(copy().put("apiVersion", apiVersion), resourceVersion)
+                : withText(text);
+    }
+
+    private ApiObject withText(byte[] text) {
         ApiObject object = new ApiObject(resourceVersion);
-        object.name = name();
-        object.json = JsonText.compact(changed);
+        object.name = name;
+        object.json = text;
         return object;
+    }
+
+    /// A read-only tree for one thread, of which only the parts that are read get parsed.
+    public ObjectNode view() {
+        ObjectNode known = parsed();
+        if (known != null) {
+            return known;
+        }
+        locateMetadata();
+        return LazyTree.of(json(), metadataFrom, metadataTo);
+    }
+
+    /// Like [#view], for readers that don't go past the metadata.
+    private ObjectNode front() {
+        ObjectNode known = parsed();
+        return known == null ? LazyTree.of(json()) : known;
+    }
+
+    private @Nullable ObjectNode parsed() {
+        WeakReference<ObjectNode> weak = weakTree;
+        return weak == null ? tree : weak.get();
+    }
+
+    /// The part of [#json] that is the value of `metadata`, which every object has.
+    public ByteBuffer metadataJson() {
+        locateMetadata();
+        return ByteBuffer.wrap(json(), metadataFrom, metadataTo - metadataFrom);
+    }
+
+    private void locateMetadata() {
+        if (metadataTo == 0) {
+            var cursor = new JsonCursor(json(), 0);
+            if (!cursor.find("metadata")) {
+                throw new IllegalStateException("an object without metadata");
+            }
+            metadataFrom = cursor.position();
+            cursor.skip();
+            metadataTo = cursor.position();
+        }
+    }
+
+    /// The length of this object in a protobuf list, which is measured once.
+    public int protobufBytes(IntSupplier measure) {
+        if (protobufBytes == 0) {
+            protobufBytes = measure.getAsInt();
+        }
+        return protobufBytes;
+    }
+
+    /// Like [#protobufBytes], in a list of metadata.
+    public int metadataProtobufBytes(IntSupplier measure) {
+        if (metadataProtobufBytes == 0) {
+            metadataProtobufBytes = measure.getAsInt();
+        }
+        return metadataProtobufBytes;
     }
 
     /// The tree; shared, not to be changed.
@@ -127,11 +220,7 @@ public final class ApiObject {
     /// @throws io.leme.gateway.meta.status.ApiException InternalError when the stored text, written
     ///   by another program, is not an object
     public ObjectNode tree() {
-        ObjectNode known = tree;
-        WeakReference<ObjectNode> weak = weakTree;
-        if (known == null && weak != null) {
-            known = weak.get();
-        }
+        ObjectNode known = parsed();
         if (known == null) {
             known = read();
             weakTree = new WeakReference<>(known);
@@ -157,8 +246,9 @@ public final class ApiObject {
         return tree == null ? read() : tree().deepCopy();
     }
 
+    /// Read-only, and for one thread.
     public ObjectMeta meta() {
-        return ObjectMeta.of(tree());
+        return ObjectMeta.of(front());
     }
 
     public NamespacedName name() {
@@ -177,12 +267,19 @@ public final class ApiObject {
 
     /// Null when the object does not have the label.
     public @Nullable String label(String key) {
-        Map<String, String> known = labels;
-        if (known == null) {
-            known = Map.copyOf(meta().labels());
-            labels = known;
+        if (tree != null) {
+            return meta().label(key);
         }
-        return known.get(key);
+        var cursor = new JsonCursor(json(), 0);
+        if (labelsFrom == 0) {
+            labelsFrom =
+                    cursor.find("metadata") && cursor.find("labels") ? cursor.position() : ABSENT;
+        }
+        if (labelsFrom == ABSENT) {
+            return null;
+        }
+        cursor.moveTo(labelsFrom);
+        return cursor.find(key) ? cursor.scalar().asText("") : null;
     }
 
     /// The text of a selectable field, empty when it is absent.
@@ -190,14 +287,21 @@ public final class ApiObject {
     /// @param reader field reader of the object's type; its results are cached, so all readers must
     ///   agree
     public String field(String field, BiFunction<ObjectNode, String, String> reader) {
-        String known = fields.get(field);
-        if (known == null) {
-            known = reader.apply(tree(), field);
-            var more = new HashMap<>(fields);
-            more.put(field, known);
-            fields = Map.copyOf(more);
+        if (field.equals("metadata.name")) {
+            return name().name();
         }
-        return known;
+        String[] known = fields;
+        for (int i = 0; i < known.length; i += 2) {
+            if (known[i].equals(field)) {
+                return known[i + 1];
+            }
+        }
+        String value = reader.apply(view(), field).intern();
+        String[] more = Arrays.copyOf(known, known.length + 2);
+        more[known.length] = field.intern();
+        more[known.length + 1] = value;
+        fields = more;
+        return value;
     }
 
     /// Compact JSON text, UTF-8; shared, not to be changed.

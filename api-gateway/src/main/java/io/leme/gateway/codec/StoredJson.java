@@ -1,11 +1,12 @@
 package io.leme.gateway.codec;
 
+import io.leme.gateway.codec.text.JsonCursor;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /// Adds the resourceVersion to the JSON text of a stored object, which does not contain it. It is
-/// inserted as the first field of `metadataOffset`, without parsing the rest.
+/// inserted as the first field of `metadata`, without parsing the rest.
 final class StoredJson {
     private static final byte[] KIND = ascii("{\"kind\":\"");
     private static final byte[] API_VERSION = ascii("\",\"apiVersion\":\"");
@@ -45,8 +46,23 @@ final class StoredJson {
         return withVersion(stored, version);
     }
 
-    /// Offset of the first field of `metadataOffset`; -1 when the text does not begin as expected
-    /// or `metadataOffset` is empty.
+    /// Replaces the `apiVersion`; null when the text has none.
+    static byte @Nullable [] withApiVersion(byte[] text, String apiVersion) {
+        var cursor = new JsonCursor(text, 0);
+        if (!cursor.find("apiVersion")) {
+            return null;
+        }
+        int from = cursor.position();
+        cursor.skip();
+        int rest = text.length - cursor.position();
+        byte[] value = ascii('"' + apiVersion + '"');
+        byte[] changed = Arrays.copyOf(text, from + value.length + rest);
+        System.arraycopy(text, cursor.position(), changed, put(value, changed, from), rest);
+        return changed;
+    }
+
+    /// Offset of the first field of `metadata`; -1 when the text does not begin as expected or
+    /// `metadata` is empty.
     private static int metadataOffset(byte[] text) {
         if (!isAt(KIND, text, 0)) {
             return -1;

@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.codec.text.IndentingStream;
 import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.status.ApiException;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ApiObjectTest {
     private static final NamespacedName NAME = new NamespacedName("n", "x");
@@ -87,6 +91,27 @@ class ApiObjectTest {
         }
 
         assertThat(asked).containsExactly("counted0", "counted0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{\"a\\\"\":\"}\\\\\",\"\":[[],{},[{\"b\":null}]],\"ä\":\"\\u00e4\\n\"}",
+                "[0,-1,2147483647,2147483648,123456789012345678901234567890,1.5,true,false]",
+                " { \"labels\" : { \"app\" : 1 } ,\n\"b\" : [ 1 , { } ] } "
+            })
+    void partsOfTheTextSayWhatTheTreeSays(String value) throws IOException {
+        String stored = STORED.replace("\"labels\"", "\"x\":" + value + ",\"labels\"");
+        ApiObject object = ApiObject.stored(NAME, bytes(stored), 7);
+        ObjectNode tree = object.copy();
+        var indented = new ByteArrayOutputStream();
+        new IndentingStream(indented).write(JsonText.compact(tree));
+
+        assertThat(object.label("app")).isEqualTo("web");
+        assertThat(object.view().at("/spec/nodeName").asText()).isEqualTo("a");
+        assertThat(object.view().deepCopy()).isEqualTo(tree);
+        assertThat(indented.toByteArray()).isEqualTo(JsonText.pretty(tree));
+        assertThat(object.withApiVersion("a/v2").tree()).isEqualTo(tree.put("apiVersion", "a/v2"));
     }
 
     private String read(ObjectNode tree, String field) {
