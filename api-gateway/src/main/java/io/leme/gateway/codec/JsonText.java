@@ -1,6 +1,8 @@
 package io.leme.gateway.codec;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.util.BufferRecycler;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
@@ -57,6 +59,14 @@ public final class JsonText {
         }
 
         throw new IOException("not a JSON object");
+    }
+
+    /// Passes a text on to a generator of any format, without a tree.
+    public static void copy(byte[] text, JsonGenerator target) throws IOException {
+        try (JsonParser parser = MAPPER.createParser(text)) {
+            parser.nextToken();
+            target.copyCurrentStructure(parser);
+        }
     }
 
     /// Parses any JSON value.

@@ -1,171 +1,200 @@
 package io.leme.gateway.codec;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.google.protobuf.ByteString;
-import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.DynamicMessage;
 import io.leme.gateway.codec.schema.FieldType;
 import io.leme.gateway.codec.schema.MessageSchema;
 import io.leme.gateway.codec.schema.ObjectSchema;
+import io.leme.gateway.codec.text.JsonCursor;
+import io.leme.gateway.codec.wire.FieldTable;
+import io.leme.gateway.codec.wire.WireBuffer;
 import io.leme.gateway.meta.KubernetesTime;
+import io.leme.gateway.meta.status.ApiErrors;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
-import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
-/// Converts object trees into protobuf messages, the reverse of [ProtobufToJson].
+/// Converts JSON text into protobuf without a tree, the reverse of [ProtobufToJson].
 ///
-/// Fields that are absent or null in the tree are absent in the message.
-final class JsonToProtobuf {
-    private static final int TEXT = 1;
+/// Fields that are absent or null in the text are absent in the message.
+///
+/// @param tables filled on demand, and shared by all conversions
+record JsonToProtobuf(JsonCursor in, WireBuffer out, Map<MessageSchema, FieldTable> tables) {
     private static final String SCHEMA = "JSONSchemaProps";
 
-    /// @param object not changed
-    DynamicMessage message(ObjectNode object, MessageSchema schema) {
-        DynamicMessage.Builder message = DynamicMessage.newBuilder(schema.descriptor());
-        for (MessageSchema.WireField field : schema.wireFields()) {
-            JsonNode value = object.path(field.schema().name());
-            if (field.inline()
-                    && field.schema().type() instanceof FieldType.Structure(ObjectSchema inner)) {
-                message.setField(field.descriptor(), message(object, (MessageSchema) inner));
-            } else if (!value.isMissingNode() && !value.isNull()) {
-                set(message, field.descriptor(), value, field.schema().type());
+    /// Writes the next value as a field that holds a message.
+    void message(int number, MessageSchema schema) {
+        int start = out.open(number);
+        int object = in.position();
+        if (in.enter('{')) {
+            FieldTable table = tables.computeIfAbsent(schema, FieldTable::new);
+            int first = out.markedFields();
+            while (in.nextField()) {
+                MessageSchema.WireField field = table.find(in);
+                if (field == null || in.peek() == 'n') {
+                    in.skip();
+                } else {
+                    field(field);
+                }
             }
+            for (MessageSchema.WireField field : table.inlined()) {
+                in.moveTo(object);
+                field(field);
+            }
+            out.sortFields(first);
         }
-        return message.build();
+        out.close(start);
     }
 
-    private void set(
-            DynamicMessage.Builder message, FieldDescriptor field, JsonNode value, FieldType type) {
+    private void field(MessageSchema.WireField wire) {
+        FieldDescriptor field = wire.descriptor();
+        out.markField(field.getNumber());
+        if (wire.schema().type() instanceof FieldType.ListOf(FieldType type)
+                && field.isRepeated()) {
+            elements(field, type);
+        } else {
+            value(field, wire.schema().type());
+        }
+    }
+
+    private void elements(FieldDescriptor field, FieldType type) {
+        if (in.enter('[')) {
+            while (in.nextElement()) {
+                value(field, type);
+            }
+        }
+    }
+
+    private void value(FieldDescriptor field, FieldType type) {
         switch (type) {
-            case FieldType.MapOf(FieldType values) -> entries(message, field, value, values);
-            case FieldType.ListOf(FieldType elements) when field.isRepeated() ->
-                    value.forEach(
-                            each -> message.addRepeatedField(field, single(field, each, elements)));
-            case FieldType.ListOf _, FieldType.Scalar _ ->
-                    message.setField(field, single(field, value, type));
-            case FieldType.Anything _, FieldType.Structure _ ->
-                    message.setField(field, single(field, value, type));
+            case FieldType.Scalar scalar -> scalar(field, scalar);
+            case FieldType.Structure(ObjectSchema inner) ->
+                    message(field.getNumber(), (MessageSchema) inner);
+            case FieldType.MapOf(FieldType values) -> entries(field, values);
+            case FieldType.Anything _ -> rawExtension(field);
+            case FieldType.ListOf(FieldType element) -> {
+                int start = out.open(field.getNumber());
+                elements(field.getMessageType().findFieldByNumber(1), element);
+                out.close(start);
+            }
         }
     }
 
     /// The entries of a map, sorted by their keys as in Kubernetes, so that equal maps have equal
     /// bytes.
-    private void entries(
-            DynamicMessage.Builder message, FieldDescriptor field, JsonNode map, FieldType values) {
-        Descriptor pair = field.getMessageType();
-        FieldDescriptor key = pair.getFields().get(0);
-        FieldDescriptor value = pair.getFields().get(1);
-        List<Map.Entry<String, JsonNode>> sorted = new ArrayList<>(map.properties());
-        sorted.sort(Map.Entry.comparingByKey());
-        for (Map.Entry<String, JsonNode> each : sorted) {
-            DynamicMessage.Builder entry =
-                    DynamicMessage.newBuilder(pair).setField(key, each.getKey());
-            if (!each.getValue().isNull()) {
-                entry.setField(value, single(value, each.getValue(), values));
+    private void entries(FieldDescriptor field, FieldType type) {
+        if (!in.enter('{')) {
+            return;
+        }
+        Map<String, Integer> positions = new TreeMap<>();
+        while (in.nextField()) {
+            positions.put(in.string(), in.position());
+            in.skip();
+        }
+        int end = in.position();
+        FieldDescriptor value = field.getMessageType().findFieldByNumber(2);
+        for (Map.Entry<String, Integer> entry : positions.entrySet()) {
+            int start = out.open(field.getNumber());
+            out.string(1, entry.getKey());
+            in.moveTo(entry.getValue());
+            if (in.peek() == 'n') {
+                out.header(2, 0);
+            } else {
+                value(value, type);
             }
-            message.addRepeatedField(field, entry.build());
+            out.close(start);
         }
+        in.moveTo(end);
     }
 
-    /// Converts one value of a field that may be repeated.
-    private Object single(FieldDescriptor field, JsonNode value, FieldType type) {
-        return switch (type) {
-            case FieldType.Scalar scalar -> scalar(field, value, scalar);
-            case FieldType.Anything _ -> rawExtension(field.getMessageType(), value);
-            case FieldType.Structure(ObjectSchema inner) ->
-                    value instanceof ObjectNode object
-                            ? message(object, (MessageSchema) inner)
-                            : DynamicMessage.getDefaultInstance(field.getMessageType());
-            case FieldType.ListOf(FieldType elements) ->
-                    wrapped(field.getMessageType(), value, elements);
-            case FieldType.MapOf _ ->
-                    throw new IllegalStateException("a map inside of a list or map");
-        };
-    }
-
-    private DynamicMessage wrapped(Descriptor type, JsonNode list, FieldType elements) {
-        DynamicMessage.Builder message = DynamicMessage.newBuilder(type);
-        FieldDescriptor items = type.findFieldByNumber(1);
-        list.forEach(each -> message.addRepeatedField(items, single(items, each, elements)));
-        return message.build();
-    }
-
-    private static Object scalar(FieldDescriptor field, JsonNode value, FieldType.Scalar type) {
-        return switch (type) {
-            case STRING -> value.asText("");
-            case INT32 -> value.intValue();
-            case INT64 -> value.longValue();
-            case NUMBER ->
-                    field.getJavaType() == FieldDescriptor.JavaType.FLOAT
-                            ? (Object) value.floatValue()
-                            : (Object) value.doubleValue();
-            case BOOLEAN -> value.booleanValue();
-            case BYTES -> ByteString.copyFrom(Base64.getDecoder().decode(value.asText("")));
-            case TIME, MICRO_TIME -> time(field.getMessageType(), value);
-            case DURATION ->
-                    message(
-                            field.getMessageType(),
-                            Map.of(
-                                    1,
-                                    GoDuration.parse(value.asText(""))
-                                            .orElse(Duration.ZERO)
-                                            .toNanos()));
-            case QUANTITY -> message(field.getMessageType(), Map.of(1, value.asText("")));
-            case INT_OR_STRING ->
-                    value.isTextual()
-                            ? message(
-                                    field.getMessageType(),
-                                    Map.of(1, (long) TEXT, 3, value.asText("")))
-                            : message(field.getMessageType(), Map.of(1, 0L, 2, value.intValue()));
-        };
-    }
-
-    private static DynamicMessage time(Descriptor type, JsonNode value) {
-        Instant time = KubernetesTime.parse(value.asText("")).orElse(Instant.EPOCH);
-        return message(type, Map.of(1, time.getEpochSecond(), 2, time.getNano()));
-    }
-
-    /// A message of a few scalar fields, by field number.
-    private static DynamicMessage message(Descriptor type, Map<Integer, ?> fields) {
-        DynamicMessage.Builder message = DynamicMessage.newBuilder(type);
-        fields.forEach((number, value) -> message.setField(type.findFieldByNumber(number), value));
-        return message.build();
-    }
-
-    private static DynamicMessage rawExtension(Descriptor type, JsonNode value) {
-        if (type.getName().equals(SCHEMA)) {
-            return JsonSchemaPropsCodec.message(value, type);
-        }
-        return DynamicMessage.newBuilder(type)
-                .setField(type.findFieldByNumber(1), ByteString.copyFrom(JsonText.compact(value)))
-                .build();
-    }
-
-    /// A list message, from its metadata and items.
-    DynamicMessage list(ObjectNode metadata, List<ObjectNode> items, MessageSchema schema) {
-        DynamicMessage.Builder message = DynamicMessage.newBuilder(schema.descriptor());
-        for (MessageSchema.WireField field : schema.wireFields()) {
-            FieldType type = field.schema().type();
-            switch (field.schema().name()) {
-                case "metadata" -> set(message, field.descriptor(), metadata, type);
-                case "items" -> {
-                    if (type instanceof FieldType.ListOf(FieldType element)) {
-                        items.forEach(each ->
-                                message.addRepeatedField(
-                                        field.descriptor(),
-                                        single(field.descriptor(), each, element)));
-                    }
-                }
-                default -> {
-                    // A list has no other fields.
-                }
+    private void scalar(FieldDescriptor field, FieldType.Scalar type) {
+        int number = field.getNumber();
+        switch (type) {
+            case STRING -> string(number);
+            case INT32 -> out.integer(number, in.scalar().intValue());
+            case INT64 -> out.integer(number, in.scalar().longValue());
+            case NUMBER -> fraction(field, in.scalar());
+            case BOOLEAN -> out.integer(number, in.scalar().booleanValue() ? 1 : 0);
+            case BYTES -> out.bytes(number, Base64.getDecoder().decode(text()));
+            case TIME, MICRO_TIME -> {
+                Instant time = KubernetesTime.parse(text()).orElse(Instant.EPOCH);
+                int start = out.open(number);
+                out.integer(1, time.getEpochSecond());
+                out.integer(2, time.getNano());
+                out.close(start);
             }
+            case DURATION -> {
+                int start = out.open(number);
+                out.integer(1, GoDuration.parse(text()).orElse(Duration.ZERO).toNanos());
+                out.close(start);
+            }
+            case QUANTITY -> {
+                int start = out.open(number);
+                string(1);
+                out.close(start);
+            }
+            case INT_OR_STRING -> intOrString(number);
         }
-        return message.build();
+    }
+
+    private String text() {
+        return in.scalar().asText("");
+    }
+
+    private void string(int number) {
+        if (in.peek() == '"') {
+            in.readString();
+            out.string(number, in);
+        } else {
+            out.string(number, text());
+        }
+    }
+
+    private void fraction(FieldDescriptor field, JsonNode value) {
+        if (field.getJavaType() == FieldDescriptor.JavaType.FLOAT) {
+            out.fixed(field.getNumber(), Float.floatToIntBits(value.floatValue()), Float.BYTES);
+        } else {
+            out.fixed(
+                    field.getNumber(), Double.doubleToLongBits(value.doubleValue()), Double.BYTES);
+        }
+    }
+
+    private void intOrString(int number) {
+        int start = out.open(number);
+        boolean isText = in.peek() == '"';
+        out.integer(1, isText ? 1 : 0);
+        if (isText) {
+            string(3);
+        } else {
+            out.integer(2, in.scalar().intValue());
+        }
+        out.close(start);
+    }
+
+    private void rawExtension(FieldDescriptor field) {
+        int from = in.position();
+        in.skip();
+        if (field.getMessageType().getName().equals(SCHEMA)) {
+            openApiSchema(field, Arrays.copyOfRange(in.text(), from, in.position()));
+            return;
+        }
+        int start = out.open(field.getNumber());
+        out.header(1, in.position() - from);
+        out.raw(in.text(), from, in.position());
+        out.close(start);
+    }
+
+    private void openApiSchema(FieldDescriptor field, byte[] text) {
+        try {
+            var message =
+                    JsonSchemaPropsCodec.message(JsonText.parseAny(text), field.getMessageType());
+            out.bytes(field.getNumber(), message.toByteArray());
+        } catch (IOException broken) {
+            throw ApiErrors.internal("a stored schema is not JSON: " + broken.getMessage());
+        }
     }
 }

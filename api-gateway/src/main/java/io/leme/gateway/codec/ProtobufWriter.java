@@ -1,18 +1,20 @@
 package io.leme.gateway.codec;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedOutputStream;
-import com.google.protobuf.DynamicMessage;
-import com.google.protobuf.WireFormat;
+import io.leme.gateway.codec.schema.FieldType;
 import io.leme.gateway.codec.schema.MessageSchema;
 import io.leme.gateway.codec.schema.ProtobufSchemas;
+import io.leme.gateway.codec.text.JsonCursor;
+import io.leme.gateway.codec.text.LazyTree;
+import io.leme.gateway.codec.wire.FieldTable;
+import io.leme.gateway.codec.wire.WireBuffer;
 import io.leme.gateway.meta.GroupVersionKind;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// Writes the protobuf encoding of Kubernetes: four magic bytes, then a `runtime.Unknown` that
 /// names the kind and contains the message. Watch events have neither, but a length prefix; the
@@ -22,9 +24,16 @@ import java.util.Optional;
 public final class ProtobufWriter {
     private static final byte[] MAGIC = {'k', '8', 's', 0};
     private static final String META_GROUP = "meta.k8s.io";
+    private static final int ENVELOPE_BYTES = 128;
+
+    /// Field numbers: the message in an envelope, and the parts of every list.
+    private static final int RAW = 2;
+
+    private static final int LIST_METADATA = 1;
+    private static final int LIST_ITEMS = 2;
 
     private final ProtobufSchemas schemas;
-    private final JsonToProtobuf messages = new JsonToProtobuf();
+    private final Map<MessageSchema, FieldTable> tables = new ConcurrentHashMap<>();
 
     public ProtobufWriter(ProtobufSchemas schemas) {
         this.schemas = schemas;
@@ -37,37 +46,67 @@ public final class ProtobufWriter {
 
     /// @param object of a supported kind; not changed
     public byte[] write(ObjectNode object) {
-        GroupVersionKind kind = GroupVersionKind.of(object);
-        return enveloped(kind, messages.message(object, require(kind)));
+        return write(JsonText.compact(object));
     }
 
+    /// @param json of an object of a supported kind
+    public byte[] write(byte[] json) {
+        WireBuffer out = bufferFor(json);
+        object(json, out);
+        return out.toArray();
+    }
+
+    /// The beginning of a list, which its items follow.
+    ///
     /// @param kind of the list
-    /// @param items not changed
-    public byte[] writeList(GroupVersionKind kind, ObjectNode metadata, List<ObjectNode> items) {
-        return enveloped(kind, messages.list(metadata, items, require(kind)));
+    /// @param itemBytes total length of the results of [#writeItem]
+    public byte[] writeListHead(GroupVersionKind kind, JsonNode metadata, long itemBytes) {
+        var type =
+                (FieldType.Structure)
+                        Objects.requireNonNull(require(kind).field("metadata")).type();
+        byte[] field =
+                field(LIST_METADATA, JsonText.compact(metadata), (MessageSchema) type.schema());
+        var out = new WireBuffer(ENVELOPE_BYTES);
+        envelope(kind, out);
+        out.header(RAW, field.length + itemBytes);
+        out.raw(field, 0, field.length);
+        return out.toArray();
+    }
+
+    /// An object as an item of a list.
+    public byte[] writeItem(GroupVersionKind kind, byte[] json) {
+        return field(LIST_ITEMS, json, require(kind));
     }
 
     /// A watch event with its length prefix.
     ///
-    /// @param object of a supported kind; not changed
-    public byte[] writeEvent(String type, ObjectNode object) {
-        byte[] raw = write(object);
-        ByteString.Output event = ByteString.newOutput();
-        try {
-            CodedOutputStream out = CodedOutputStream.newInstance(event);
-            out.writeString(1, type);
-            out.writeTag(2, WireFormat.WIRETYPE_LENGTH_DELIMITED);
-            out.writeUInt32NoTag(CodedOutputStream.computeByteArraySize(1, raw));
-            out.writeByteArray(1, raw);
-            out.flush();
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
-        }
-        ByteString bytes = event.toByteString();
-        ByteBuffer frame = ByteBuffer.allocate(Integer.BYTES + bytes.size());
-        frame.putInt(bytes.size());
-        bytes.copyTo(frame);
-        return frame.array();
+    /// @param json of an object of a supported kind
+    public byte[] writeEvent(String type, byte[] json) {
+        WireBuffer out = bufferFor(json);
+        out.raw(new byte[Integer.BYTES], 0, Integer.BYTES);
+        out.string(1, type);
+        int extension = out.open(2);
+        int raw = out.open(1);
+        object(json, out);
+        out.close(raw);
+        out.close(extension);
+        return ByteBuffer.wrap(out.toArray()).putInt(out.size() - Integer.BYTES).array();
+    }
+
+    private void object(byte[] json, WireBuffer out) {
+        GroupVersionKind kind = GroupVersionKind.of(LazyTree.of(json));
+        envelope(kind, out);
+        new JsonToProtobuf(new JsonCursor(json, 0), out, tables).message(RAW, require(kind));
+    }
+
+    private byte[] field(int number, byte[] json, MessageSchema schema) {
+        WireBuffer out = bufferFor(json);
+        new JsonToProtobuf(new JsonCursor(json, 0), out, tables).message(number, schema);
+        return out.toArray();
+    }
+
+    private static WireBuffer bufferFor(byte[] json) {
+        return new WireBuffer(json.length + ENVELOPE_BYTES);
     }
 
     private MessageSchema require(GroupVersionKind kind) {
@@ -87,27 +126,11 @@ public final class ProtobufWriter {
                                 : Optional.empty());
     }
 
-    private static byte[] enveloped(GroupVersionKind kind, DynamicMessage message) {
-        ByteString.Output typeMeta = ByteString.newOutput();
-        try {
-            CodedOutputStream type = CodedOutputStream.newInstance(typeMeta);
-            type.writeString(1, kind.apiVersion());
-            type.writeString(2, kind.kind());
-            type.flush();
-            ByteString typed = typeMeta.toByteString();
-            int size =
-                    MAGIC.length
-                            + CodedOutputStream.computeBytesSize(1, typed)
-                            + CodedOutputStream.computeMessageSize(2, message);
-            byte[] bytes = new byte[size];
-            CodedOutputStream out = CodedOutputStream.newInstance(bytes);
-            out.writeRawBytes(MAGIC);
-            out.writeBytes(1, typed);
-            out.writeMessage(2, message);
-            out.checkNoSpaceLeft();
-            return bytes;
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
-        }
+    private static void envelope(GroupVersionKind kind, WireBuffer out) {
+        out.raw(MAGIC, 0, MAGIC.length);
+        int start = out.open(1);
+        out.string(1, kind.apiVersion());
+        out.string(2, kind.kind());
+        out.close(start);
     }
 }

@@ -1,57 +1,39 @@
 package io.leme.gateway.http.resource;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.codec.ApiObject;
 import io.leme.gateway.codec.JsonText;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.ResourceList;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 
 /// Encodes lists of complete objects. As in Kubernetes, items omit their `kind` and `apiVersion`,
 /// except those of custom kinds. The JSON of every object begins with these two fields, so omitting
 /// them means skipping a fixed number of bytes.
 final class ObjectListEncoder {
-    private static final byte[] NOTHING_LEFT_OUT = {'{'};
-    private static final int LARGEST_WHOLE = 128 * 1024;
-
     private ObjectListEncoder() {}
 
     /// @param custom whether the items include their kind
-    static JsonListSource source(ResourceDefinition definition, ResourceList list, boolean custom) {
-        return new JsonListSource(
-                JsonText.compact(head(list, custom)),
-                custom ? NOTHING_LEFT_OUT : itemHead(definition),
-                list.items());
+    static ListDocument document(ResourceDefinition definition, ResourceList list, boolean custom) {
+        return new ListDocument(
+                head(list, custom),
+                "items",
+                list.items(),
+                custom ? (object, out) -> out.write(object.json()) : without(itemHead(definition)));
     }
 
-    /// Whether the list is large enough to be sent in chunks. Smaller lists would not be compressed
-    /// either.
-    static boolean isLarge(ResourceList list) {
-        long bytes = 0;
-        for (ApiObject item : list.items()) {
-            bytes += item.json().length;
-            if (bytes > LARGEST_WHOLE) {
-                return true;
+    private static ListDocument.ItemWriter without(byte[] head) {
+        return (object, out) -> {
+            byte[] json = object.json();
+            if (Arrays.mismatch(json, head) == head.length) {
+                out.write('{');
+                out.write(json, head.length, json.length - head.length);
+            } else {
+                out.write(JsonText.compact(object.copy().remove(List.of("kind", "apiVersion"))));
             }
-        }
-        return false;
-    }
-
-    /// @param custom whether the items include their kind
-    static ObjectNode tree(ResourceList list, boolean custom) {
-        ObjectNode tree = head(list, custom);
-        ArrayNode items = tree.putArray("items");
-        for (ApiObject item : list.items()) {
-            ObjectNode copy = item.tree().deepCopy();
-            if (!custom) {
-                copy.remove(List.of("kind", "apiVersion"));
-            }
-            items.add(copy);
-        }
-        return tree;
+        };
     }
 
     /// The metadata of a list in any representation.

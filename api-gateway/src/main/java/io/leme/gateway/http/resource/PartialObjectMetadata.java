@@ -3,7 +3,12 @@ package io.leme.gateway.http.resource;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.codec.ApiObject;
+import io.leme.gateway.codec.JsonText;
 import io.leme.gateway.meta.GroupVersionKind;
+import io.leme.gateway.registry.ResourceList;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 
 /// `PartialObjectMetadata`: objects reduced to their metadata, which is all that the garbage
 /// collector and quota controllers read.
@@ -12,13 +17,35 @@ final class PartialObjectMetadata {
     private static final GroupVersionKind DAEMON_SET =
             new GroupVersionKind("apps", "v1", "DaemonSet");
 
+    /// The message of the items in the lists of all versions.
+    static final GroupVersionKind V1 = new GroupVersionKind("meta.k8s.io", "v1", KIND);
+
     private PartialObjectMetadata() {}
 
-    /// @param version of `meta.k8s.io`
-    static ObjectNode of(ObjectNode object, String version) {
-        return ofMetadata(metadata(object), version);
+    /// Cuts the metadata out of the text of an object.
+    static byte[] json(ApiObject object, String version) {
+        byte[] head =
+                ("{\"kind\":\""
+                                + KIND
+                                + "\",\"apiVersion\":\"meta.k8s.io/"
+                                + version
+                                + "\",\"metadata\":")
+                        .getBytes(StandardCharsets.US_ASCII);
+        ByteBuffer metadata = metadata(object);
+        return ByteBuffer.allocate(head.length + metadata.remaining() + 1)
+                .put(head)
+                .put(metadata)
+                .put((byte) '}')
+                .array();
     }
 
+    static ListDocument document(ResourceList list, String version) {
+        ObjectNode head = list(version).set("metadata", ObjectListEncoder.metadata(list));
+        return new ListDocument(
+                head, "items", list.items(), (object, out) -> out.write(json(object, version)));
+    }
+
+    /// @param version of `meta.k8s.io`
     static ObjectNode ofMetadata(JsonNode metadata, String version) {
         ObjectNode partial = envelope(KIND, version);
         partial.set("metadata", metadata);
@@ -39,16 +66,18 @@ final class PartialObjectMetadata {
 
     /// The template generation of a daemon set is left out, because Kubernetes makes it an
     /// annotation only in whole objects.
-    private static JsonNode metadata(ObjectNode object) {
-        if (!GroupVersionKind.of(object).equals(DAEMON_SET)) {
-            return object.path("metadata");
+    private static ByteBuffer metadata(ApiObject object) {
+        ObjectNode view = object.view();
+        if (!view.path("kind").asText("").equals(DAEMON_SET.kind())
+                || !GroupVersionKind.of(view).equals(DAEMON_SET)) {
+            return object.metadataJson();
         }
-        ObjectNode metadata = object.path("metadata").deepCopy();
+        ObjectNode metadata = view.path("metadata").deepCopy();
         ObjectNode annotations = metadata.withObjectProperty("annotations");
         annotations.remove("deprecated.daemonset.template.generation");
         if (annotations.isEmpty()) {
             metadata.remove("annotations");
         }
-        return metadata;
+        return ByteBuffer.wrap(JsonText.compact(metadata));
     }
 }

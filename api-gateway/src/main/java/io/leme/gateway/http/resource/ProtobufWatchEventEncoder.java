@@ -1,15 +1,30 @@
 package io.leme.gateway.http.resource;
 
+import io.leme.gateway.codec.ApiObject;
+import io.leme.gateway.codec.JsonText;
 import io.leme.gateway.codec.ProtobufWriter;
 import io.leme.gateway.http.Message;
+import io.leme.gateway.http.request.Representation;
 import io.leme.gateway.meta.status.ApiStatus;
 import io.leme.gateway.storage.WatchSignal;
+import java.util.List;
 
 /// Encodes watch events as length-prefixed protobuf messages.
 ///
-/// Each watcher's messages are encoded separately, because objects cache only their JSON.
-record ProtobufWatchEventEncoder(WatchEventObject content, ProtobufWriter writer)
+/// @param form of the content; watchers with the same share their messages
+record ProtobufWatchEventEncoder(
+        WatchEventObject content, Representation form, ProtobufWriter writer, EncodingCache cache)
         implements WatchEventEncoder {
+    @Override
+    public void opened() {
+        cache.join();
+    }
+
+    @Override
+    public void closed() {
+        cache.leave();
+    }
+
     @Override
     public Message changed(WatchSignal.Changed changed) {
         String type =
@@ -18,17 +33,22 @@ record ProtobufWatchEventEncoder(WatchEventObject content, ProtobufWriter writer
                     case MODIFIED -> "MODIFIED";
                     case DELETED -> "DELETED";
                 };
-        return Message.of(writer.writeEvent(type, content.tree(changed.object())));
+        ApiObject object = changed.object();
+        return Message.of(
+                cache.get(
+                        object,
+                        List.of(form, type),
+                        () -> writer.writeEvent(type, content.json(object))));
     }
 
     @Override
     public Message bookmark(WatchSignal.Bookmark bookmark) {
-        return Message.of(writer.writeEvent("BOOKMARK", content.tree(bookmark)));
+        return Message.of(writer.writeEvent("BOOKMARK", JsonText.compact(content.tree(bookmark))));
     }
 
     @Override
     public Message failed(ApiStatus status) {
-        return Message.of(writer.writeEvent("ERROR", status.toJson()));
+        return Message.of(writer.writeEvent("ERROR", JsonText.compact(status.toJson())));
     }
 
     @Override

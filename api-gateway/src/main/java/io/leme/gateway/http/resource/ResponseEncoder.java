@@ -1,20 +1,23 @@
 package io.leme.gateway.http.resource;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.ApiObject;
 import io.leme.gateway.codec.JsonText;
 import io.leme.gateway.codec.ProtobufWriter;
+import io.leme.gateway.codec.TreeCost;
+import io.leme.gateway.codec.text.IndentingStream;
 import io.leme.gateway.http.HttpField;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.request.MediaTypeCache;
 import io.leme.gateway.http.request.NegotiatedMediaType;
 import io.leme.gateway.http.request.Representation;
+import io.leme.gateway.memory.RequestMemory;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.ResourceList;
 import io.leme.gateway.registry.ScaleView;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.List;
 
 /// Encodes objects and lists as replies, in the negotiated encoding and representation.
@@ -22,9 +25,13 @@ final class ResponseEncoder {
     static final int OK = 200;
     static final int CREATED = 201;
 
+    /// Work on a smaller object is covered by the charge that every request has.
+    private static final int SMALL_BYTES = 16 * 1024;
+
     private final ProtobufWriter writer;
     private final InstantSource clock;
     private final MediaTypeCache mediaTypes = new MediaTypeCache();
+    private final EncodingCache items = new EncodingCache(Runtime.getRuntime().maxMemory() / 32);
 
     ResponseEncoder(ProtobufWriter writer, InstantSource clock) {
         this.writer = writer;
@@ -44,23 +51,18 @@ final class ResponseEncoder {
 
     /// Encodes an object.
     Reply object(ResourceCall call, NegotiatedMediaType negotiated, int code, ApiObject object) {
-        boolean asStored =
-                negotiated.representation() instanceof Representation.Plain
-                        && negotiated.encoding() == NegotiatedMediaType.Encoding.JSON
-                        && !call.isPretty();
-        if (asStored) {
-            return reply(code, negotiated, object.json());
-        }
-
-        ObjectNode tree =
-                switch (negotiated.representation()) {
-                    case Representation.Plain _ -> object.tree();
-                    case Representation.Metadata(String version) ->
-                            PartialObjectMetadata.of(object.tree(), version);
-                    case Representation.Table(String version) ->
-                            table(call, version).table(version(object), List.of(object.tree()));
-                };
-        return reply(code, negotiated, encoded(call, negotiated, tree));
+        requireWorkspace(call, negotiated, List.of(object));
+        return switch (negotiated.representation()) {
+            case Representation.Plain _ -> text(call, negotiated, code, object.json());
+            case Representation.Metadata(String version) ->
+                    text(call, negotiated, code, PartialObjectMetadata.json(object, version));
+            case Representation.Table(String version) -> {
+                ListDocument table =
+                        table(call, version)
+                                .table(TableConverter.metadata(object), List.of(object), items);
+                yield streamed(code, negotiated, content(call, negotiated, table));
+            }
+        };
     }
 
     /// Encodes the result of an update or patch.
@@ -70,67 +72,99 @@ final class ResponseEncoder {
 
     /// Encodes a JSON tree that is no object of the resource, such as a Status.
     Reply tree(ResourceCall call, NegotiatedMediaType negotiated, int code, ObjectNode tree) {
-        return reply(code, negotiated, encoded(call, negotiated, tree));
+        return text(call, negotiated, code, JsonText.compact(tree));
     }
 
     /// Encodes a list.
     Reply list(ResourceCall call, NegotiatedMediaType negotiated, ResourceList list) {
-        boolean asStored =
-                negotiated.representation() instanceof Representation.Plain
-                        && negotiated.encoding() == NegotiatedMediaType.Encoding.JSON
-                        && !call.isPretty();
-        if (asStored) {
-            JsonListSource source =
-                    ObjectListEncoder.source(call.definition(), list, isCustom(call));
-            return ObjectListEncoder.isLarge(list)
-                    ? new Reply.Chunked(OK, contentType(negotiated), source)
-                    : reply(OK, negotiated, source.whole());
-        }
-
-        if (negotiated.encoding() == NegotiatedMediaType.Encoding.PROTOBUF
-                && negotiated.representation() instanceof Representation.Plain) {
-            return reply(OK, negotiated, message(list));
-        }
-        ObjectNode tree =
+        requireWorkspace(call, negotiated, list.items());
+        boolean binary = negotiated.encoding() == NegotiatedMediaType.Encoding.PROTOBUF;
+        var protobuf = new ProtobufListEncoder(writer, items);
+        StreamedBody.Content content =
                 switch (negotiated.representation()) {
-                    case Representation.Plain _ -> ObjectListEncoder.tree(list, isCustom(call));
-                    case Representation.Metadata(String version) -> metadata(list, version);
-                    case Representation.Table(String version) ->
-                            table(call, version)
-                                    .table(
-                                            ObjectListEncoder.metadata(list),
-                                            list.items().stream().map(ApiObject::tree).toList());
+                    case Representation.Plain _ when binary ->
+                            sharing(protobuf.objects(call.definition().kind(), list));
+                    case Representation.Metadata(String version) when binary ->
+                            sharing(protobuf.metadata(version, list));
+                    case Representation.Plain _ ->
+                            content(
+                                    call,
+                                    negotiated,
+                                    ObjectListEncoder.document(
+                                            call.definition(), list, isCustom(call)));
+                    case Representation.Metadata(String version) ->
+                            content(
+                                    call,
+                                    negotiated,
+                                    PartialObjectMetadata.document(list, version));
+                    case Representation.Table(String version) -> {
+                        ObjectNode metadata = ObjectListEncoder.metadata(list);
+                        var table = table(call, version).table(metadata, list.items(), items);
+                        yield sharing(content(call, negotiated, table));
+                    }
                 };
-        return reply(OK, negotiated, encoded(call, negotiated, tree));
+        return streamed(OK, negotiated, content);
     }
 
-    private byte[] message(ResourceList list) {
-        return writer.writeList(
-                list.groupVersion().kind(list.listKind()),
-                ObjectListEncoder.metadata(list),
-                list.items().stream().map(ApiObject::tree).toList());
-    }
-
-    private byte[] encoded(ResourceCall call, NegotiatedMediaType negotiated, ObjectNode tree) {
-        return switch (negotiated.encoding()) {
-            case JSON -> call.isPretty() ? JsonText.pretty(tree) : JsonText.compact(tree);
-            case YAML -> Yaml.text(tree);
-            case PROTOBUF -> writer.write(tree);
+    private StreamedBody.Content sharing(StreamedBody.Content content) {
+        return out -> {
+            items.join();
+            try {
+                content.writeTo(out);
+            } finally {
+                items.leave();
+            }
         };
     }
 
-    private static ObjectNode metadata(ResourceList list, String version) {
-        ObjectNode tree = PartialObjectMetadata.list(version);
-        tree.set("metadata", ObjectListEncoder.metadata(list));
-        var items = tree.putArray("items");
-        list.items().forEach(item -> items.add(PartialObjectMetadata.of(item.tree(), version)));
-        return tree;
+    /// Charges a read for the work on its largest object. A write has paid for its response
+    /// already.
+    private static void requireWorkspace(
+            ResourceCall call, NegotiatedMediaType negotiated, List<ApiObject> objects) {
+        boolean copied =
+                negotiated.representation() instanceof Representation.Plain
+                        && negotiated.encoding() == NegotiatedMediaType.Encoding.JSON;
+        if (copied || !call.info().isReading()) {
+            return;
+        }
+        objects.stream()
+                .map(ApiObject::json)
+                .filter(json -> json.length > SMALL_BYTES)
+                .max(Comparator.comparingInt(json -> json.length))
+                .ifPresent(json -> RequestMemory.requireWorkspace(workspaceBytes(json)));
     }
 
-    private static ObjectNode version(ApiObject object) {
-        return JsonNodeFactory.instance
-                .objectNode()
-                .put("resourceVersion", Long.toString(object.resourceVersion()));
+    /// A few copies of the text, and at worst one of the several trees that a write has.
+    private static long workspaceBytes(byte[] json) {
+        return 5L * json.length + TreeCost.ofJson(json) / 4;
+    }
+
+    private static StreamedBody.Content content(
+            ResourceCall call, NegotiatedMediaType negotiated, ListDocument document) {
+        if (negotiated.encoding() == NegotiatedMediaType.Encoding.YAML) {
+            return document::writeYaml;
+        }
+        return call.isPretty()
+                ? out -> document.writeJson(new IndentingStream(out))
+                : document::writeJson;
+    }
+
+    /// Streams indented forms, because they can be many times as long as the text.
+    private Reply text(ResourceCall call, NegotiatedMediaType negotiated, int code, byte[] json) {
+        return switch (negotiated.encoding()) {
+            case JSON ->
+                    call.isPretty()
+                            ? streamed(
+                                    code, negotiated, out -> new IndentingStream(out).write(json))
+                            : reply(code, negotiated, json);
+            case YAML -> streamed(code, negotiated, out -> Yaml.write(json, out));
+            case PROTOBUF -> reply(code, negotiated, writer.write(json));
+        };
+    }
+
+    private static Reply streamed(
+            int code, NegotiatedMediaType negotiated, StreamedBody.Content content) {
+        return StreamedBody.reply(code, contentType(negotiated), content);
     }
 
     private TableConverter table(ResourceCall call, String version) {

@@ -4,12 +4,19 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.codec.ApiObject;
+import io.leme.gateway.codec.JsonText;
 import io.leme.gateway.meta.GroupVersionKind;
 import io.leme.gateway.meta.option.QueryParameters;
 import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.meta.status.FieldError;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.TableColumn;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -24,6 +31,25 @@ import java.util.List;
 record TableConverter(
         ResourceDefinition definition, String version, Included included, InstantSource clock) {
     private static final GroupVersionKind POD = new GroupVersionKind("", "v1", "Pod");
+    private static final byte[] OBJECT_FIELD = ",\"object\":".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] NULL = "null".getBytes(StandardCharsets.US_ASCII);
+
+    /// Tables with the same columns share cells within a second, which is the precision of ages.
+    private record CellsForm(List<TableColumn> columns, long second) {
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof CellsForm form
+                    && second == form.second
+                    && columns.equals(form.columns);
+        }
+
+        /// Leaves out the columns, whose hash is costly.
+        @Override
+        public int hashCode() {
+            return Long.hashCode(second);
+        }
+    }
+
     private static final GroupVersionKind IP_ADDRESS =
             new GroupVersionKind("networking.k8s.io", "v1", "IPAddress");
 
@@ -53,21 +79,40 @@ record TableConverter(
     /// The table of the given objects.
     ///
     /// @param metadata of the list, or the resource version of a single object
-    ObjectNode table(ObjectNode metadata, List<ObjectNode> objects) {
-        ObjectNode table = envelope(metadata, true);
-        Instant now = clock.instant();
-        ArrayNode rows = table.putArray("rows");
-        objects.forEach(object -> rows.add(row(object, now)));
-        return table;
+    ListDocument table(ObjectNode metadata, List<ApiObject> objects, EncodingCache cache) {
+        return new ListDocument(
+                envelope(metadata, true),
+                "rows",
+                objects,
+                (object, out) -> {
+                    Instant now = clock.instant();
+                    var form = new CellsForm(definition.columns(), now.getEpochSecond());
+                    row(object, cache.get(object, form, () -> cells(object.view(), now)), out);
+                });
     }
 
-    /// The table of one row in a watch event.
-    ObjectNode event(ObjectNode object, boolean withColumns) {
-        ObjectNode metadata = JsonNodeFactory.instance.objectNode();
-        metadata.set("resourceVersion", object.path("metadata").path("resourceVersion"));
-        ObjectNode table = envelope(metadata, withColumns);
-        table.putArray("rows").add(row(object, clock.instant()));
-        return table;
+    /// The JSON of the table of one row in a watch event.
+    byte[] event(ApiObject object, boolean withColumns) {
+        var table =
+                new ListDocument(
+                        envelope(metadata(object), withColumns),
+                        "rows",
+                        List.of(object),
+                        (each, out) -> row(each, cells(each.view(), clock.instant()), out));
+        var json = new ByteArrayOutputStream();
+        try {
+            table.writeJson(json);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+        return json.toByteArray();
+    }
+
+    /// The metadata of the table of one object.
+    static ObjectNode metadata(ApiObject object) {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("resourceVersion", Long.toString(object.resourceVersion()));
     }
 
     /// The table in a bookmark: its one row has empty cells and a resource version.
@@ -105,7 +150,20 @@ record TableConverter(
                 .put("priority", column.priority());
     }
 
-    private ObjectNode row(ObjectNode object, Instant now) {
+    private void row(ApiObject object, byte[] cells, OutputStream out) throws IOException {
+        out.write(cells, 0, cells.length - 1);
+        out.write(OBJECT_FIELD);
+        out.write(
+                switch (included) {
+                    case NONE -> NULL;
+                    case METADATA -> PartialObjectMetadata.json(object, version);
+                    case OBJECT -> object.json();
+                });
+        out.write('}');
+    }
+
+    /// The JSON of a row without its object.
+    private byte[] cells(ObjectNode object, Instant now) {
         ObjectNode row = JsonNodeFactory.instance.objectNode();
         ArrayNode cells = row.putArray("cells");
         for (TableColumn column : definition.columns()) {
@@ -118,12 +176,7 @@ record TableConverter(
             // Kubernetes sends the age, although it declares no column for it.
             cells.add(TableColumn.AGE.cell().of(object, now));
         }
-        switch (included) {
-            case NONE -> row.putNull("object");
-            case METADATA -> row.set("object", PartialObjectMetadata.of(object, version));
-            case OBJECT -> row.set("object", object);
-        }
-        return row;
+        return JsonText.compact(row);
     }
 
     /// Marks the row of a pod that has ended, which clients may hide or dim.

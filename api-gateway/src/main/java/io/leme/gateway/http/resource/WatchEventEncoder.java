@@ -6,6 +6,12 @@ import io.leme.gateway.storage.WatchSignal;
 
 /// Encodes watch events.
 interface WatchEventEncoder {
+    /// Called before the first event of a watch that has a thread of its own.
+    default void opened() {}
+
+    /// Ends [#opened].
+    default void closed() {}
+
     Message changed(WatchSignal.Changed changed);
 
     Message bookmark(WatchSignal.Bookmark bookmark);

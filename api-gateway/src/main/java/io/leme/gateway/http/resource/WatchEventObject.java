@@ -3,7 +3,6 @@ package io.leme.gateway.http.resource;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.ApiObject;
-import io.leme.gateway.codec.JsonText;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.storage.WatchSignal;
 
@@ -11,23 +10,14 @@ import io.leme.gateway.storage.WatchSignal;
 sealed interface WatchEventObject {
     String INITIAL_EVENTS_END = "k8s.io/initial-events-end";
 
-    /// The representation of a changed object; must not be modified.
-    ObjectNode tree(ApiObject object);
+    /// The JSON of a changed object; must not be modified.
+    byte[] json(ApiObject object);
 
     /// The representation of a bookmark, which carries only a resource version.
     ObjectNode tree(WatchSignal.Bookmark bookmark);
 
-    /// The JSON encoding of [#tree(ApiObject)].
-    default byte[] json(ApiObject object) {
-        return JsonText.compact(tree(object));
-    }
-
     /// Complete objects.
     record Objects(ResourceDefinition definition) implements WatchEventObject {
-        @Override
-        public ObjectNode tree(ApiObject object) {
-            return object.tree();
-        }
 
         @Override
         public byte[] json(ApiObject object) {
@@ -47,8 +37,8 @@ sealed interface WatchEventObject {
     /// Metadata only.
     record Metadata(String version) implements WatchEventObject {
         @Override
-        public ObjectNode tree(ApiObject object) {
-            return PartialObjectMetadata.of(object.tree(), version);
+        public byte[] json(ApiObject object) {
+            return PartialObjectMetadata.json(object, version);
         }
 
         @Override
@@ -69,8 +59,8 @@ sealed interface WatchEventObject {
         }
 
         @Override
-        public ObjectNode tree(ApiObject object) {
-            return table.event(object.tree(), includeColumns());
+        public byte[] json(ApiObject object) {
+            return table.event(object, includeColumns());
         }
 
         @Override

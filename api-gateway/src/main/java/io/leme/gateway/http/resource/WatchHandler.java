@@ -19,6 +19,8 @@ final class WatchHandler implements VerbHandler {
     private final ResponseEncoder responses;
     private final InstantSource clock;
     private final WatchWriteInterval pace = new WatchWriteInterval();
+    private final EncodingCache messages =
+            new EncodingCache(Runtime.getRuntime().maxMemory() / 256);
 
     WatchHandler(ProtobufWriter writer, ResponseEncoder responses, InstantSource clock) {
         this.writer = writer;
@@ -33,7 +35,8 @@ final class WatchHandler implements VerbHandler {
         WatchEventObject content = content(call, negotiated.representation());
         WatchEventEncoder events =
                 negotiated.encoding() == NegotiatedMediaType.Encoding.PROTOBUF
-                        ? new ProtobufWatchEventEncoder(content, writer)
+                        ? new ProtobufWatchEventEncoder(
+                                content, negotiated.representation(), writer, messages)
                         : new JsonWatchEventEncoder(content);
         ObjectWatch watch = call.resource().watch(call.namespace(), options(call));
         return new Reply.Stream(

@@ -2,6 +2,7 @@ package io.leme.gateway.http.resource;
 
 import io.leme.gateway.http.Message;
 import io.leme.gateway.http.Reply;
+import io.leme.gateway.memory.TimeSlice;
 import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.WatchSignal;
 import java.util.ArrayList;
@@ -30,18 +31,21 @@ final class WatchSource implements Reply.Source, Reply.NonBlockingSource {
     @Override
     public void writeTo(Reply.Sink sink) throws InterruptedException {
         pace.opened();
+        events.opened();
         try {
+            var slice = new TimeSlice();
             boolean open = true;
             while (open) {
-                open = writeNext(sink);
+                open = writeNext(sink, slice);
             }
         } finally {
+            events.closed();
             pace.closed();
         }
     }
 
     /// @return false at the end of the watch
-    private boolean writeNext(Reply.Sink sink) throws InterruptedException {
+    private boolean writeNext(Reply.Sink sink, TimeSlice slice) throws InterruptedException {
         List<Message> messages = new ArrayList<>();
         boolean open = add(watch.next(), messages);
         int bytes = Message.size(messages);
@@ -60,6 +64,8 @@ final class WatchSource implements Reply.Source, Reply.NonBlockingSource {
         boolean there = sink.write(messages);
         if (open && there && bytes < ENOUGH_BYTES) {
             pace.await(now);
+        } else {
+            slice.check();
         }
         return open && there;
     }

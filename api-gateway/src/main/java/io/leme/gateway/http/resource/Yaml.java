@@ -1,9 +1,13 @@
 package io.leme.gateway.http.resource;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.leme.gateway.codec.JsonText;
+import java.io.IOException;
+import java.io.OutputStream;
 
 /// Encodes JSON trees as YAML.
 public final class Yaml {
@@ -15,6 +19,17 @@ public final class Yaml {
                     .build();
 
     private Yaml() {}
+
+    /// Must not be closed after a failure, because closing ends the document.
+    static JsonGenerator generator(OutputStream out) throws IOException {
+        return MAPPER.createGenerator(out);
+    }
+
+    static void write(byte[] json, OutputStream out) throws IOException {
+        JsonGenerator yaml = generator(out);
+        JsonText.copy(json, yaml);
+        yaml.close();
+    }
 
     public static byte[] text(ObjectNode tree) {
         try {
