@@ -25,7 +25,7 @@ public interface VersionConversion {
     ///
     /// @param stored not to be changed
     default List<ApiObject> allToServed(List<ApiObject> stored) {
-        return stored.stream().map(this::toServed).toList();
+        return equals(NONE) ? stored : ConvertedObjects.of(stored, this::toServed);
     }
 
     /// Converts a tree that is not stored yet; it keeps its resourceVersion.

@@ -3,6 +3,7 @@ package io.leme.gateway.registry.custom;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.ApiObject;
+import io.leme.gateway.registry.ConvertedObjects;
 import io.leme.gateway.registry.VersionConversion;
 import io.leme.gateway.storage.ObjectWatch;
 import java.util.List;
@@ -27,9 +28,10 @@ final class DefaultingConversion implements VersionConversion {
 
     @Override
     public List<ApiObject> allToServed(List<ApiObject> stored) {
-        return inner.allToServed(stored).stream()
-                .map(object -> object.completed(defaults))
-                .toList();
+        // Only a webhook gains from getting many objects at once, at the price of a second list.
+        return inner.mayBlock()
+                ? ConvertedObjects.of(inner.allToServed(stored), each -> each.completed(defaults))
+                : ConvertedObjects.of(stored, this::toServed);
     }
 
     @Override

@@ -20,12 +20,8 @@ record NoneConversion(GroupVersion served, GroupVersion stored) implements Versi
 
     @Override
     public ApiObject toServed(ApiObject object) {
-        if (object.tree().path(FIELD).asText("").equals(served.toString())) {
-            return object;
-        }
-        ObjectNode renamed = object.copy();
-        renamed.put(FIELD, served.toString());
-        return ApiObject.own(renamed, object.resourceVersion());
+        String version = served.toString();
+        return object.apiVersion().equals(version) ? object : object.withApiVersion(version);
     }
 
     @Override

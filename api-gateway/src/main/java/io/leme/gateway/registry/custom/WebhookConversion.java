@@ -2,8 +2,10 @@ package io.leme.gateway.registry.custom;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.ApiObject;
+import io.leme.gateway.memory.RequestMemory;
 import io.leme.gateway.meta.GroupVersion;
 import io.leme.gateway.meta.GroupVersionKind;
+import io.leme.gateway.registry.ConvertedObjects;
 import io.leme.gateway.registry.VersionConversion;
 import io.leme.gateway.storage.ObjectWatch;
 import java.util.ArrayList;
@@ -11,13 +13,17 @@ import java.util.Iterator;
 import java.util.List;
 
 /// The conversion strategy `Webhook`. Only objects in another version are sent to the webhook, and
-/// those of a list in one request.
+/// those of a list in batches, because the trees of a request and its response are held at once.
 ///
 /// @param served the served `apiVersion`, such as `group/v1`
 /// @param stored the storage version; older objects may be stored in another one
 record WebhookConversion(ConversionWebhookClient webhook, String served, String stored)
         implements VersionConversion {
     private static final String FIELD = "apiVersion";
+    private static final int BATCH_BYTES = 512 * 1024;
+
+    /// For each byte of a batch: two trees, and the texts of request and response.
+    private static final long WORKSPACE_FACTOR = 16;
 
     @Override
     public GroupVersionKind storedKind(GroupVersionKind own) {
@@ -26,11 +32,29 @@ record WebhookConversion(ConversionWebhookClient webhook, String served, String 
 
     @Override
     public ApiObject toServed(ApiObject object) {
-        return allToServed(List.of(object)).getFirst();
+        return convert(List.of(object)).getFirst();
     }
 
     @Override
     public List<ApiObject> allToServed(List<ApiObject> objects) {
+        var converted = new ConvertedObjects();
+        int next = 0;
+        while (next < objects.size()) {
+            int first = next;
+            long bytes = 0;
+            for (; next < objects.size() && bytes < BATCH_BYTES; next++) {
+                bytes += isOther(objects.get(next)) ? objects.get(next).json().length : 0;
+            }
+            RequestMemory.requireWorkspace(WORKSPACE_FACTOR * bytes);
+            List<ApiObject> batch = objects.subList(first, next);
+            Iterator<ApiObject> results = convert(batch).iterator();
+            batch.forEach(each -> converted.add(each, results.next()));
+        }
+        return converted.finish();
+    }
+
+    /// Charges nothing, because it also converts the results of writes.
+    private List<ApiObject> convert(List<ApiObject> objects) {
         List<ObjectNode> others =
                 objects.stream().filter(this::isOther).map(ApiObject::tree).toList();
         if (others.isEmpty()) {
@@ -53,7 +77,7 @@ record WebhookConversion(ConversionWebhookClient webhook, String served, String 
     }
 
     private boolean isOther(ApiObject object) {
-        return !object.tree().path(FIELD).asText("").equals(served);
+        return !object.apiVersion().equals(served);
     }
 
     @Override
