@@ -12,6 +12,7 @@ public interface ObjectLookup {
     /// Finds one object: in the cache if it is there, else in the store.
     Optional<ObjectNode> find(GroupVersionResource resource, NamespacedName name);
 
-    /// All objects of a namespace, or of a cluster-scoped resource, from the cache.
+    /// All objects of a namespace, or of a cluster-scoped resource, from the cache. The list is for
+    /// one thread, and holds no trees: each is parsed when it is read.
     List<ObjectNode> all(GroupVersionResource resource, String namespace);
 }

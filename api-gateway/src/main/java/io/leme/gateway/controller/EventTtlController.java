@@ -1,6 +1,8 @@
 package io.leme.gateway.controller;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.ApiObject;
+import io.leme.gateway.memory.TimeSlice;
 import io.leme.gateway.meta.GroupVersionResource;
 import io.leme.gateway.meta.KubernetesTime;
 import io.leme.gateway.meta.option.ApiDeleteOptions;
@@ -68,7 +70,9 @@ public final class EventTtlController implements AutoCloseable {
     void sweep() {
         Instant now = clock.instant();
         Instant limit = now.minus(LIFETIME);
+        var slice = new TimeSlice();
         for (ApiObject event : events.list("", ListOptions.ALL).items()) {
+            slice.check();
             if (lastObserved(event, now).filter(time -> time.isBefore(limit)).isPresent()) {
                 delete(event);
             }
@@ -106,8 +110,9 @@ public final class EventTtlController implements AutoCloseable {
 
     /// Times in the future are ignored.
     private static Optional<Instant> lastObserved(ApiObject event, Instant now) {
+        ObjectNode view = event.view();
         return TIMES.stream()
-                .map(pointer -> KubernetesTime.parse(event.tree().at(pointer).asText("")))
+                .map(pointer -> KubernetesTime.parse(view.at(pointer).asText("")))
                 .flatMap(Optional::stream)
                 .filter(time -> !time.isAfter(now))
                 .max(Comparator.naturalOrder());

@@ -175,7 +175,7 @@ public final class ResourceQuotaController implements AutoCloseable {
 
     /// A running pod changes often, and its usage stays the same.
     private static boolean isRunning(ApiObject pod) {
-        return pod.tree().path("status").path("phase").asText("").equals("Running");
+        return pod.view().path("status").path("phase").asText("").equals("Running");
     }
 
     private void schedule(String namespace) {

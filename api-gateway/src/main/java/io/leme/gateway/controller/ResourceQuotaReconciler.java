@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.plugin.QuotaUsageCounter;
 import io.leme.gateway.admission.plugin.ResourceQuotaAdmission;
 import io.leme.gateway.codec.ApiObject;
+import io.leme.gateway.memory.TimeSlice;
 import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.ObjectMeta;
 import io.leme.gateway.meta.option.ListOptions;
@@ -104,15 +105,17 @@ final class ResourceQuotaReconciler {
 
     private QuotaUsageCounter count(String namespace, ObjectNode quota) {
         var count = new QuotaUsageCounter(quota);
+        var slice = new TimeSlice();
         for (Resource resource : catalogs.get().all()) {
             ResourceDefinition definition = resource.definition();
             if (definition.namespaced()
                     && definition.verbs().contains("watch")
                     && count.concerns(definition.resource().groupResource())) {
-                resource.list(namespace, ListOptions.ALL_FROM_MEMORY)
-                        .items()
-                        .forEach(each ->
-                                count.add(definition.resource().groupResource(), each.tree()));
+                for (ApiObject each :
+                        resource.list(namespace, ListOptions.ALL_FROM_MEMORY).items()) {
+                    count.add(definition.resource().groupResource(), each.view());
+                    slice.check();
+                }
             }
         }
         return count;

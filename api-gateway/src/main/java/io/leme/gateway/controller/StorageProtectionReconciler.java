@@ -3,7 +3,7 @@ package io.leme.gateway.controller;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.plugin.StorageProtection;
-import io.leme.gateway.codec.ApiObject;
+import io.leme.gateway.memory.TimeSlice;
 import io.leme.gateway.meta.GroupResource;
 import io.leme.gateway.meta.GroupVersionResource;
 import io.leme.gateway.meta.NamespacedName;
@@ -91,8 +91,12 @@ record StorageProtectionReconciler(ResourceCatalog catalog) {
     }
 
     private Stream<ObjectNode> all(GroupVersionResource type, String namespace) {
+        var slice = new TimeSlice();
         return catalog.find(type).orElseThrow().list(namespace, ListOptions.ALL).items().stream()
-                .map(ApiObject::tree);
+                .map(each -> {
+                    slice.check();
+                    return each.view();
+                });
     }
 
     /// Pods use volumes from when they have a node until they are deleted, also after their end.

@@ -5,12 +5,14 @@ import io.leme.gateway.admission.ObjectLookup;
 import io.leme.gateway.admission.StatusEditor;
 import io.leme.gateway.codec.ApiObject;
 import io.leme.gateway.codec.patch.ObjectPatch;
+import io.leme.gateway.memory.TimeSlice;
 import io.leme.gateway.meta.GroupVersionResource;
 import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.option.ListOptions;
 import io.leme.gateway.meta.option.WriteOptions;
 import io.leme.gateway.meta.status.ApiException;
 import io.leme.gateway.meta.status.StatusReason;
+import java.util.AbstractList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -23,6 +25,9 @@ public record CatalogLookup(Supplier<ResourceCatalog> catalog)
         implements ObjectLookup, StatusEditor {
     private static final String FROM_CACHE = "0";
     private static final String NEWEST = "";
+
+    /// Requests share the trees of short lists, such as the quotas of a namespace.
+    private static final int MOST_SHARED_TREES = 64;
 
     @Override
     public Optional<ObjectNode> find(GroupVersionResource resource, NamespacedName name) {
@@ -64,13 +69,24 @@ public record CatalogLookup(Supplier<ResourceCatalog> catalog)
 
     @Override
     public List<ObjectNode> all(GroupVersionResource resource, String namespace) {
-        return catalog
-                .get()
-                .find(resource)
-                .map(each -> each.list(namespace, ListOptions.ALL_FROM_MEMORY).items())
-                .orElse(List.of())
-                .stream()
-                .map(ApiObject::tree)
-                .toList();
+        List<ApiObject> objects =
+                catalog.get()
+                        .find(resource)
+                        .map(each -> each.list(namespace, ListOptions.ALL_FROM_MEMORY).items())
+                        .orElse(List.of());
+        var slice = new TimeSlice();
+        return new AbstractList<>() {
+            @Override
+            public ObjectNode get(int index) {
+                slice.check();
+                ApiObject object = objects.get(index);
+                return size() > MOST_SHARED_TREES ? object.view() : object.tree();
+            }
+
+            @Override
+            public int size() {
+                return objects.size();
+            }
+        };
     }
 }

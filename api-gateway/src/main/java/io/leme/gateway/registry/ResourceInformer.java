@@ -2,6 +2,7 @@ package io.leme.gateway.registry;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.ApiObject;
+import io.leme.gateway.memory.TimeSlice;
 import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.option.ListOptions;
 import io.leme.gateway.meta.option.ResourceVersionMatch;
@@ -142,6 +143,7 @@ public final class ResourceInformer implements AutoCloseable {
         Set<NamespacedName> unseen = new HashSet<>(reported);
         boolean stateComplete = false;
         WatchSignal signal = open.next();
+        var slice = new TimeSlice();
         while (true) {
             switch (signal) {
                 case WatchSignal.Changed(var type, var object) -> {
@@ -164,7 +166,9 @@ public final class ResourceInformer implements AutoCloseable {
                     markProcessed();
                 }
                 next = open.next();
+                slice = new TimeSlice();
             }
+            slice.check();
             signal = next;
         }
     }

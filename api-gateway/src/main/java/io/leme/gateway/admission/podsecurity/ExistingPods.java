@@ -24,11 +24,12 @@ record ExistingPods(String namespace, List<ObjectNode> pods, LongSupplier nanoTi
         long start = nanoTime.getAsLong();
         var names = new TreeMap<String, TreeSet<String>>();
         int checked = 0;
-        for (ObjectNode pod : byController()) {
+        for (int index : byController()) {
             if (checked == MAX_PODS || nanoTime.getAsLong() - start > MAX_NANOS) {
                 break;
             }
             checked++;
+            ObjectNode pod = pods.get(index);
             var violations = PodSecurityStandards.violations(standard, new CheckedPod(pod));
             if (!violations.isEmpty()) {
                 names.computeIfAbsent(Violation.reasons(violations), _ -> new TreeSet<>())
@@ -56,14 +57,16 @@ record ExistingPods(String namespace, List<ObjectNode> pods, LongSupplier nanoTi
     }
 
     /// First one pod of each controller, whose others are most likely the same.
-    private List<ObjectNode> byController() {
+    ///
+    /// @return indexes, because the trees of all pods may not fit into memory
+    private List<Integer> byController() {
         Set<String> controllers = new HashSet<>();
-        List<ObjectNode> first = new ArrayList<>();
-        List<ObjectNode> others = new ArrayList<>();
-        for (ObjectNode pod : pods) {
-            String controller = controller(pod);
+        List<Integer> first = new ArrayList<>();
+        List<Integer> others = new ArrayList<>();
+        for (int index = 0; index < pods.size() && first.size() < MAX_PODS; index++) {
+            String controller = controller(pods.get(index));
             boolean isFirst = controller.isEmpty() || controllers.add(controller);
-            (isFirst ? first : others).add(pod);
+            (isFirst ? first : others).add(index);
         }
         first.addAll(others);
         return first;
