@@ -12,6 +12,7 @@ import io.leme.gateway.codec.schema.FieldSchema;
 import io.leme.gateway.codec.schema.FieldType;
 import io.leme.gateway.codec.schema.ObjectSchema;
 import io.leme.gateway.meta.format.Quantity;
+import io.leme.gateway.meta.status.ErrorLimits;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -53,7 +54,7 @@ final class SchemaPruning {
 
         /// With keys and indices, for unknown fields: `spec.containers[0].foo`.
         String path() {
-            return text(true);
+            return ErrorLimits.path(text(true));
         }
 
         /// Without keys and indices, for type errors, as Go names it.
@@ -65,7 +66,7 @@ final class SchemaPruning {
             if (outer == null) {
                 return "";
             }
-            String before = outer.text(withElements);
+            String before = ErrorLimits.path(outer.text(withElements));
             if (!field && !withElements) {
                 return before;
             }
@@ -84,7 +85,7 @@ final class SchemaPruning {
         this.keepsQuantities = keepsQuantities;
     }
 
-    /// Paths of the dropped fields.
+    /// Paths of the first dropped fields.
     List<String> unknown() {
         return unknown;
     }
@@ -126,7 +127,9 @@ final class SchemaPruning {
         if (schema.isOpen()) {
             return value;
         }
-        unknown.add(place.field(name, schema).path());
+        if (unknown.size() < ErrorLimits.MAX_PROBLEMS) {
+            unknown.add(place.field(name, schema).path());
+        }
         return null;
     }
 

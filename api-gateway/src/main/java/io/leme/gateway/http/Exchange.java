@@ -13,12 +13,22 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Confined to the thread that handles the request.
 public final class Exchange {
+    /// Kubernetes' limit for all warnings of a response.
+    public static final int MAX_WARNINGS_CHARS = 4096;
+
+    /// What is left of each warning if they exceed the limit.
+    public static final int CUT_WARNING_CHARS = 256;
+
+    /// Python's HTTP client refuses a response with more than 100 header fields.
+    private static final int MAX_WARNINGS = 64;
+
     private final Request request;
     private final SequencedSet<String> warnings = new LinkedHashSet<>();
     private final List<HttpField> responseFields = new ArrayList<>(2);
     private @Nullable RequestInfo info;
     private User user = User.ANONYMOUS;
     private boolean served;
+    private int cutWarningsChars;
     private Runnable createCheck = () -> {};
 
     public Exchange(Request request) {
@@ -57,9 +67,15 @@ public final class Exchange {
         return served;
     }
 
-    /// Adds a `Warning` header for the user of the client. Repeated texts are dropped.
+    /// Adds a `Warning` header for the user of the client. Repeated texts are dropped, and so is
+    /// what the response has no room for.
     public void warn(String text) {
-        warnings.add(text);
+        int kept = Math.min(text.length(), MAX_WARNINGS_CHARS + 1);
+        if (warnings.size() < MAX_WARNINGS
+                && cutWarningsChars <= MAX_WARNINGS_CHARS
+                && warnings.add(text.substring(0, kept))) {
+            cutWarningsChars += Math.min(kept, CUT_WARNING_CHARS);
+        }
     }
 
     public List<String> warnings() {

@@ -9,6 +9,7 @@ import io.leme.gateway.meta.GroupResource;
 import io.leme.gateway.meta.GroupVersionResource;
 import io.leme.gateway.meta.ObjectMeta;
 import io.leme.gateway.meta.status.ApiErrors;
+import io.leme.gateway.meta.status.ErrorLimits;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,6 +74,9 @@ public final class LimitRanger implements AdmissionPlugin {
     private void validatePod(String namespace, JsonNode spec, List<String> errors) {
         for (LimitRangeItem range : ranges(namespace, "Container")) {
             for (JsonNode container : PodAdmission.containers(spec)) {
+                if (errors.size() >= ErrorLimits.MAX_PROBLEMS) {
+                    return;
+                }
                 range.validate(requirements(container), errors);
                 range.validateRatios(requirements(container), errors);
             }

@@ -13,11 +13,13 @@ import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.leme.gateway.meta.status.ErrorLimits;
 import io.leme.gateway.meta.status.GoText;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /// Builds a tree from the tokens of JSON, and reports fields that an object has twice. The last one
 /// wins, as in Go.
@@ -113,14 +115,20 @@ public final class TreeReader {
             parser.nextToken();
             path.add(name);
             if (!unknown.isEmpty() && unknown.contains(text(path))) {
-                problems.add(unknownField(text(path)));
+                report(TreeReader::unknownField);
                 parser.skipChildren();
             } else if (object.replace(name, value()) != null) {
-                problems.add("duplicate field " + GoText.quoted(text(path)));
+                report(field -> "duplicate field " + GoText.quoted(field));
             }
             path.removeLast();
         }
         return object;
+    }
+
+    private void report(UnaryOperator<String> messageOfPath) {
+        if (problems.size() < ErrorLimits.MAX_PROBLEMS) {
+            problems.add(messageOfPath.apply(text(path)));
+        }
     }
 
     private ArrayNode array() throws IOException {
@@ -137,12 +145,15 @@ public final class TreeReader {
     private static String text(List<Object> path) {
         StringBuilder text = new StringBuilder();
         for (Object step : path) {
+            if (text.length() > ErrorLimits.MAX_PATH_CHARS) {
+                break;
+            }
             if (step instanceof Integer index) {
                 text.append('[').append(index).append(']');
             } else {
-                text.append(text.isEmpty() ? "" : ".").append(step);
+                text.append(text.isEmpty() ? "" : ".").append(ErrorLimits.path(step.toString()));
             }
         }
-        return text.toString();
+        return ErrorLimits.path(text.toString());
     }
 }

@@ -8,8 +8,8 @@ import java.util.List;
 /// Writes warnings into `Warning` headers in the format of RFC 7234 (`299 - "text"`), within
 /// Kubernetes' limit of 4 KiB in total: beyond it, texts are truncated and then omitted.
 final class WarningFilter implements Filter {
-    private static final int MAX_TOTAL = 4096;
-    private static final int MAX_WHEN_CUT = 256;
+    private static final int MAX_TOTAL = Exchange.MAX_WARNINGS_CHARS;
+    private static final int MAX_WHEN_CUT = Exchange.CUT_WARNING_CHARS;
 
     @Override
     public Reply handle(Exchange exchange, Handler next) {

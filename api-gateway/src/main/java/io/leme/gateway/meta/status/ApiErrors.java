@@ -2,6 +2,7 @@ package io.leme.gateway.meta.status;
 
 import io.leme.gateway.meta.GroupKind;
 import io.leme.gateway.meta.GroupResource;
+import java.util.ArrayList;
 import java.util.List;
 
 /// Creates the errors of the API, with the exact wording that clients and scripts match on.
@@ -115,12 +116,23 @@ public final class ApiErrors {
         return new ApiException(
                 ApiStatus.failure(
                         StatusReason.INVALID,
-                        kind + " \"" + name + "\" is invalid: " + text(errors),
+                        kind + " \"" + details.name() + "\" is invalid: " + text(errors),
                         details));
     }
 
     private static String text(List<FieldError> errors) {
-        List<String> texts = errors.stream().map(FieldError::toString).distinct().toList();
+        List<StatusCause> shown =
+                ErrorLimits.causes(errors.stream().map(FieldError::toCause).toList());
+        List<String> texts =
+                new ArrayList<>(
+                        shown.stream()
+                                .map(each -> each.field() + ": " + each.message())
+                                .distinct()
+                                .toList());
+        if (shown.size() < errors.size()) {
+            String estimate = errors.contains(FieldErrors.STOPPED) ? "at least " : "";
+            texts.add("and " + estimate + (errors.size() - shown.size()) + " more");
+        }
         return texts.size() == 1 ? texts.getFirst() : "[" + String.join(", ", texts) + "]";
     }
 

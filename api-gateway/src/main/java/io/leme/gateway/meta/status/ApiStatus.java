@@ -27,6 +27,10 @@ public record ApiStatus(
                     StatusReason.METHOD_NOT_ALLOWED.text(),
                     StatusReason.FORBIDDEN.text());
 
+    public ApiStatus {
+        message = ErrorLimits.message(message);
+    }
+
     public static ApiStatus failure(StatusReason reason, String message, StatusDetails details) {
         return new ApiStatus(false, reason.code(), reason.text(), message, details, "");
     }

@@ -25,7 +25,10 @@ public record StatusDetails(
     public static final StatusDetails EMPTY = new StatusDetails("", "", "", "", List.of(), 0, true);
 
     public StatusDetails {
-        causes = List.copyOf(causes);
+        name = ErrorLimits.name(name);
+        group = ErrorLimits.name(group);
+        kind = ErrorLimits.name(kind);
+        causes = ErrorLimits.causes(causes);
     }
 
     public StatusDetails(

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.leme.gateway.meta.status.FieldError;
+import io.leme.gateway.meta.status.FieldErrors;
 import io.leme.gateway.registry.cel.ExpressionCompiler.UnusableExpressionException;
 import io.leme.gateway.registry.cel.cost.TotalRuleCost;
 import io.leme.gateway.registry.cel.schema.RuleSchema;
@@ -24,26 +25,27 @@ public final class DefinitionRuleValidation {
     private static final int MAX_MESSAGE_CHARACTERS = 2048;
     private static final int MAX_SELECTABLE = 8;
 
-    private final List<FieldError> errors = new ArrayList<>();
+    private final List<FieldError> errors;
     private final TotalRuleCost cost = new TotalRuleCost();
     private int count;
 
-    private DefinitionRuleValidation() {}
+    private DefinitionRuleValidation(List<FieldError> errors) {
+        this.errors = errors;
+    }
 
     /// @param path of the schema in the definition
     /// @param openApi schema of the whole object
     public static List<FieldError> problems(String path, JsonNode openApi) {
-        DefinitionRuleValidation rules = new DefinitionRuleValidation();
-        rules.schema(path, RuleSchema.ofObject(openApi), SchemaContext.NONE);
-        rules.errors.addAll(rules.cost.problems(path));
-        if (rules.count > MAX_RULES) {
-            rules.errors.add(
-                    new FieldError(
-                            FieldError.Type.TOO_MANY,
-                            path,
-                            ": " + rules.count + ": must have at most " + MAX_RULES + " items"));
+        return FieldErrors.collect(
+                errors -> new DefinitionRuleValidation(errors).root(path, openApi));
+    }
+
+    private void root(String path, JsonNode openApi) {
+        schema(path, RuleSchema.ofObject(openApi), SchemaContext.NONE);
+        errors.addAll(cost.problems(path));
+        if (count > MAX_RULES) {
+            errors.add(FieldError.tooMany(path, count, MAX_RULES));
         }
-        return rules.errors;
     }
 
     /// Validates `selectableFields`.

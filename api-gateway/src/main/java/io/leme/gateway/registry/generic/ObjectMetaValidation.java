@@ -4,9 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.gateway.meta.ObjectMeta;
 import io.leme.gateway.meta.format.NameRules;
 import io.leme.gateway.meta.status.FieldError;
+import io.leme.gateway.meta.status.FieldErrors;
 import io.leme.gateway.registry.ResourceStrategy;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,14 +20,14 @@ final class ObjectMetaValidation {
     private ObjectMetaValidation() {}
 
     static List<FieldError> validate(ObjectMeta meta, ResourceStrategy strategy) {
-        List<FieldError> errors = new ArrayList<>();
-        checkName(meta, strategy, errors);
-        checkNamespace(meta, strategy.definition().namespaced(), errors);
-        meta.labels().forEach((key, value) -> checkLabel(key, value, errors));
-        checkAnnotations(meta.annotations(), errors);
-        checkOwners(meta.metadata().path("ownerReferences"), errors);
-        checkFinalizers(meta, errors);
-        return errors;
+        return FieldErrors.collect(errors -> {
+            checkName(meta, strategy, errors);
+            checkNamespace(meta, strategy.definition().namespaced(), errors);
+            meta.labels().forEach((key, value) -> checkLabel(key, value, errors));
+            checkAnnotations(meta.annotations(), errors);
+            checkOwners(meta.metadata().path("ownerReferences"), errors);
+            checkFinalizers(meta, errors);
+        });
     }
 
     private static void checkFinalizers(ObjectMeta meta, List<FieldError> errors) {
@@ -52,7 +54,7 @@ final class ObjectMetaValidation {
         immutable("metadata.uid", meta.uid(), current.uid(), errors);
         if (current.isTerminating()) {
             List<String> added = new ArrayList<>(meta.finalizers());
-            added.removeAll(current.finalizers());
+            added.removeAll(new HashSet<>(current.finalizers()));
             if (!added.isEmpty()) {
                 errors.add(
                         FieldError.forbidden(

@@ -13,6 +13,7 @@ import io.leme.gateway.meta.option.WriteOptions;
 import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.meta.status.ApiException;
 import io.leme.gateway.meta.status.FieldError;
+import io.leme.gateway.meta.status.FieldErrors;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.ResourceStrategy;
 import io.leme.gateway.registry.VersionConversion;
@@ -66,17 +67,23 @@ record ResourceContext(
     /// @throws ApiException Invalid when any rule is broken
     void requireValid(ObjectNode object, @Nullable ObjectNode current) {
         ObjectMeta meta = ObjectMeta.of(object);
-        List<FieldError> errors = new ArrayList<>(ObjectMetaValidation.validate(meta, strategy));
+        List<FieldError> errors = FieldErrors.collect(found -> validate(object, current, found));
+        if (!errors.isEmpty()) {
+            // Kubernetes names the kind as it is stored.
+            throw ApiErrors.invalid(strategy.definition().kind().groupKind(), meta.name(), errors);
+        }
+    }
+
+    private void validate(
+            ObjectNode object, @Nullable ObjectNode current, List<FieldError> errors) {
+        ObjectMeta meta = ObjectMeta.of(object);
+        errors.addAll(ObjectMetaValidation.validate(meta, strategy));
         FinalizerNames.check(definition.kind().group(), meta, current, errors);
         if (current == null) {
             errors.addAll(strategy.validate(object));
         } else {
             errors.addAll(ObjectMetaValidation.validateUpdate(meta, ObjectMeta.of(current)));
             errors.addAll(validateReplacement(object, current));
-        }
-        if (!errors.isEmpty()) {
-            // Kubernetes names the kind as it is stored.
-            throw ApiErrors.invalid(strategy.definition().kind().groupKind(), meta.name(), errors);
         }
     }
 

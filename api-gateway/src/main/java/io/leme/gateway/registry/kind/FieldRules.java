@@ -7,6 +7,7 @@ import io.leme.gateway.codec.schema.FieldSchema;
 import io.leme.gateway.codec.schema.FieldType;
 import io.leme.gateway.codec.schema.ObjectSchema;
 import io.leme.gateway.meta.status.FieldError;
+import io.leme.gateway.meta.status.FieldErrors;
 import io.leme.gateway.registry.kind.validation.ValidatedField;
 import java.io.IOException;
 import java.io.InputStream;
@@ -57,21 +58,20 @@ final class FieldRules {
 
     /// Validates an object except its status.
     List<FieldError> check(ObjectNode object, ObjectSchema schema) {
-        List<FieldError> errors = new ArrayList<>();
-        structure(ValidatedField.root(object, errors), schema);
-        return errors;
+        return FieldErrors.collect(
+                errors -> structure(ValidatedField.root(object, errors), schema));
     }
 
     /// Validates the status of an object, if the table has rules for it.
     List<FieldError> checkStatus(ObjectNode object, ObjectSchema schema) {
-        List<FieldError> errors = new ArrayList<>();
-        FieldSchema field = schema.field("status");
-        if (field != null
-                && field.type() instanceof FieldType.Structure(ObjectSchema status)
-                && rules.containsKey(status.name())) {
-            structure(ValidatedField.root(object, errors).at("status"), status);
-        }
-        return errors;
+        return FieldErrors.collect(errors -> {
+            FieldSchema field = schema.field("status");
+            if (field != null
+                    && field.type() instanceof FieldType.Structure(ObjectSchema status)
+                    && rules.containsKey(status.name())) {
+                structure(ValidatedField.root(object, errors).at("status"), status);
+            }
+        });
     }
 
     /// Validates what may not change in an existing object.

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.Defaulting;
 import io.leme.gateway.codec.schema.ObjectSchema;
 import io.leme.gateway.meta.status.FieldError;
+import io.leme.gateway.meta.status.FieldErrors;
 import io.leme.gateway.registry.LabelSelectorText;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.ResourceStrategy;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The strategy of a kind of the table of kinds. It combines the row of the kind, the tables of
@@ -112,50 +114,68 @@ final class TableDrivenStrategy implements ResourceStrategy {
 
     @Override
     public List<FieldError> validate(ObjectNode object) {
-        List<FieldError> errors = new ArrayList<>(tables.rules().check(object, schema));
-        rules.validate(object, errors);
-        rules.validateCreate(object, errors);
-        return errors;
+        return withRules(
+                tables.rules().check(object, schema),
+                errors -> {
+                    rules.validate(object, errors);
+                    rules.validateCreate(object, errors);
+                });
+    }
+
+    /// The errors of the table, followed by those of the kind's own rules.
+    private static List<FieldError> withRules(
+            List<FieldError> ofTable, Consumer<List<FieldError>> validation) {
+        return FieldErrors.collect(errors -> {
+            errors.addAll(ofTable);
+            validation.accept(errors);
+        });
     }
 
     /// An object that was stored under weaker rules stays writable: what was wrong with it already
     /// is not reported, and a write of the status alone validates nothing else.
     @Override
     public List<FieldError> validateReplacement(ObjectNode object, ObjectNode current) {
-        List<FieldError> errors = new ArrayList<>();
         if (names(object, current).stream()
                 .filter(name -> !name.equals(STATUS) && !name.equals("metadata"))
                 .allMatch(name -> object.path(name).equals(current.path(name)))) {
-            rules.validateUpdate(object, current, errors);
+            List<FieldError> errors =
+                    FieldErrors.collect(found -> rules.validateUpdate(object, current, found));
             if (!object.path(STATUS).equals(current.path(STATUS))) {
                 errors.addAll(validateStatus(object, current));
             }
             return errors;
         }
         List<FieldError> changes = tables.rules().checkChange(object, current, schema);
-        errors.addAll(tables.rules().check(object, schema));
-        rules.validateReplacement(object, current, errors);
+        List<FieldError> errors =
+                withRules(
+                        tables.rules().check(object, schema),
+                        found -> rules.validateReplacement(object, current, found));
         // Nobody needs to know what is wrong inside of a structure that can't change.
         errors.removeIf(error ->
                 changes.stream().anyMatch(each -> error.field().startsWith(each.field() + ".")));
         if (!errors.isEmpty()) {
-            List<FieldError> before = new ArrayList<>(tables.rules().check(current, schema));
-            rules.validate(current, before);
-            errors.removeAll(before);
+            FieldErrors.removeKnown(
+                    errors,
+                    withRules(
+                            tables.rules().check(current, schema),
+                            found -> rules.validate(current, found)));
         }
         errors.addAll(changes);
         return errors;
     }
 
     private List<FieldError> validateStatus(ObjectNode object, ObjectNode current) {
-        List<FieldError> errors = new ArrayList<>(tables.rules().checkStatus(object, schema));
-        rules.validateStatus(object, current, errors);
+        List<FieldError> errors = statusErrors(object, current);
         if (!errors.isEmpty()) {
-            List<FieldError> before = new ArrayList<>(tables.rules().checkStatus(current, schema));
-            rules.validateStatus(current, current, before);
-            errors.removeAll(before);
+            FieldErrors.removeKnown(errors, statusErrors(current, current));
         }
         return errors;
+    }
+
+    private List<FieldError> statusErrors(ObjectNode object, ObjectNode current) {
+        return withRules(
+                tables.rules().checkStatus(object, schema),
+                errors -> rules.validateStatus(object, current, errors));
     }
 
     @Override

@@ -206,6 +206,26 @@ class HandlerChainTest {
     }
 
     @Test
+    void warningsAreFewAndShort() {
+        for (int length : List.of(1, 200, 100_000)) {
+            Handler warning =
+                    exchange -> {
+                        for (int i = 0; i < 500; i++) {
+                            exchange.warn(i + "w".repeat(length));
+                        }
+                        assertThat(String.join("", exchange.warnings()).length())
+                                .isLessThan(80_000);
+                        return Reply.text(200, "");
+                    };
+
+            assertThat(chain(warning).handle(get("/version", "")).fields())
+                    .filteredOn(field -> field.name().equals("warning"))
+                    .hasSizeBetween(16, 64)
+                    .allMatch(field -> field.value().length() < 300);
+        }
+    }
+
+    @Test
     void largeAnswersAreCompressedForThoseWhoCanUndoIt() {
         Handler large = _ -> Reply.text(200, "x".repeat(GzipFilter.SMALLEST + 1));
         var gzip = Map.of("accept-encoding", "gzip");

@@ -3,6 +3,7 @@ package io.leme.gateway.registry.kind.core;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.meta.GroupVersion;
 import io.leme.gateway.meta.status.FieldError;
+import io.leme.gateway.meta.status.FieldErrors;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.ResourceDefinitionBuilder;
 import io.leme.gateway.registry.ResourceStrategy;
@@ -33,26 +34,26 @@ public final class ConfigMapStrategy implements ResourceStrategy {
 
     @Override
     public List<FieldError> validate(ObjectNode object) {
-        List<FieldError> errors = new ArrayList<>();
-        DATA_FIELDS.forEach(field -> DataRules.checkKeys(object, field, errors));
-        object.path("data")
-                .fieldNames()
-                .forEachRemaining(key -> {
-                    if (object.path("binaryData").has(key)) {
-                        errors.add(
-                                FieldError.invalid(
-                                        "data[" + key + "]",
-                                        key,
-                                        "duplicate of key present in binaryData"));
-                    }
-                });
-        long bytes =
-                DataRules.textBytes(object.path("data"))
-                        + DataRules.decodedBytes(object.path("binaryData"));
-        if (bytes > DataRules.MAX_BYTES) {
-            errors.add(FieldError.tooLong("[]", DataRules.MAX_BYTES));
-        }
-        return errors;
+        return FieldErrors.collect(errors -> {
+            DATA_FIELDS.forEach(field -> DataRules.checkKeys(object, field, errors));
+            object.path("data")
+                    .fieldNames()
+                    .forEachRemaining(key -> {
+                        if (object.path("binaryData").has(key)) {
+                            errors.add(
+                                    FieldError.invalid(
+                                            "data[" + key + "]",
+                                            key,
+                                            "duplicate of key present in binaryData"));
+                        }
+                    });
+            long bytes =
+                    DataRules.textBytes(object.path("data"))
+                            + DataRules.decodedBytes(object.path("binaryData"));
+            if (bytes > DataRules.MAX_BYTES) {
+                errors.add(FieldError.tooLong("[]", DataRules.MAX_BYTES));
+            }
+        });
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.leme.gateway.meta.GroupVersion;
 import io.leme.gateway.meta.ObjectMeta;
 import io.leme.gateway.meta.format.NameRules;
 import io.leme.gateway.meta.status.FieldError;
+import io.leme.gateway.meta.status.FieldErrors;
 import io.leme.gateway.registry.NamespaceFinalizers;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.ResourceDefinitionBuilder;
@@ -87,16 +88,17 @@ public final class NamespaceStrategy implements ResourceStrategy {
 
     @Override
     public List<FieldError> validate(ObjectNode object) {
-        List<FieldError> errors = new ArrayList<>();
-        for (String finalizer : NamespaceFinalizers.of(object)) {
-            List<String> problems = new ArrayList<>(NameRules.qualifiedName(finalizer));
-            if (!finalizer.contains("/") && !STANDARD.contains(finalizer)) {
-                problems.add("name is neither a standard finalizer name nor is it fully qualified");
+        return FieldErrors.collect(errors -> {
+            for (String finalizer : NamespaceFinalizers.of(object)) {
+                List<String> problems = new ArrayList<>(NameRules.qualifiedName(finalizer));
+                if (!finalizer.contains("/") && !STANDARD.contains(finalizer)) {
+                    problems.add(
+                            "name is neither a standard finalizer name nor is it fully qualified");
+                }
+                problems.forEach(problem ->
+                        errors.add(FieldError.invalid("spec.finalizers", finalizer, problem)));
             }
-            problems.forEach(problem ->
-                    errors.add(FieldError.invalid("spec.finalizers", finalizer, problem)));
-        }
-        return errors;
+        });
     }
 
     @Override

@@ -4,10 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.gateway.meta.format.NameRules;
 import io.leme.gateway.meta.selector.LabelSelector;
 import io.leme.gateway.meta.status.ApiException;
-import io.leme.gateway.meta.status.FieldError;
+import io.leme.gateway.meta.status.FieldErrors;
 import io.leme.gateway.registry.LabelSelectorText;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.Consumer;
 
 /// Validates label selectors, and maps of labels other than `metadata.labels`.
@@ -28,9 +26,9 @@ public final class LabelSelectorValidation {
 
     /// Whether [#check] finds no error.
     public static boolean isValid(ValidatedField selector) {
-        List<FieldError> errors = new ArrayList<>();
-        check(new ValidatedField("", selector.value(), errors));
-        return errors.isEmpty();
+        return FieldErrors.collect(
+                        errors -> check(new ValidatedField("", selector.value(), errors)))
+                .isEmpty();
     }
 
     /// Validates a requirement: its key, its operator, and whether it has the values that the

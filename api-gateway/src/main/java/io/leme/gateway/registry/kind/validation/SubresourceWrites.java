@@ -6,7 +6,7 @@ import io.leme.gateway.meta.GroupKind;
 import io.leme.gateway.meta.ObjectMeta;
 import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.meta.status.FieldError;
-import java.util.ArrayList;
+import io.leme.gateway.meta.status.FieldErrors;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -38,8 +38,8 @@ public final class SubresourceWrites {
     ///
     /// @throws io.leme.gateway.meta.status.ApiException Invalid
     public static void require(GroupKind kind, ObjectNode object, Consumer<ValidatedField> check) {
-        List<FieldError> errors = new ArrayList<>();
-        check.accept(ValidatedField.root(object, errors));
+        List<FieldError> errors =
+                FieldErrors.collect(found -> check.accept(ValidatedField.root(object, found)));
         if (!errors.isEmpty()) {
             throw ApiErrors.invalid(kind, ObjectMeta.of(object).name(), errors);
         }

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.meta.KubernetesTime;
 import io.leme.gateway.meta.status.FieldError;
+import io.leme.gateway.meta.status.FieldErrors;
 import io.leme.gateway.registry.kind.validation.ValidatedField;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -25,7 +25,7 @@ final class JobStatusValidation {
     static void check(ObjectNode job, ObjectNode current, List<FieldError> errors) {
         List<FieldError> problems = problems(job);
         if (!problems.isEmpty()) {
-            problems.removeAll(problems(current));
+            FieldErrors.removeKnown(problems, problems(current));
         }
         errors.addAll(problems);
         change(
@@ -46,16 +46,16 @@ final class JobStatusValidation {
     }
 
     private static List<FieldError> problems(ObjectNode job) {
-        List<FieldError> errors = new ArrayList<>();
-        ValidatedField status = ValidatedField.root(job, errors).at("status");
-        Set<String> types = conditions(status.value());
-        combinations(status.at("conditions"), types);
-        completionTime(status, types.contains(COMPLETE));
-        if (types.contains(COMPLETE) || types.contains(FAILED)) {
-            finished(status, job.path("spec"));
-        }
-        indexes(status, job.path("spec"));
-        return errors;
+        return FieldErrors.collect(errors -> {
+            ValidatedField status = ValidatedField.root(job, errors).at("status");
+            Set<String> types = conditions(status.value());
+            combinations(status.at("conditions"), types);
+            completionTime(status, types.contains(COMPLETE));
+            if (types.contains(COMPLETE) || types.contains(FAILED)) {
+                finished(status, job.path("spec"));
+            }
+            indexes(status, job.path("spec"));
+        });
     }
 
     private static void combinations(ValidatedField conditions, Set<String> types) {
