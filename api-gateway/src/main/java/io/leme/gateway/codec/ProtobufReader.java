@@ -73,6 +73,7 @@ final class ProtobufReader {
     }
 
     private static DynamicMessage message(ByteString raw, MessageSchema schema) throws IOException {
+        ProtobufCost.charge(raw, schema.descriptor(), MAX_DEPTH);
         CodedInputStream in = raw.newCodedInput();
         in.setRecursionLimit(MAX_DEPTH);
         DynamicMessage.Builder message = DynamicMessage.newBuilder(schema.descriptor());

@@ -1,34 +1,51 @@
 package io.leme.gateway.codec;
 
-/// Estimates the memory that a write needs for an object, beyond its text: all trees that are made
-/// of it, with their defaults and managed fields.
-public final class TreeCost {
-    private static final int OBJECT_BYTES = 1500;
-    private static final int VALUE_BYTES = 300;
+import io.leme.gateway.codec.syntax.TreeMeter;
 
+/// Estimates from a text the memory that a write needs for it, at the rates of [TreeMeter].
+public final class TreeCost {
     private TreeCost() {}
 
-    /// Counts without parsing; the text need not be valid.
+    /// The trees of a stored object, which has its defaults and managed fields already.
     public static long ofJson(byte[] text) {
+        return count(text, 0);
+    }
+
+    /// The trees of the JSON in a request. Counts without parsing; the text need not be valid.
+    public static long ofRequestJson(byte[] text) {
+        return count(text, TreeMeter.ELEMENT_BYTES);
+    }
+
+    /// The copies of a text of this length.
+    public static long ofText(long bytes) {
+        return TreeMeter.TEXT_BYTES * bytes;
+    }
+
+    private static long count(byte[] text, int elementBytes) {
         long bytes = 0;
-        boolean inString = false;
+        byte last = ':';
         for (int i = 0; i < text.length; i++) {
             byte next = text[i];
-            if (next == '"') {
-                inString = !inString;
-            } else if (inString) {
-                i += next == '\\' ? 1 : 0;
-            } else if (next == '{') {
-                bytes += OBJECT_BYTES;
-            } else if (next == ',' || next == '[') {
-                bytes += VALUE_BYTES;
+            switch (next) {
+                case '"' -> i = endOfString(text, i);
+                case '{' -> bytes += last == ':' ? 0 : elementBytes;
+                case ',', '[' -> bytes += TreeMeter.VALUE_BYTES;
+                default -> {}
             }
+            // An object gets its hash table with its first field.
+            if (last == '{' && next == '"') {
+                bytes += TreeMeter.OBJECT_BYTES;
+            }
+            last = next > ' ' ? next : last;
         }
         return bytes;
     }
 
-    /// The copies of a text of this length: as strings, for the store, and in the response.
-    public static long ofText(long bytes) {
-        return 8 * bytes;
+    private static int endOfString(byte[] text, int start) {
+        int end = start + 1;
+        while (end < text.length && text[end] != '"') {
+            end += text[end] == '\\' ? 2 : 1;
+        }
+        return end;
     }
 }

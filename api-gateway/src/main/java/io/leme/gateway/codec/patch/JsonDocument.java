@@ -4,11 +4,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.JsonEquality;
+import io.leme.gateway.meta.status.ApiErrors;
 import org.jspecify.annotations.Nullable;
 
 /// The tree that the operations of a JSON patch modify.
 final class JsonDocument {
+    /// Limits the work of a patch that moves a large value up and down many times.
+    private static final int MAX_PLACED_VALUES = 5_000_000;
+
     private JsonNode root;
+    private int placedValues;
 
     JsonDocument(JsonNode root) {
         this.root = root;
@@ -76,6 +81,28 @@ final class JsonDocument {
         if (!same) {
             throw new PatchConflictException("testing value " + path + " failed");
         }
+    }
+
+    /// Checks that a value would not be nested too deeply at a path.
+    ///
+    /// @throws io.leme.gateway.meta.status.ApiException BadRequest, RequestEntityTooLarge
+    void requireShallow(JsonPointer path, JsonNode value) {
+        if (path.parts().size() + depth(value) > JsonPatch.MAX_DEPTH) {
+            throw ApiErrors.badRequest("error decoding patch: exceeded max depth");
+        }
+        if (placedValues > MAX_PLACED_VALUES) {
+            throw ApiErrors.tooLarge(
+                    "a JSON patch may add and move at most " + MAX_PLACED_VALUES + " values");
+        }
+    }
+
+    private int depth(JsonNode value) {
+        placedValues++;
+        int deepest = 0;
+        for (JsonNode each : value) {
+            deepest = Math.max(deepest, depth(each));
+        }
+        return value.isContainerNode() ? deepest + 1 : 0;
     }
 
     private @Nullable JsonNode find(JsonPointer path) {

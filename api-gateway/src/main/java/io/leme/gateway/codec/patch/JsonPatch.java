@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.JsonText;
 import io.leme.gateway.codec.syntax.JsonSyntax;
+import io.leme.gateway.codec.syntax.TreeMeter;
 import io.leme.gateway.meta.status.ApiErrors;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,9 +69,10 @@ record JsonPatch(List<Operation> operations) implements ObjectPatch {
     @Override
     public ObjectNode apply(ObjectNode current) {
         JsonDocument document = new JsonDocument(current.deepCopy());
+        var meter = new TreeMeter();
         long copied = 0;
         for (Operation operation : operations) {
-            copied += run(operation, document);
+            copied += run(operation, document, meter);
             if (copied > MAX_COPIED_BYTES) {
                 throw ApiErrors.tooLarge(
                         "Unable to complete the copy, the accumulated size increase of copy is "
@@ -87,13 +89,13 @@ record JsonPatch(List<Operation> operations) implements ObjectPatch {
     }
 
     /// @return the bytes that a copy added, else 0
-    private static long run(Operation operation, JsonDocument document) {
+    private static long run(Operation operation, JsonDocument document, TreeMeter meter) {
         switch (operation) {
             case Operation.Add(JsonPointer path, JsonNode value) ->
                     add(document, path, value.deepCopy(), "add");
             case Operation.Remove(JsonPointer path) -> document.remove(path, "remove");
             case Operation.Replace(JsonPointer path, JsonNode value) -> {
-                requireShallow(path, value);
+                document.requireShallow(path, value);
                 document.replace(path, value.deepCopy());
             }
             case Operation.Move(JsonPointer from, JsonPointer path) -> {
@@ -101,10 +103,14 @@ record JsonPatch(List<Operation> operations) implements ObjectPatch {
                     throw new PatchConflictException(
                             "move operation does not apply: can't move " + from + " into itself");
                 }
-                add(document, path, document.remove(from, "move"), "move");
+                JsonNode value = document.remove(from, "move");
+                if (path.parts().size() > from.parts().size()) {
+                    document.requireShallow(path, value);
+                }
+                document.add(path, value, "move");
             }
             case Operation.Copy(JsonPointer from, JsonPointer path) -> {
-                JsonNode value = document.get(from, "copy").deepCopy();
+                JsonNode value = meter.copy(document.get(from, "copy"));
                 add(document, path, value, "copy");
                 return JsonText.compact(value).length;
             }
@@ -115,22 +121,8 @@ record JsonPatch(List<Operation> operations) implements ObjectPatch {
 
     private static void add(
             JsonDocument document, JsonPointer path, JsonNode value, String operation) {
-        requireShallow(path, value);
+        document.requireShallow(path, value);
         document.add(path, value, operation);
-    }
-
-    private static void requireShallow(JsonPointer path, JsonNode value) {
-        if (path.parts().size() + depth(value) > MAX_DEPTH) {
-            throw ApiErrors.badRequest("error decoding patch: exceeded max depth");
-        }
-    }
-
-    private static int depth(JsonNode value) {
-        int deepest = 0;
-        for (JsonNode each : value) {
-            deepest = Math.max(deepest, depth(each));
-        }
-        return value.isContainerNode() ? deepest + 1 : 0;
     }
 
     private static Operation operation(JsonNode json) {

@@ -17,7 +17,12 @@ final class YamlAnchors {
 
     private final Map<String, JsonNode> values = new HashMap<>();
     private final Set<String> unfinished = new HashSet<>();
+    private final TreeMeter meter;
     private int repeated;
+
+    YamlAnchors(TreeMeter meter) {
+        this.meter = meter;
+    }
 
     /// The value of an anchor begins.
     void begin(String name) {
@@ -43,7 +48,7 @@ final class YamlAnchors {
             throw new IOException("yaml: unknown anchor '" + name + "' referenced");
         }
         count(value, depth);
-        return value.deepCopy();
+        return meter.copy(value);
     }
 
     private void count(JsonNode value, int depth) throws IOException {

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.meta.status.ErrorLimits;
 import io.leme.gateway.meta.status.GoText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.List;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -21,7 +21,6 @@ import org.yaml.snakeyaml.events.ScalarEvent;
 import org.yaml.snakeyaml.events.SequenceStartEvent;
 import org.yaml.snakeyaml.parser.Parser;
 import org.yaml.snakeyaml.parser.ParserImpl;
-import org.yaml.snakeyaml.reader.StreamReader;
 import org.yaml.snakeyaml.reader.UnicodeReader;
 
 /// Reads YAML as kube-apiserver does: the first document, in UTF-8 or UTF-16, with anchors, aliases
@@ -30,11 +29,14 @@ public final class YamlReader {
     private static final String MERGE_KEY = "<<";
 
     private final Parser parser;
-    private final YamlAnchors anchors = new YamlAnchors();
+    private final TreeMeter meter;
+    private final YamlAnchors anchors;
     private final List<String> duplicates = new ArrayList<>();
     private int depth;
 
-    private YamlReader(Parser parser) {
+    private YamlReader(Parser parser, TreeMeter meter) {
+        this.meter = meter;
+        this.anchors = new YamlAnchors(meter);
         this.parser = parser;
     }
 
@@ -45,9 +47,11 @@ public final class YamlReader {
             text = reader.readAllAsString();
         }
         var tabs = new YamlTabs(text);
+        var meter = new TreeMeter();
         while (true) {
             try {
-                return parse(tabs.text());
+                meter.restart();
+                return parse(tabs.text(), meter);
             } catch (MarkedYAMLException broken) {
                 if (!tabs.replace(broken)) {
                     throw new IOException(YamlErrors.text(broken), broken);
@@ -58,11 +62,11 @@ public final class YamlReader {
         }
     }
 
-    private static TreeReader.Read parse(String text) throws IOException {
+    private static TreeReader.Read parse(String text, TreeMeter meter) throws IOException {
         var options = new LoaderOptions();
         options.setCodePointLimit(Integer.MAX_VALUE);
-        var parser = new ParserImpl(new StreamReader(new StringReader(text)), options);
-        var reader = new YamlReader(parser);
+        var parser = new ParserImpl(new YamlInput(text), options);
+        var reader = new YamlReader(parser, meter);
         parser.getEvent();
         if (parser.checkEvent(Event.ID.StreamEnd)) {
             return new TreeReader.Read(JsonNodeFactory.instance.objectNode(), List.of());
@@ -99,6 +103,7 @@ public final class YamlReader {
 
     private ObjectNode mapping() throws IOException {
         requireDepth();
+        meter.add(TreeMeter.OBJECT_BYTES);
         ObjectNode object = JsonNodeFactory.instance.objectNode();
         List<JsonNode> merged = new ArrayList<>(0);
         while (!parser.checkEvent(Event.ID.MappingEnd)) {
@@ -106,15 +111,21 @@ public final class YamlReader {
                     parser.peekEvent() instanceof ScalarEvent scalar
                             && scalar.isPlain()
                             && scalar.getValue().equals(MERGE_KEY);
-            String key = YamlScalar.key(value());
             depth++;
+            meter.add(TreeMeter.VALUE_BYTES);
+            String key = YamlScalar.key(value());
             int line = parser.peekEvent().getStartMark().getLine() + 1;
             JsonNode value = value();
             if (merges) {
                 merged.add(value);
-            } else if (object.replace(key, value) != null) {
+            } else if (object.replace(key, value) != null
+                    && duplicates.size() < ErrorLimits.MAX_PROBLEMS) {
                 duplicates.add(
-                        "line " + line + ": key " + GoText.quoted(key) + " already set in map");
+                        "line "
+                                + line
+                                + ": key "
+                                + GoText.quoted(ErrorLimits.path(key))
+                                + " already set in map");
             }
             depth--;
         }
@@ -130,7 +141,9 @@ public final class YamlReader {
         ArrayNode array = JsonNodeFactory.instance.arrayNode();
         while (!parser.checkEvent(Event.ID.SequenceEnd)) {
             depth++;
-            array.add(value());
+            JsonNode element = value();
+            meter.add(TreeMeter.VALUE_BYTES + (element.isObject() ? TreeMeter.ELEMENT_BYTES : 0));
+            array.add(element);
             depth--;
         }
         parser.getEvent();

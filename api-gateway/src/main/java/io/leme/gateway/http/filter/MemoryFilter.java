@@ -1,6 +1,8 @@
 package io.leme.gateway.http.filter;
 
+import io.leme.gateway.codec.BodyFormat;
 import io.leme.gateway.codec.TreeCost;
+import io.leme.gateway.codec.patch.PatchType;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
@@ -8,6 +10,7 @@ import io.leme.gateway.http.request.RequestInfo;
 import io.leme.gateway.memory.RequestMemory;
 import io.leme.gateway.memory.Reservation;
 import io.leme.gateway.meta.status.ApiException;
+import java.util.Optional;
 
 /// Charges a request for its body and its response. What depends on stored objects is charged where
 /// they are read. Health checks are not charged, so that they answer under any load.
@@ -33,8 +36,25 @@ final class MemoryFilter implements Filter {
     /// The response of a write is part of its first charge: it must not be refused afterwards.
     private static Reply write(Exchange exchange, Handler next, Reservation memory) {
         byte[] body = exchange.request().body().get();
-        memory.charge(TreeCost.ofText(body.length) + TreeCost.ofJson(body));
+        boolean json = isJson(exchange.request().header("content-type"), body);
+        long cost = TreeCost.ofText(body.length) + (json ? TreeCost.ofRequestJson(body) : 0);
+        // About half is for the result, which an update is charged for with the stored object too.
+        long result = exchange.request().method().equals("POST") ? 0 : cost / 2;
+        memory.charge(cost - result);
+        memory.requireWorkspace(result);
         return RequestMemory.preemptibly(body.length, () -> next.handle(exchange));
+    }
+
+    /// The readers of YAML and protobuf charge for their trees themselves. YAML that begins like
+    /// JSON is read as JSON.
+    private static boolean isJson(String contentType, byte[] body) {
+        if (body.length == 0 || body[0] == '{') {
+            return true;
+        }
+        return BodyFormat.ofContentType(contentType)
+                .map(format -> format == BodyFormat.JSON)
+                .orElseGet(() ->
+                        !PatchType.ofContentType(contentType).equals(Optional.of(PatchType.APPLY)));
     }
 
     private static Reply charged(Reply reply, Reservation memory) {

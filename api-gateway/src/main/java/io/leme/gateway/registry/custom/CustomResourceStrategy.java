@@ -52,7 +52,7 @@ final class CustomResourceStrategy implements ResourceStrategy {
 
     @Override
     public void defaults(ObjectNode object) {
-        SchemaDefaults.apply(object, version.openApi());
+        SchemaDefaults.applyCharged(object, version.openApi());
     }
 
     @Override

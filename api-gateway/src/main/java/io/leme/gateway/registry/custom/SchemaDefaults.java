@@ -2,10 +2,13 @@ package io.leme.gateway.registry.custom;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.codec.syntax.TreeMeter;
+import io.leme.gateway.meta.status.ErrorLimits;
 import io.leme.gateway.meta.status.FieldError;
-import java.util.ArrayList;
+import io.leme.gateway.meta.status.FieldErrors;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /// Applies the `default`s of an OpenAPI schema to missing fields.
 public final class SchemaDefaults {
@@ -15,7 +18,10 @@ public final class SchemaDefaults {
     ///
     /// @param path of the schema
     public static List<FieldError> problems(String path, JsonNode schema) {
-        List<FieldError> errors = new ArrayList<>();
+        return FieldErrors.collect(errors -> check(path, schema, errors));
+    }
+
+    private static void check(String path, JsonNode schema, List<FieldError> errors) {
         JsonNode byDefault = schema.path("default");
         if (!byDefault.isMissingNode()) {
             for (FieldError wrong : SchemaValidation.check(byDefault, null, schema)) {
@@ -25,37 +31,45 @@ public final class SchemaDefaults {
         }
         for (Map.Entry<String, JsonNode> property : schema.path("properties").properties()) {
             String place = path + ".properties[" + property.getKey() + "]";
-            errors.addAll(problems(place, property.getValue()));
+            check(ErrorLimits.path(place), property.getValue(), errors);
         }
         for (String inner : List.of("additionalProperties", "items")) {
             if (schema.path(inner).isObject()) {
-                errors.addAll(problems(path + "." + inner, schema.path(inner)));
+                check(path + "." + inner, schema.path(inner), errors);
             }
         }
-        return errors;
     }
 
     /// @param value modified in place
     /// @return whether any default was applied
     static boolean apply(JsonNode value, JsonNode schema) {
+        return apply(value, schema, JsonNode::deepCopy);
+    }
+
+    /// Charges the request for the defaults, because a list repeats them for each of its elements.
+    static void applyCharged(JsonNode value, JsonNode schema) {
+        apply(value, schema, new TreeMeter()::copy);
+    }
+
+    private static boolean apply(JsonNode value, JsonNode schema, UnaryOperator<JsonNode> copy) {
         boolean filled = false;
         if (value instanceof ObjectNode object) {
             for (Map.Entry<String, JsonNode> property : schema.path("properties").properties()) {
                 JsonNode present = object.path(property.getKey());
                 JsonNode byDefault = property.getValue().path("default");
                 if (isMissing(present, property.getValue()) && !byDefault.isMissingNode()) {
-                    object.set(property.getKey(), byDefault.deepCopy());
+                    object.set(property.getKey(), copy.apply(byDefault));
                     filled = true;
                 }
-                filled |= apply(object.path(property.getKey()), property.getValue());
+                filled |= apply(object.path(property.getKey()), property.getValue(), copy);
             }
             JsonNode others = schema.path("additionalProperties");
             if (others.isObject()) {
-                filled |= replaceNulls(object, others);
-                filled |= applyToEach(object, others);
+                filled |= replaceNulls(object, others, copy);
+                filled |= applyToEach(object, others, copy);
             }
         } else if (value.isArray()) {
-            filled = applyToEach(value, schema.path("items"));
+            filled = applyToEach(value, schema.path("items"), copy);
         }
         return filled;
     }
@@ -67,21 +81,23 @@ public final class SchemaDefaults {
     }
 
     /// The default of a map's values replaces nulls only.
-    private static boolean replaceNulls(ObjectNode map, JsonNode schema) {
+    private static boolean replaceNulls(
+            ObjectNode map, JsonNode schema, UnaryOperator<JsonNode> copy) {
         boolean replaced = false;
         for (Map.Entry<String, JsonNode> each : map.properties()) {
             if (isMissing(each.getValue(), schema) && schema.has("default")) {
-                each.setValue(schema.get("default").deepCopy());
+                each.setValue(copy.apply(schema.get("default")));
                 replaced = true;
             }
         }
         return replaced;
     }
 
-    private static boolean applyToEach(JsonNode values, JsonNode schema) {
+    private static boolean applyToEach(
+            JsonNode values, JsonNode schema, UnaryOperator<JsonNode> copy) {
         boolean filled = false;
         for (JsonNode each : values) {
-            filled |= apply(each, schema);
+            filled |= apply(each, schema, copy);
         }
         return filled;
     }

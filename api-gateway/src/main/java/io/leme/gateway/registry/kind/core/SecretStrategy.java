@@ -4,10 +4,13 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.codec.TreeCost;
 import io.leme.gateway.codec.syntax.JsonSyntax;
+import io.leme.gateway.codec.syntax.TreeMeter;
 import io.leme.gateway.meta.GroupVersion;
 import io.leme.gateway.meta.ObjectMeta;
 import io.leme.gateway.meta.status.FieldError;
+import io.leme.gateway.meta.status.FieldErrors;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.ResourceDefinitionBuilder;
 import io.leme.gateway.registry.ResourceStrategy;
@@ -63,13 +66,13 @@ public final class SecretStrategy implements ResourceStrategy {
 
     @Override
     public List<FieldError> validate(ObjectNode object) {
-        List<FieldError> errors = new ArrayList<>();
-        DataRules.checkKeys(object, "data", errors);
-        if (DataRules.decodedBytes(object.path("data")) > DataRules.MAX_BYTES) {
-            errors.add(FieldError.tooLong("data", DataRules.MAX_BYTES));
-        }
-        checkType(object, errors);
-        return errors;
+        return FieldErrors.collect(errors -> {
+            DataRules.checkKeys(object, "data", errors);
+            if (DataRules.decodedBytes(object.path("data")) > DataRules.MAX_BYTES) {
+                errors.add(FieldError.tooLong("data", DataRules.MAX_BYTES));
+            }
+            checkType(object, errors);
+        });
     }
 
     @Override
@@ -116,6 +119,7 @@ public final class SecretStrategy implements ResourceStrategy {
     private static void requireJson(JsonNode data, String key, List<FieldError> errors) {
         requireKey(data, key, errors);
         byte[] text = Base64.getMimeDecoder().decode(data.path(key).asText(""));
+        new TreeMeter().add(TreeCost.ofJson(text));
         try {
             JSON.readTree(text);
         } catch (IOException unreadable) {
