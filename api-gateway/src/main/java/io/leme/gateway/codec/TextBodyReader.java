@@ -1,10 +1,9 @@
 package io.leme.gateway.codec;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.codec.syntax.JsonParsers;
 import io.leme.gateway.codec.syntax.JsonSyntax;
 import io.leme.gateway.codec.syntax.TreeReader;
 import io.leme.gateway.codec.syntax.YamlReader;
@@ -16,17 +15,7 @@ import java.util.Set;
 
 /// Reads bodies in JSON and YAML into trees, and refuses those that can't be read.
 final class TextBodyReader {
-    /// Field names have no length limit of their own, because errors have to quote them. They are
-    /// not interned, because clients could send ever new ones.
-    private final JsonFactory json =
-            JsonFactory.builder()
-                    .recyclerPool(JsonText.BUFFERS)
-                    .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
-                    .streamReadConstraints(
-                            StreamReadConstraints.builder()
-                                    .maxNameLength(Integer.MAX_VALUE)
-                                    .build())
-                    .build();
+    private final JsonParsers parsers = new JsonParsers();
 
     TreeReader.Read readTree(BodyFormat format, byte[] body, GroupVersionKind expected) {
         try {
@@ -54,7 +43,7 @@ final class TextBodyReader {
     }
 
     private TreeReader.Read readJson(byte[] body, Set<String> unknown) throws IOException {
-        try (JsonParser parser = json.createParser(body)) {
+        try (JsonParser parser = parsers.of(body)) {
             return TreeReader.read(parser, unknown);
         }
     }

@@ -1,7 +1,6 @@
 package io.leme.gateway.codec.patch;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -9,6 +8,7 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.schema.ObjectSchema;
 import io.leme.gateway.codec.schema.SchemaCatalog;
+import io.leme.gateway.codec.syntax.JsonParsers;
 import io.leme.gateway.codec.syntax.JsonSyntax;
 import io.leme.gateway.meta.GroupVersionKind;
 import io.leme.gateway.meta.status.ApiErrors;
@@ -17,16 +17,9 @@ import java.io.IOException;
 
 /// Parses patches from request bodies.
 public final class PatchReader {
+    private static final JsonParsers PARSERS = new JsonParsers(JsonPatch.MAX_DEPTH);
     private static final JsonMapper MAPPER =
-            JsonMapper.builder(
-                            JsonFactory.builder()
-                                    .streamReadConstraints(
-                                            StreamReadConstraints.builder()
-                                                    .maxNestingDepth(JsonPatch.MAX_DEPTH)
-                                                    .build())
-                                    .build())
-                    .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                    .build();
+            JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
 
     /// Begins the errors of all patches but strategic ones.
     static final String UNREADABLE = "error decoding patch: ";
@@ -74,8 +67,8 @@ public final class PatchReader {
     }
 
     private static JsonNode parse(byte[] body, String prefix) {
-        try {
-            return MAPPER.readValue(body, JsonNode.class);
+        try (JsonParser parser = PARSERS.of(body)) {
+            return MAPPER.readValue(parser, JsonNode.class);
         } catch (IOException broken) {
             throw ApiErrors.badRequest(prefix + JsonSyntax.problem(body, broken));
         }
