@@ -2,8 +2,11 @@ package io.leme.gateway.admission.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.codec.JsonEquality;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// A toleration of a pod.
@@ -16,6 +19,9 @@ public record Toleration(
         String key, String operator, String value, String effect, @Nullable Long seconds) {
     private static final String FIELD = "tolerations";
     private static final String EXISTS = "Exists";
+
+    /// Each is compared with all others. Longer lists keep covered ones, which have no effect.
+    private static final int MAX_COMPARED = 256;
 
     static Toleration of(JsonNode json) {
         JsonNode seconds = json.path("tolerationSeconds");
@@ -32,6 +38,12 @@ public record Toleration(
         List<JsonNode> all = new ArrayList<>();
         spec.path(FIELD).forEach(all::add);
         all.addAll(added);
+        if (all.size() > MAX_COMPARED) {
+            Set<String> seen = new HashSet<>();
+            all.removeIf(each -> !seen.add(JsonEquality.key(each)));
+            spec.putArray(FIELD).addAll(all);
+            return;
+        }
         List<JsonNode> kept = new ArrayList<>();
         for (int i = 0; i < all.size(); i++) {
             Toleration toleration = of(all.get(i));

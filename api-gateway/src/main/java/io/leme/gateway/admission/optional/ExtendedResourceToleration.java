@@ -5,6 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.plugin.PodAdmission;
+import io.leme.gateway.codec.JsonEquality;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.TreeSet;
 
 /// Lets pods that request an extended resource run on nodes that have a taint with the name of that
@@ -25,6 +28,8 @@ public final class ExtendedResourceToleration implements AdmissionPlugin {
                                 .fieldNames()
                                 .forEachRemaining(resources::add));
         resources.removeIf(name -> !isExtended(name));
+        Set<String> present = new HashSet<>();
+        spec.path("tolerations").forEach(each -> present.add(JsonEquality.key(each)));
         for (String resource : resources) {
             ObjectNode toleration =
                     JsonNodeFactory.instance
@@ -32,7 +37,7 @@ public final class ExtendedResourceToleration implements AdmissionPlugin {
                             .put("key", resource)
                             .put("operator", "Exists")
                             .put("effect", "NoSchedule");
-            if (spec.path("tolerations").valueStream().noneMatch(toleration::equals)) {
+            if (!present.contains(JsonEquality.key(toleration))) {
                 spec.withArrayProperty("tolerations").add(toleration);
             }
         }

@@ -68,17 +68,19 @@ public final class PodUsage {
         Map<String, BigDecimal> running = new TreeMap<>();
         Map<String, BigDecimal> preparing = new TreeMap<>();
         for (JsonNode container : spec.path("initContainers")) {
-            Map<String, BigDecimal> asked = asked(container, field);
-            if (container.path("restartPolicy").asText("").equals("Always")) {
-                running = ResourceAmounts.merged(running, asked, BigDecimal::add);
-                asked = running;
-            } else {
-                asked = ResourceAmounts.merged(running, asked, BigDecimal::add);
-            }
-            preparing = ResourceAmounts.merged(preparing, asked, BigDecimal::max);
+            boolean sidecar = container.path("restartPolicy").asText("").equals("Always");
+            asked(container, field)
+                    .forEach((name, amount) -> {
+                        BigDecimal sum = running.getOrDefault(name, BigDecimal.ZERO).add(amount);
+                        preparing.merge(name, sum, BigDecimal::max);
+                        if (sidecar) {
+                            running.put(name, sum);
+                        }
+                    });
         }
         for (JsonNode container : spec.path("containers")) {
-            running = ResourceAmounts.merged(running, asked(container, field), BigDecimal::add);
+            asked(container, field)
+                    .forEach((name, amount) -> running.merge(name, amount, BigDecimal::add));
         }
         return ResourceAmounts.merged(running, preparing, BigDecimal::max);
     }

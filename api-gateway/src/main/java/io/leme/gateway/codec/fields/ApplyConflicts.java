@@ -1,6 +1,7 @@
 package io.leme.gateway.codec.fields;
 
 import io.leme.gateway.meta.status.ApiErrors;
+import io.leme.gateway.meta.status.ErrorLimits;
 import io.leme.gateway.meta.status.StatusCause;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,10 +12,12 @@ import java.util.TreeMap;
 final class ApplyConflicts {
     private final Map<String, List<String>> pathsByManager = new TreeMap<>();
     private final List<StatusCause> causes = new ArrayList<>();
+    private int count;
 
     void add(ManagedFieldsEntry owner, FieldSet fields) {
-        String manager = owner.describe();
-        for (String path : fields.paths()) {
+        String manager = ErrorLimits.path(owner.describe());
+        count += fields.size();
+        for (String path : fields.paths(ErrorLimits.MAX_PROBLEMS - causes.size())) {
             pathsByManager.computeIfAbsent(manager, _ -> new ArrayList<>()).add(path);
             causes.add(new StatusCause("FieldManagerConflict", "conflict with " + manager, path));
         }
@@ -23,7 +26,7 @@ final class ApplyConflicts {
     /// @throws io.leme.gateway.meta.status.ApiException Conflict
     void requireNone() {
         if (!causes.isEmpty()) {
-            throw ApiErrors.applyConflict(message(pathsByManager, causes.size()), causes);
+            throw ApiErrors.applyConflict(message(pathsByManager, count), causes);
         }
     }
 

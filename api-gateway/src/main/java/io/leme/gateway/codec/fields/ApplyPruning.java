@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /// Removes the fields that a manager applied before and that have no owner any more.
 ///
@@ -20,7 +21,10 @@ record ApplyPruning(KindVersions versions, String apiVersion) {
             ObjectNode merged, ManagedFieldsEntry last, List<ManagedFieldsEntry> managers) {
         String version = last.apiVersion();
         Map<String, FieldSet> owned = new TreeMap<>();
-        managers.forEach(each -> owned.merge(each.apiVersion(), each.fields(), FieldSet::union));
+        managers.stream()
+                .collect(Collectors.groupingBy(ManagedFieldsEntry::apiVersion))
+                .forEach(
+                        (each, entries) -> owned.put(each, ManagedFieldsEntries.fieldsOf(entries)));
         // The metadata also holds fields without an owner.
         FieldSet kept =
                 FieldSet.of(List.of("metadata")).union(owned.getOrDefault(version, new FieldSet()));

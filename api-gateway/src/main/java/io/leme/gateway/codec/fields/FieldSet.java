@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 final class FieldSet {
     private static final String SELF = ".";
 
+    /// Most nodes of the JSON form are empty, so they share one that can't be changed.
+    private static final JsonNode LEAF = new ObjectNode(JsonNodeFactory.instance, Map.of());
+
     /// The JSON of a parsed set; null for others.
     private final @Nullable JsonNode json;
 
@@ -99,6 +102,9 @@ final class FieldSet {
         if (json != null) {
             return json;
         }
+        if (children == null) {
+            return LEAF;
+        }
         ObjectNode written = JsonNodeFactory.instance.objectNode();
         if (member && hasPathsBelow()) {
             written.putObject(SELF);
@@ -162,6 +168,15 @@ final class FieldSet {
         return new FieldSet(member || other.member, all);
     }
 
+    /// Unites the sets in halves, because one after the other would copy the result for each.
+    static FieldSet unionOf(List<FieldSet> sets) {
+        if (sets.size() <= 1) {
+            return sets.isEmpty() ? new FieldSet() : sets.getFirst();
+        }
+        int half = sets.size() / 2;
+        return unionOf(sets.subList(0, half)).union(unionOf(sets.subList(half, sets.size())));
+    }
+
     /// Whether every member of the other set is one of this set.
     private boolean includes(FieldSet other) {
         if (other.member && !member) {
@@ -195,6 +210,9 @@ final class FieldSet {
         if (member && other.member) {
             return true;
         }
+        if (!other.children().isEmpty() && children().size() < other.children().size()) {
+            return other.intersects(this);
+        }
         for (Map.Entry<String, FieldSet> each : other.children().entrySet()) {
             FieldSet own = find(each.getKey());
             if (own != null && own.intersects(each.getValue())) {
@@ -212,6 +230,9 @@ final class FieldSet {
 
     /// The members of both sets.
     FieldSet intersection(FieldSet other) {
+        if (other.children().size() < children().size()) {
+            return other.intersection(this);
+        }
         Map<String, FieldSet> both = new TreeMap<>();
         children()
                 .forEach((element, child) -> {
@@ -243,24 +264,36 @@ final class FieldSet {
         return new FieldSet(false, found);
     }
 
-    /// The members as people read them: `.spec.containers[name="x"].image`.
-    List<String> paths() {
+    /// The number of members below this node.
+    int size() {
+        int size = 0;
+        for (FieldSet child : children().values()) {
+            size += child.size() + (child.member ? 1 : 0);
+        }
+        return size;
+    }
+
+    /// The first members as people read them: `.spec.containers[name="x"].image`.
+    List<String> paths(int most) {
         List<String> paths = new ArrayList<>();
-        collect("", paths);
+        collect("", paths, most);
         return paths;
     }
 
     /// The members of a node come before those below it, as in Kubernetes.
-    private void collect(String path, List<String> paths) {
+    private void collect(String path, List<String> paths, int most) {
         children()
                 .forEach((element, child) -> {
-                    if (child.member) {
-                        paths.add(path + PathElement.describe(element));
+                    if (child.member && paths.size() < most) {
+                        paths.add(PathElement.below(path, element));
                     }
                 });
         children()
-                .forEach((element, child) ->
-                        child.collect(path + PathElement.describe(element), paths));
+                .forEach((element, child) -> {
+                    if (paths.size() < most) {
+                        child.collect(PathElement.below(path, element), paths, most);
+                    }
+                });
     }
 
     @Override

@@ -175,13 +175,16 @@ public record ManagedFields(ObjectSchema schema, String apiVersion, KindVersions
             ObjectNode live,
             Writer writer) {
         ApplyConflicts conflicts = new ApplyConflicts();
+        FieldSet unchanged = null;
         for (ManagedFieldsEntry other : others) {
             FieldSet fields = changes.in(other.apiVersion()).changed().intersection(other.fields());
             if (!fields.isEmpty() && writer.manager().equals(LastAppliedAnnotation.MANAGER)) {
-                fields =
-                        fields.minus(
-                                LastAppliedAnnotation.unchangedFields(
-                                        live, apiVersion, TypeRef.of(schema)));
+                if (unchanged == null) {
+                    unchanged =
+                            LastAppliedAnnotation.unchangedFields(
+                                    live, apiVersion, TypeRef.of(schema));
+                }
+                fields = fields.minus(unchanged);
             }
             conflicts.add(other, fields);
         }

@@ -84,22 +84,32 @@ final class ManagedFieldsEntries {
                         .toList();
         managers.removeIf(each -> !each.applies());
         int surplus = updaters.size() - MAX_UPDATE_ENTRIES;
-        Map<String, ManagedFieldsEntry> oldest = new HashMap<>();
+        Map<String, List<ManagedFieldsEntry>> oldest = new HashMap<>();
         for (ManagedFieldsEntry each : updaters) {
-            String version = each.apiVersion();
-            ManagedFieldsEntry older = oldest.get(version);
-            if (older == null) {
-                oldest.put(version, each);
+            List<ManagedFieldsEntry> older =
+                    oldest.computeIfAbsent(each.apiVersion(), _ -> new ArrayList<>());
+            if (older.isEmpty()) {
+                older.add(each);
             } else if (surplus > 0) {
-                FieldSet both = older.fields().union(each.fields());
-                oldest.put(
-                        version,
-                        new ManagedFieldsEntry(ANCIENT, false, version, each.time(), "", both));
+                older.add(each);
                 surplus--;
             } else {
                 managers.add(each);
             }
         }
-        managers.addAll(oldest.values());
+        oldest.values().forEach(entries -> managers.add(merged(entries)));
+    }
+
+    private static ManagedFieldsEntry merged(List<ManagedFieldsEntry> entries) {
+        ManagedFieldsEntry last = entries.getLast();
+        return entries.size() == 1
+                ? last
+                : new ManagedFieldsEntry(
+                        ANCIENT, false, last.apiVersion(), last.time(), "", fieldsOf(entries));
+    }
+
+    /// The fields that any of these entries of one version owns.
+    static FieldSet fieldsOf(List<ManagedFieldsEntry> entries) {
+        return FieldSet.unionOf(entries.stream().map(ManagedFieldsEntry::fields).toList());
     }
 }

@@ -3,6 +3,7 @@ package io.leme.gateway.codec.fields;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.meta.status.ErrorLimits;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -66,5 +67,10 @@ final class PathElement {
         }
         String pairs = rest.substring(1, rest.length() - 1);
         return "[" + pairs.replaceAll("\"([^\"]*)\":", "$1=") + "]";
+    }
+
+    /// A path in readable form with one more element.
+    static String below(String path, String element) {
+        return ErrorLimits.path(path + describe(element));
     }
 }

@@ -3,6 +3,7 @@ package io.leme.gateway.codec.fields;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,9 +31,10 @@ final class TrackedFields {
     ///
     /// @param ignored top-level fields to leave out
     static ObjectNode of(ObjectNode object, List<String> ignored) {
+        Set<String> left = new HashSet<>(ignored);
         ObjectNode tracked = JsonNodeFactory.instance.objectNode();
         for (Map.Entry<String, JsonNode> each : object.properties()) {
-            if (!TYPE.contains(each.getKey()) && !ignored.contains(each.getKey())) {
+            if (!TYPE.contains(each.getKey()) && !left.contains(each.getKey())) {
                 tracked.set(each.getKey(), each.getValue());
             }
         }

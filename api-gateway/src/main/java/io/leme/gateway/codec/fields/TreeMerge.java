@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.meta.status.ErrorLimits;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -17,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Compares and merges object trees by the ownership granularity of their fields.
 final class TreeMerge {
-    private static final int MAX_PROBLEMS = 100;
 
     private TreeMerge() {}
 
@@ -125,13 +125,13 @@ final class TreeMerge {
         Set<String> seen = new HashSet<>();
         for (Map.Entry<String, JsonNode> element : shape.entries(tree)) {
             String description = PathElement.describe(element.getKey());
-            if (!seen.add(element.getKey()) && problems.size() < MAX_PROBLEMS) {
+            if (!seen.add(element.getKey()) && problems.size() < ErrorLimits.MAX_PROBLEMS) {
                 problems.add(path + ": duplicate entries for key " + description);
             }
             findDuplicates(
                     element.getValue(),
                     shape.child(element.getKey()),
-                    path + description,
+                    ErrorLimits.path(path + description),
                     problems);
         }
     }

@@ -4,9 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.codec.JsonEquality;
 import io.leme.gateway.meta.status.ApiErrors;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,10 +72,13 @@ final class ElementOrder {
         if (before == null) {
             return order;
         }
-        ArrayNode after = JsonNodeFactory.instance.arrayNode().addAll(merged);
-        before.valueStream().filter(each -> index(after, each, key) >= 0).forEach(order::add);
+        Map<String, Integer> after = positions(merged, key);
+        Map<String, Integer> earlier = positions(before, key);
+        before.valueStream()
+                .filter(each -> after.containsKey(identity(each, key)))
+                .forEach(order::add);
         merged.stream()
-                .filter(each -> index(before, each, key) < 0)
+                .filter(each -> !earlier.containsKey(identity(each, key)))
                 .limit(before.size() - order.size())
                 .forEach(order::add);
         return order;
@@ -81,18 +86,10 @@ final class ElementOrder {
 
     /// Merges lists of scalar values without duplicates.
     static ArrayNode mergePlainValues(ArrayNode list, ArrayNode change) {
-        List<JsonNode> merged = new ArrayList<>();
-        list.forEach(value -> {
-            if (!merged.contains(value)) {
-                merged.add(value);
-            }
-        });
-        change.forEach(value -> {
-            if (!merged.contains(value)) {
-                merged.add(value);
-            }
-        });
-        return ordered(merged, change, list, "");
+        Map<String, JsonNode> merged = new LinkedHashMap<>();
+        list.forEach(value -> merged.putIfAbsent(JsonEquality.key(value), value));
+        change.forEach(value -> merged.putIfAbsent(JsonEquality.key(value), value));
+        return ordered(List.copyOf(merged.values()), change, list, "");
     }
 
     /// @param merged all elements
@@ -100,42 +97,50 @@ final class ElementOrder {
     /// @param serverOrder elements before the patch, in their order
     static ArrayNode ordered(
             List<JsonNode> merged, ArrayNode patchOrder, ArrayNode serverOrder, String key) {
-        List<JsonNode> named = new ArrayList<>();
-        List<JsonNode> others = new ArrayList<>();
+        Map<String, Integer> inPatch = positions(patchOrder, key);
+        Map<String, Integer> onServer = positions(serverOrder, key);
+        List<Ranked> named = new ArrayList<>();
+        List<Ranked> others = new ArrayList<>();
         for (JsonNode element : merged) {
-            (index(patchOrder, element, key) >= 0 ? named : others).add(element);
+            String identity = identity(element, key);
+            var ranked =
+                    new Ranked(
+                            element,
+                            inPatch.getOrDefault(identity, -1),
+                            onServer.getOrDefault(identity, -1));
+            (ranked.inPatch() >= 0 ? named : others).add(ranked);
         }
-        named.sort(Comparator.comparingInt(element -> index(patchOrder, element, key)));
-
+        named.sort(Comparator.comparingInt(Ranked::inPatch));
         ArrayNode result = JsonNodeFactory.instance.arrayNode();
         int next = 0;
-        for (JsonNode element : named) {
-            while (next < others.size() && before(others.get(next), element, serverOrder, key)) {
-                result.add(others.get(next++));
+        for (Ranked each : named) {
+            while (next < others.size() && others.get(next).wasBefore(each)) {
+                result.add(others.get(next++).element());
             }
-            result.add(element);
+            result.add(each.element());
         }
-        others.subList(next, others.size()).forEach(result::add);
+        others.subList(next, others.size()).forEach(each -> result.add(each.element()));
         return result;
     }
 
-    private static boolean before(JsonNode left, JsonNode right, ArrayNode order, String key) {
-        int leftIndex = index(order, left, key);
-        int rightIndex = index(order, right, key);
-        return leftIndex >= 0 && rightIndex >= 0 && leftIndex < rightIndex;
-    }
-
-    private static int index(ArrayNode order, JsonNode element, String key) {
-        JsonNode wanted = identity(element, key);
-        for (int i = 0; i < order.size(); i++) {
-            if (identity(order.get(i), key).equals(wanted)) {
-                return i;
-            }
+    /// An element with its positions in both orders; -1 where it is absent.
+    private record Ranked(JsonNode element, int inPatch, int onServer) {
+        boolean wasBefore(Ranked other) {
+            return onServer >= 0 && onServer < other.onServer;
         }
-        return -1;
     }
 
-    private static JsonNode identity(JsonNode element, String key) {
-        return key.isEmpty() ? element : element.path(key);
+    /// The first position of each identity.
+    static Map<String, Integer> positions(Iterable<JsonNode> elements, String key) {
+        Map<String, Integer> positions = new HashMap<>();
+        int position = 0;
+        for (JsonNode each : elements) {
+            positions.putIfAbsent(identity(each, key), position++);
+        }
+        return positions;
+    }
+
+    static String identity(JsonNode element, String key) {
+        return JsonEquality.key(key.isEmpty() ? element : element.path(key));
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.codec.JsonEquality;
 import io.leme.gateway.codec.schema.FieldSchema;
 import io.leme.gateway.codec.schema.FieldSchema.MergeRule;
 import io.leme.gateway.codec.schema.FieldType;
@@ -137,11 +138,11 @@ record StrategicMergePatch(ObjectNode patch, ObjectSchema schema) implements Obj
         for (Map.Entry<String, ArrayNode> entry :
                 ElementOrder.takeOrders(change, DELETE_FROM_LIST).entrySet()) {
             if (target.get(entry.getKey()) instanceof ArrayNode list) {
-                Set<JsonNode> gone = new LinkedHashSet<>();
-                entry.getValue().forEach(gone::add);
+                Set<String> gone = new LinkedHashSet<>();
+                entry.getValue().forEach(value -> gone.add(JsonEquality.key(value)));
                 ArrayNode left = JsonNodeFactory.instance.arrayNode();
                 list.forEach(value -> {
-                    if (!gone.contains(value)) {
+                    if (!gone.contains(JsonEquality.key(value))) {
                         left.add(value);
                     }
                 });

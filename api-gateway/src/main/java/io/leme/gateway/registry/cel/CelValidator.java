@@ -2,7 +2,10 @@ package io.leme.gateway.registry.cel;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.codec.JsonEquality;
+import io.leme.gateway.meta.status.ErrorLimits;
 import io.leme.gateway.meta.status.FieldError;
+import io.leme.gateway.meta.status.FieldErrors;
 import io.leme.gateway.registry.cel.ExpressionCompiler.UnusableExpressionException;
 import io.leme.gateway.registry.cel.schema.RuleSchema;
 import java.util.ArrayList;
@@ -11,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Evaluates the validation rules of one version of a custom kind.
@@ -71,17 +75,18 @@ public final class CelValidator {
     /// @param nanoClock limits the evaluation time
     public List<FieldError> check(
             ObjectNode object, @Nullable ObjectNode old, LongSupplier nanoClock) {
-        Run run = new Run(new RuntimeCostBudget(nanoClock), new ArrayList<>());
-        run.check("", root, object, old);
-        if (run.budget.isExceeded()) {
-            run.errors.add(
+        var budget = new RuntimeCostBudget(nanoClock);
+        List<FieldError> errors =
+                FieldErrors.collect(found -> new Run(budget, found).check("", root, object, old));
+        if (budget.isExceeded()) {
+            errors.add(
                     FieldError.invalid(
                             "<nil>",
                             "",
                             "validation failed due to running out of cost budget, no further"
                                     + " validation rules will be run"));
         }
-        return run.errors;
+        return errors;
     }
 
     /// The validation of one object.
@@ -119,7 +124,11 @@ public final class CelValidator {
         private void values(String path, SchemaNode inner, JsonNode map, @Nullable JsonNode old) {
             for (Map.Entry<String, JsonNode> each : map.properties()) {
                 String name = each.getKey();
-                check(RulePath.key(path, name), inner, each.getValue(), at(old, name));
+                check(
+                        ErrorLimits.path(RulePath.key(path, name)),
+                        inner,
+                        each.getValue(),
+                        at(old, name));
             }
         }
 
@@ -130,7 +139,7 @@ public final class CelValidator {
                 JsonNode value,
                 @Nullable JsonNode old) {
             List<String> keys = list.schema().mapKeys();
-            Map<List<JsonNode>, JsonNode> before = new LinkedHashMap<>();
+            Map<String, JsonNode> before = new LinkedHashMap<>();
             if (old != null && !keys.isEmpty()) {
                 old.forEach(each -> before.put(key(each, keys), each));
             }
@@ -140,8 +149,11 @@ public final class CelValidator {
             }
         }
 
-        private static List<JsonNode> key(JsonNode element, List<String> names) {
-            return names.stream().map(element::path).toList();
+        private static String key(JsonNode element, List<String> names) {
+            return names.stream()
+                    .map(element::path)
+                    .map(JsonEquality::key)
+                    .collect(Collectors.joining());
         }
 
         private static @Nullable JsonNode at(@Nullable JsonNode old, String name) {

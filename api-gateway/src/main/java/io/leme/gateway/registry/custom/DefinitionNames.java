@@ -9,8 +9,10 @@ import io.leme.gateway.meta.ObjectMeta;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Decides which names definitions get, as the naming controller of kube-apiserver does: within a
@@ -103,7 +105,7 @@ public final class DefinitionNames {
         String own = ObjectMeta.of(definition).name();
         var naming = CustomResourceDefinitionCondition.NAMES_ACCEPTED;
         for (String field : FIELDS) {
-            List<Name> held = names(definition, accepted, field);
+            Set<Name> held = new HashSet<>(names(definition, accepted, field));
             List<String> taken =
                     names(definition, wanted, field).stream()
                             .filter(name ->

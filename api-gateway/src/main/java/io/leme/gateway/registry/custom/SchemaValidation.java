@@ -3,10 +3,11 @@ package io.leme.gateway.registry.custom;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
+import io.leme.gateway.codec.JsonEquality;
 import io.leme.gateway.meta.format.StringFormat;
+import io.leme.gateway.meta.status.ErrorLimits;
 import io.leme.gateway.meta.status.FieldError;
+import io.leme.gateway.meta.status.FieldErrors;
 import io.leme.gateway.meta.status.GoText;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,15 +23,18 @@ import org.jspecify.annotations.Nullable;
 final class SchemaValidation {
     private static final String MAP_KEYS = "x-kubernetes-list-map-keys";
 
-    private final List<FieldError> errors = new ArrayList<>();
+    private final List<FieldError> errors;
+    private final SchemaLookups lookups;
 
-    private SchemaValidation() {}
+    private SchemaValidation(List<FieldError> errors, SchemaLookups lookups) {
+        this.errors = errors;
+        this.lookups = lookups;
+    }
 
     /// @param old the previous object; null on create
     static List<FieldError> check(JsonNode object, @Nullable JsonNode old, JsonNode schema) {
-        SchemaValidation validation = new SchemaValidation();
-        validation.value("", object, old, schema);
-        return validation.errors;
+        return FieldErrors.collect(errors ->
+                new SchemaValidation(errors, new SchemaLookups()).value("", object, old, schema));
     }
 
     private void value(String path, JsonNode value, @Nullable JsonNode old, JsonNode schema) {
@@ -87,17 +91,10 @@ final class SchemaValidation {
 
     private void allowed(String path, JsonNode value, JsonNode schema) {
         JsonNode values = schema.path("enum");
-        if (values.isEmpty()) {
-            return;
+        if (!values.isEmpty() && !lookups.contains(values, value)) {
+            List<String> texts = values.valueStream().map(JsonNode::asText).toList();
+            errors.add(FieldError.notSupported(path, shown(value), texts));
         }
-        List<String> texts = new ArrayList<>();
-        for (JsonNode each : values) {
-            if (each.equals(value)) {
-                return;
-            }
-            texts.add(each.asText());
-        }
-        errors.add(FieldError.notSupported(path, shown(value), texts));
     }
 
     private void object(String path, JsonNode value, @Nullable JsonNode old, JsonNode schema) {
@@ -134,28 +131,26 @@ final class SchemaValidation {
         if (most.isNumber() && value.size() > most.asInt()) {
             errors.add(tooMany(path, value.size(), most.asInt()));
         }
-        Map<List<JsonNode>, JsonNode> before = byKey(old, schema);
+        Map<String, JsonNode> before = byKey(old, schema);
         for (int i = 0; i < value.size(); i++) {
             JsonNode element = value.get(i);
-            JsonNode known = before.get(key(element, schema));
+            JsonNode known = before.isEmpty() ? null : before.get(key(element, schema));
             value(path + "[" + i + "]", element, known, schema.path("items"));
         }
         unique(path, value, schema);
     }
 
     /// The elements of a list by their map keys; empty if the list has none.
-    private static Map<List<JsonNode>, JsonNode> byKey(@Nullable JsonNode list, JsonNode schema) {
-        Map<List<JsonNode>, JsonNode> elements = new HashMap<>();
+    private static Map<String, JsonNode> byKey(@Nullable JsonNode list, JsonNode schema) {
+        Map<String, JsonNode> elements = new HashMap<>();
         if (list != null && !schema.path(MAP_KEYS).isEmpty()) {
             list.forEach(each -> elements.put(key(each, schema), each));
         }
         return elements;
     }
 
-    private static List<JsonNode> key(JsonNode element, JsonNode schema) {
-        List<JsonNode> key = new ArrayList<>();
-        schema.path(MAP_KEYS).forEach(name -> key.add(element.path(name.asText(""))));
-        return key;
+    private static String key(JsonNode element, JsonNode schema) {
+        return JsonEquality.key(keyFields(element, schema));
     }
 
     /// Reports duplicate elements in lists of type `set` and `map`: the first repetition of each.
@@ -164,13 +159,11 @@ final class SchemaValidation {
         if (!kind.equals("set") && !kind.equals("map")) {
             return;
         }
-        Map<Object, Integer> seen = new HashMap<>();
+        Map<String, Integer> seen = new HashMap<>();
         for (int i = 0; i < list.size(); i++) {
-            Object key = kind.equals("set") ? list.get(i) : key(list.get(i), schema);
-            if (seen.merge(key, 1, Integer::sum) == 2) {
-                JsonNode repeated =
-                        kind.equals("set") ? list.get(i) : keyFields(list.get(i), schema);
-                errors.add(FieldError.duplicate(path + "[" + i + "]", shown(repeated)));
+            JsonNode key = kind.equals("set") ? list.get(i) : keyFields(list.get(i), schema);
+            if (seen.merge(JsonEquality.key(key), 1, Integer::sum) == 2) {
+                errors.add(FieldError.duplicate(path + "[" + i + "]", shown(key)));
             }
         }
     }
@@ -197,7 +190,7 @@ final class SchemaValidation {
             errors.add(FieldError.tooLong(path, most.asInt()));
         }
         String pattern = schema.path("pattern").asText("");
-        if (!pattern.isEmpty() && !matches(pattern, text)) {
+        if (!pattern.isEmpty() && !lookups.matches(pattern, text)) {
             invalid(path, text, "should match '" + pattern + "'");
         }
         String format = schema.path("format").asText("");
@@ -226,20 +219,30 @@ final class SchemaValidation {
             mismatch(path, "validate all the schemas (allOf)" + none);
         }
         JsonNode not = schema.path("not");
-        if (not.isObject() && check(value, null, not).isEmpty()) {
+        if (not.isObject() && separately(path, value, not).isEmpty()) {
             mismatch(path, "not validate the schema (not)");
         }
     }
 
     /// The errors of the value in each of several schemas.
-    private static List<List<FieldError>> each(String path, JsonNode value, JsonNode schemas) {
+    private List<List<FieldError>> each(String path, JsonNode value, JsonNode schemas) {
         List<List<FieldError>> results = new ArrayList<>();
+        int kept = 0;
         for (JsonNode schema : schemas) {
-            SchemaValidation validation = new SchemaValidation();
-            validation.value(path, value, null, schema);
-            results.add(validation.errors);
+            List<FieldError> found = separately(path, value, schema);
+            // Beyond the limit it only matters whether a schema fails.
+            results.add(
+                    kept > ErrorLimits.MAX_PROBLEMS && !found.isEmpty()
+                            ? List.of(found.getFirst())
+                            : found);
+            kept += found.size();
         }
         return results;
+    }
+
+    private List<FieldError> separately(String path, JsonNode value, JsonNode schema) {
+        return FieldErrors.collect(
+                found -> new SchemaValidation(found, lookups).value(path, value, null, schema));
     }
 
     private static long count(List<List<FieldError>> results) {
@@ -249,15 +252,6 @@ final class SchemaValidation {
     /// Kubernetes reports these errors without a field.
     private void mismatch(String path, String rule) {
         errors.add(FieldError.invalid("<nil>", "", GoText.quoted(path) + " must " + rule));
-    }
-
-    /// Invalid patterns match everything: they were refused when the definition was written.
-    private static boolean matches(String pattern, String text) {
-        try {
-            return Pattern.compile(pattern).matcher(text).find();
-        } catch (PatternSyntaxException otherDialect) {
-            return true;
-        }
     }
 
     private void invalid(String path, Object value, String problem) {
@@ -292,6 +286,6 @@ final class SchemaValidation {
     }
 
     private static String below(String path, String name) {
-        return path.isEmpty() ? name : path + "." + name;
+        return ErrorLimits.path(path.isEmpty() ? name : path + "." + name);
     }
 }

@@ -3,6 +3,7 @@ package io.leme.gateway.registry.generic;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.meta.ObjectMeta;
 import io.leme.gateway.meta.status.FieldError;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -32,14 +33,17 @@ final class FinalizerNames {
     static void check(
             String group, ObjectMeta meta, @Nullable ObjectNode current, List<FieldError> errors) {
         List<String> finalizers = meta.finalizers();
+        Set<String> stored =
+                current == null || finalizers.isEmpty()
+                        ? Set.of()
+                        : new HashSet<>(ObjectMeta.of(current).finalizers());
         for (int i = 0; i < finalizers.size(); i++) {
             String name = finalizers.get(i);
             boolean allowed =
                     name.contains("/")
                             || STANDARD.contains(name)
                             || !STRICT_GROUPS.contains(group)
-                            || (current != null
-                                    && ObjectMeta.of(current).finalizers().contains(name));
+                            || stored.contains(name);
             if (!allowed) {
                 errors.add(
                         FieldError.invalid(

@@ -3,9 +3,12 @@ package io.leme.gateway.registry.generic;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.codec.JsonEquality;
 import io.leme.gateway.meta.ObjectMeta;
 import io.leme.gateway.registry.RequestContext;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
 
 /// The `ownerReferences` of an object.
@@ -16,13 +19,14 @@ final class OwnerReferences {
 
     /// Removes duplicate references, and returns a warning to the client.
     static void deduplicate(ObjectNode object, RequestContext context) {
-        if (!(ObjectMeta.of(object).metadata().path(FIELD) instanceof ArrayNode all)) {
+        if (!(ObjectMeta.of(object).metadata().path(FIELD) instanceof ArrayNode all)
+                || all.size() < 2) {
             return;
         }
-        Set<JsonNode> distinct = new LinkedHashSet<>();
+        Map<String, JsonNode> distinct = new LinkedHashMap<>();
         Set<String> duplicates = new LinkedHashSet<>();
         for (JsonNode each : all) {
-            if (!distinct.add(each)) {
+            if (distinct.putIfAbsent(JsonEquality.key(each), each) != null) {
                 duplicates.add(each.path("uid").asText(""));
             }
         }
@@ -30,7 +34,7 @@ final class OwnerReferences {
             return;
         }
         all.removeAll();
-        distinct.forEach(all::add);
+        all.addAll(distinct.values());
         context.warnings()
                 .accept(
                         ".metadata.ownerReferences contains duplicate entries; API server dedups"

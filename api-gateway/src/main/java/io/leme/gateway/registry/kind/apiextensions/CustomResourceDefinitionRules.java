@@ -113,9 +113,12 @@ public record CustomResourceDefinitionRules(InstantSource clock) implements Kind
 
     /// The path of a schema in errors: a schema that all versions share belongs to the definition
     /// itself.
-    private static String schemaPath(JsonNode versions, int index) {
+    private static boolean haveSameSchema(JsonNode versions) {
         JsonNode first = versions.path(0).at(SCHEMA);
-        boolean shared = versions.valueStream().allMatch(each -> each.at(SCHEMA).equals(first));
+        return versions.valueStream().allMatch(each -> each.at(SCHEMA).equals(first));
+    }
+
+    private static String schemaPath(boolean shared, int index) {
         return shared
                 ? "spec.validation.openAPIV3Schema"
                 : "spec.versions[" + index + "].schema.openAPIV3Schema";
@@ -147,6 +150,7 @@ public record CustomResourceDefinitionRules(InstantSource clock) implements Kind
 
     private static void checkVersions(
             JsonNode versions, Set<JsonNode> accepted, List<FieldError> errors) {
+        boolean shared = haveSameSchema(versions);
         int stored = 0;
         for (int i = 0; i < versions.size(); i++) {
             JsonNode version = versions.get(i);
@@ -158,10 +162,9 @@ public record CustomResourceDefinitionRules(InstantSource clock) implements Kind
             } else {
                 if (!accepted.contains(schema)) {
                     StructuralSchemaValidation.check(
-                            new ValidatedField(schemaPath(versions, i), schema, errors));
-                    errors.addAll(SchemaDefaults.problems(schemaPath(versions, i), schema));
-                    errors.addAll(
-                            DefinitionRuleValidation.problems(schemaPath(versions, i), schema));
+                            new ValidatedField(schemaPath(shared, i), schema, errors));
+                    errors.addAll(SchemaDefaults.problems(schemaPath(shared, i), schema));
+                    errors.addAll(DefinitionRuleValidation.problems(schemaPath(shared, i), schema));
                 }
                 errors.addAll(
                         DefinitionRuleValidation.selectable(

@@ -2,7 +2,9 @@ package io.leme.gateway.registry.kind.apiextensions;
 
 import com.fasterxml.jackson.databind.node.NullNode;
 import io.leme.gateway.registry.kind.validation.ValidatedField;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /// Validates how a schema says that lists and maps are merged: `x-kubernetes-list-type` with its
 /// keys, and `x-kubernetes-map-type`.
@@ -87,11 +89,13 @@ final class MergeTypeValidation {
                             items.at("type").text(),
                             "must be object if parent array's x-kubernetes-list-type is map");
         } else {
-            keys.elements().forEach(key -> key(items, key));
+            Set<String> required = new HashSet<>();
+            items.at("required").elements().forEach(each -> required.add(each.text()));
+            keys.elements().forEach(key -> key(items, key, required.contains(key.text())));
         }
     }
 
-    private static void key(ValidatedField items, ValidatedField key) {
+    private static void key(ValidatedField items, ValidatedField key, boolean required) {
         ValidatedField property = items.at("properties").key(key.text());
         if (!property.isPresent()) {
             key.invalid("entries must all be names of item properties");
@@ -102,9 +106,7 @@ final class MergeTypeValidation {
                             "must be a scalar type if parent array's x-kubernetes-list-type is "
                                     + "map");
         }
-        boolean required =
-                items.at("required").elements().stream()
-                        .anyMatch(each -> each.text().equals(key.text()));
+
         if (property.isPresent() && !required && !property.at("default").isPresent()) {
             property.at("default")
                     .required(

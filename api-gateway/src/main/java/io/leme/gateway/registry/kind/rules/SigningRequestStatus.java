@@ -7,8 +7,10 @@ import io.leme.gateway.meta.GroupKind;
 import io.leme.gateway.registry.kind.validation.SubresourceWrites;
 import io.leme.gateway.registry.kind.validation.ValidatedField;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /// The status of a certificate signing request. Approval and denial are written through the
@@ -33,10 +35,11 @@ final class SigningRequestStatus {
         if (approval) {
             SubresourceWrites.copy(before, status, CERTIFICATE);
         }
+        Map<String, JsonNode> earlier = conditionsByType(before);
         for (JsonNode each : status.path(CONDITIONS)) {
             ObjectNode condition = (ObjectNode) each;
             String type = condition.path("type").asText("");
-            JsonNode old = condition(before, type);
+            JsonNode old = earlier.getOrDefault(type, MissingNode.getInstance());
             if (approval || !DECISIONS.contains(type)) {
                 fillTimes(condition, old, now);
             } else if (old instanceof ObjectNode decided) {
@@ -88,7 +91,7 @@ final class SigningRequestStatus {
             }
         }
         for (String type : FINAL) {
-            if (!types.contains(type) && condition(before, type).isObject()) {
+            if (!types.contains(type) && conditionsByType(before).containsKey(type)) {
                 conditions.forbidden("updates may not remove a condition of type \"" + type + "\"");
             }
         }
@@ -111,12 +114,10 @@ final class SigningRequestStatus {
         }
     }
 
-    private static JsonNode condition(JsonNode status, String type) {
-        for (JsonNode each : status.path(CONDITIONS)) {
-            if (each.path("type").asText("").equals(type)) {
-                return each;
-            }
-        }
-        return MissingNode.getInstance();
+    private static Map<String, JsonNode> conditionsByType(JsonNode status) {
+        Map<String, JsonNode> conditions = new HashMap<>();
+        status.path(CONDITIONS)
+                .forEach(each -> conditions.putIfAbsent(each.path("type").asText(""), each));
+        return conditions;
     }
 }

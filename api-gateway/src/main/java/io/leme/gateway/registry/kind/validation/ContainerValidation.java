@@ -35,7 +35,7 @@ record ContainerValidation(Map<String, String> volumes, long graceSeconds) {
         }
         for (ValidatedField container : spec.at("ephemeralContainers").elements()) {
             common(container);
-            ephemeralContainer(container, Set.copyOf(names));
+            ephemeralContainer(container, names);
             unique(container, names);
         }
     }

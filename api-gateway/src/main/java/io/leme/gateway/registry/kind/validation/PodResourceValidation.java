@@ -72,11 +72,12 @@ final class PodResourceValidation {
         // Kubernetes names the containers as if they were among the resources.
         for (ValidatedField container :
                 resources.at("containers").with(spec.at("containers").value()).elements()) {
-            for (ValidatedField most : resources.at("limits").entries()) {
-                ValidatedField own = container.at("resources").at("limits").key(most.name());
-                if (ContainerResourceValidation.number(own)
-                                .compareTo(ContainerResourceValidation.number(most))
-                        > 0) {
+            for (ValidatedField own : container.at("resources").at("limits").entries()) {
+                ValidatedField most = resources.at("limits").key(own.name());
+                if (most.isPresent()
+                        && ContainerResourceValidation.number(own)
+                                        .compareTo(ContainerResourceValidation.number(most))
+                                > 0) {
                     container
                             .key(most.name())
                             .at("limits")

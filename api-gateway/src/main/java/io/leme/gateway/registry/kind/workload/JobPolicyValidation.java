@@ -5,6 +5,8 @@ import io.leme.gateway.registry.kind.validation.ValidatedField;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Validates the policies of jobs that decide from the end of their pods: `podFailurePolicy` and
 /// `successPolicy`.
@@ -17,9 +19,10 @@ final class JobPolicyValidation {
     private JobPolicyValidation() {}
 
     static void check(ValidatedField spec) {
-        for (ValidatedField rule : spec.at("podFailurePolicy").at("rules").elements()) {
-            failureRule(rule, spec);
-        }
+        List<ValidatedField> failureRules = spec.at("podFailurePolicy").at("rules").elements();
+        Set<String> containers =
+                failureRules.isEmpty() ? Set.of() : containerNames(spec.at("template").at("spec"));
+        failureRules.forEach(rule -> failureRule(rule, spec, containers));
         if (spec.at("backoffLimitPerIndex").isPresent()
                 && spec.at("completions").number() > MAX_TRACKED_INDEXES
                 && !spec.at("maxFailedIndexes").isPresent()) {
@@ -43,7 +46,15 @@ final class JobPolicyValidation {
         rules.elements().forEach(rule -> successRule(rule, completions));
     }
 
-    private static void failureRule(ValidatedField rule, ValidatedField spec) {
+    private static Set<String> containerNames(ValidatedField podSpec) {
+        return Stream.of("containers", "initContainers")
+                .flatMap(list -> podSpec.at(list).elements().stream())
+                .map(each -> each.at("name").text())
+                .collect(Collectors.toSet());
+    }
+
+    private static void failureRule(
+            ValidatedField rule, ValidatedField spec, Set<String> containers) {
         ValidatedField action = rule.at("action");
         choice(action, ACTIONS);
         if (action.text().equals("FailIndex") && !spec.at("backoffLimitPerIndex").isPresent()) {
@@ -52,7 +63,7 @@ final class JobPolicyValidation {
         ValidatedField codes = rule.at("onExitCodes");
         ValidatedField conditions = rule.at("onPodConditions");
         if (codes.isPresent()) {
-            exitCodes(codes, spec.at("template").at("spec"));
+            exitCodes(codes, containers);
         }
         for (ValidatedField condition : conditions.elements()) {
             condition.at("type").validate(NameRules::qualifiedName);
@@ -75,13 +86,10 @@ final class JobPolicyValidation {
         }
     }
 
-    private static void exitCodes(ValidatedField codes, ValidatedField podSpec) {
+    private static void exitCodes(ValidatedField codes, Set<String> containers) {
         choice(codes.at("operator"), OPERATORS);
         ValidatedField name = codes.at("containerName");
-        if (name.isPresent()
-                && List.of("containers", "initContainers").stream()
-                        .flatMap(each -> podSpec.at(each).elements().stream())
-                        .noneMatch(each -> each.at("name").text().equals(name.text()))) {
+        if (name.isPresent() && !containers.contains(name.text())) {
             name.invalid("must be one of the container or initContainer names in the pod template");
         }
         ValidatedField values = codes.at("values");

@@ -3,6 +3,7 @@ package io.leme.gateway.registry.kind.workload;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.codec.JsonEquality;
 import io.leme.gateway.registry.kind.validation.ValidatedField;
 import java.util.HashSet;
 import java.util.List;
@@ -144,7 +145,7 @@ final class PodUpdateValidation {
 
     /// Existing tolerations stay; only their time may change.
     private static void tolerations(ValidatedField tolerations, JsonNode before) {
-        Set<JsonNode> now = new HashSet<>();
+        Set<String> now = new HashSet<>();
         tolerations.value().forEach(each -> now.add(withoutSeconds(each)));
         for (JsonNode each : before) {
             if (!now.contains(withoutSeconds(each))) {
@@ -155,8 +156,9 @@ final class PodUpdateValidation {
         }
     }
 
-    private static JsonNode withoutSeconds(JsonNode toleration) {
-        return ((ObjectNode) toleration.deepCopy()).remove(List.of("tolerationSeconds"));
+    private static String withoutSeconds(JsonNode toleration) {
+        return JsonEquality.key(
+                ((ObjectNode) toleration.deepCopy()).remove(List.of("tolerationSeconds")));
     }
 
     private static void gates(ValidatedField gates, JsonNode before) {
