@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// The loads of `leme bench overload`, in the order in which they run. Those with pods come last,
 /// because the pods stay.
@@ -11,7 +12,8 @@ public enum OverloadScenario {
     HUGE_POD("201", "413", "422", "429"),
     BAD_LABELS("413", "422", "429"),
     MERGE_PATCH("200", "413"),
-    LARGE_CREATES("201", "429"),
+    /// On a busy machine some bodies arrive so slowly that their clients count as stalled.
+    LARGE_CREATES("201", "429", Outcomes.CLOSED),
     STALLED_WRITERS("408", "429", Outcomes.CLOSED, Outcomes.LEFT),
     LARGE_PUTS("OK", "RESOURCE_EXHAUSTED"),
     JSON_RANGE("200", "429"),
@@ -57,6 +59,13 @@ public enum OverloadScenario {
     /// How the heavy user's requests may end.
     Set<String> expected() {
         return expected;
+    }
+
+    /// Whether the server did some of the work, where refusing all of it would be wrong.
+    boolean madeProgress(Outcomes outcomes) {
+        boolean required = listsAllPods() || this == LARGE_CREATES || this == LARGE_PUTS;
+        return !required
+                || Stream.of("200", "201", "OK").anyMatch(each -> outcomes.count(each) > 0);
     }
 
     boolean listsAllPods() {

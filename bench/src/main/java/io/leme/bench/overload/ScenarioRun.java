@@ -71,8 +71,8 @@ final class ScenarioRun {
         boolean fit = problems.isEmpty();
         work.flatMap(OrdinaryWork::problem).ifPresent(problems::add);
         problems.addAll(outcomes.otherThan(scenario.expected()));
-        if (scenario.listsAllPods() && outcomes.count("200") == 0) {
-            problems.add("no list succeeded");
+        if (!scenario.madeProgress(outcomes)) {
+            problems.add("no request succeeded");
         }
         return fit;
     }
