@@ -220,6 +220,9 @@
 
   <!-- Helpers of the main classes. -->
   <subpackage name="cli">
+    <!-- Watches the memory of the process, and the log for its errors. -->
+    <allow pkg="com.sun.management"/>
+    <allow pkg="ch.qos.logback"/>
     <allow pkg="picocli"/>
     <allow pkg="io.leme.store"/>
   </subpackage>

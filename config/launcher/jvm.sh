@@ -87,6 +87,8 @@ jvm() {
         words+=("-XX:MaxHeapSize=${heap}m")
       fi
       words+=("-XX:MaxNewSize=${young}m")
+      # Both collectors return the heap after a peak in the one collection that HeapShrinker asks for.
+      words+=(-XX:-ShrinkHeapInSteps -XX:+UseAdaptiveSizePolicyWithSystemGC)
       # Reflective calls would generate classes, and servers make most of them once.
       words+=(-Djdk.reflect.useNativeAccessorOnly=true)
       # Methods are joined to less large ones than by default: members of a cluster on few

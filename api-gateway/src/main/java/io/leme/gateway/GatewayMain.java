@@ -5,6 +5,7 @@ import ch.qos.logback.classic.Logger;
 import io.leme.gateway.cli.CommandRunner;
 import io.leme.gateway.cli.StandaloneGateway;
 import io.leme.gateway.config.GatewaySettings;
+import io.leme.store.cli.MemoryWatchdog;
 import java.io.IOException;
 import java.util.List;
 import org.slf4j.LoggerFactory;
@@ -32,6 +33,7 @@ public final class GatewayMain {
                     logMore();
                 }
                 settings.notices().forEach(LOG::warn);
+                MemoryWatchdog.start();
                 new StandaloneGateway(System.out, System.err).start(settings);
             }
         }

@@ -4,6 +4,7 @@ import io.leme.gateway.cli.CommandRunner;
 import io.leme.gateway.cli.EnvCommand;
 import io.leme.gateway.cli.UpCommand;
 import io.leme.store.base.StoreBudget;
+import io.leme.store.cli.MemoryWatchdog;
 import java.util.List;
 
 /// `leme up` and `leme env`.
@@ -12,6 +13,7 @@ public final class LemeMain {
 
     public static void main(String[] arguments) {
         System.setProperty(StoreBudget.SHARED_HEAP, "true");
+        MemoryWatchdog.start();
         List<String> words = List.of(arguments);
         String command = words.isEmpty() ? "" : words.getFirst();
         List<String> rest = words.isEmpty() ? words : words.subList(1, words.size());

@@ -6,6 +6,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.OutputStreamAppender;
 import io.leme.store.cli.MemoryDirectory;
+import io.leme.store.cli.MemoryWatchdog;
 import io.leme.store.cli.ProcessOptions;
 import io.leme.store.cli.ShutdownTimeout;
 import io.leme.store.cli.StandardInput;
@@ -84,6 +85,7 @@ public final class StoreMain {
 
     private static void start(StoreSettings settings, ResourceStack resources) throws IOException {
         setLog(settings.member().telemetry());
+        MemoryWatchdog.start();
         settings.warnings().forEach(LOG::warn);
         LOG.info(
                 "starting member {} ({}) of cluster {}, {} member(s), etcd API {}, settings {}",
@@ -101,8 +103,8 @@ public final class StoreMain {
     }
 
     private static void stop(ResourceStack resources) {
-        LOG.info("stopping");
         ShutdownTimeout.start();
+        LOG.info("stopping");
         resources.close();
         LOG.info("stopped");
     }
@@ -111,8 +113,11 @@ public final class StoreMain {
     /// their results could not be trusted.
     static FatalErrorHandler processHalt() {
         return (reason, cause) -> {
-            LOG.error("member halts: {}: {}", reason, String.valueOf(cause), cause);
-            Runtime.getRuntime().halt(BROKEN);
+            try {
+                LOG.error("member halts: {}: {}", reason, String.valueOf(cause), cause);
+            } finally {
+                Runtime.getRuntime().halt(BROKEN);
+            }
         };
     }
 

@@ -70,7 +70,10 @@ public final class EmbeddedStore {
     /// Ends the process without an orderly close, because code that would run then can't rely on
     /// the store's state.
     private static void halt(String reason, Throwable cause) {
-        LOG.error("The store halts: {}", reason, cause);
-        Runtime.getRuntime().halt(BROKEN);
+        try {
+            LOG.error("The store halts: {}", reason, cause);
+        } finally {
+            Runtime.getRuntime().halt(BROKEN);
+        }
     }
 }

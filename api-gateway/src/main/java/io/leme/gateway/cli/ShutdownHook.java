@@ -1,6 +1,7 @@
 package io.leme.gateway.cli;
 
 import io.leme.gateway.server.Closer;
+import io.leme.store.cli.ShutdownTimeout;
 import io.leme.store.cli.StopSignals;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,8 +22,8 @@ final class ShutdownHook {
         if (closer.isClosed()) {
             return;
         }
+        ShutdownTimeout.start();
         LOG.info("Stopping");
-        TerminationGracePeriod.start();
         closer.close();
         LOG.info("Stopped");
     }

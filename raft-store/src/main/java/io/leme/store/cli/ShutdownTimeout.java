@@ -27,21 +27,29 @@ public final class ShutdownTimeout {
     /// @param halt called after `limit`, if the process still runs
     static void start(Duration limit, Runnable halt) {
         Thread stopping = Thread.currentThread();
+        // Two threads, because writing the log may block or fail.
+        after(limit, halt);
+        after(
+                limit.minus(limit.dividedBy(50)),
+                () ->
+                        LOG.error(
+                                "still not stopped after {} s; ending. It waited at {}",
+                                limit.toSeconds(),
+                                stackOf(stopping)));
+    }
+
+    private static void after(Duration delay, Runnable task) {
         var _ =
                 Thread.ofPlatform()
                         .daemon()
                         .name("stop-limit")
                         .start(() -> {
                             try {
-                                Thread.sleep(limit);
+                                Thread.sleep(delay);
                             } catch (InterruptedException e) {
                                 throw new IllegalStateException("nobody interrupts this thread", e);
                             }
-                            LOG.error(
-                                    "still not stopped after {} s; ending. It waited at {}",
-                                    limit.toSeconds(),
-                                    stackOf(stopping));
-                            halt.run();
+                            task.run();
                         });
     }
 

@@ -1,0 +1,62 @@
+package io.leme.store.cli;
+
+import com.sun.management.HotSpotDiagnosticMXBean;
+import java.lang.management.ManagementFactory;
+import java.util.function.LongSupplier;
+
+/// Decides when the heap that a peak has left goes back to the system. The serial and the parallel
+/// collector return memory only in a full collection, which an idle process never has. It pauses
+/// the process, so it is done once for each peak, when the process has been nearly idle for a
+/// while.
+final class HeapShrinker {
+    private static final long QUIET_MILLIS = 15_000;
+
+    /// The part of one processor below which the process is quiet.
+    private static final double QUIET_LOAD = 0.2;
+
+    private static final long WORTHWHILE_BYTES = 48L << 20;
+
+    private final LongSupplier committedBytes;
+    private final Runnable shrink;
+    private long restingBytes;
+    private long startMillis;
+    private long startProcessorMillis;
+
+    HeapShrinker(LongSupplier committedBytes, Runnable shrink) {
+        this.committedBytes = committedBytes;
+        this.shrink = shrink;
+        this.restingBytes = committedBytes.getAsLong();
+    }
+
+    static HeapShrinker ofProcess() {
+        return new HeapShrinker(Runtime.getRuntime()::totalMemory, HeapShrinker::collect);
+    }
+
+    /// Takes the processor time of the process so far.
+    void observe(long millis, long processorMillis) {
+        boolean busy = processorMillis - startProcessorMillis > QUIET_LOAD * QUIET_MILLIS;
+        if (!busy && millis - startMillis < QUIET_MILLIS) {
+            return;
+        }
+        startMillis = millis;
+        startProcessorMillis = processorMillis;
+        if (!busy
+                && committedBytes.getAsLong() - restingBytes
+                        > Math.max(WORTHWHILE_BYTES, restingBytes / 4)) {
+            shrink.run();
+            restingBytes = committedBytes.getAsLong();
+        }
+    }
+
+    /// The ratios hold for this collection alone, because so tight a heap would be slow under load.
+    private static void collect() {
+        var jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+        String min = jvm.getVMOption("MinHeapFreeRatio").getValue();
+        String max = jvm.getVMOption("MaxHeapFreeRatio").getValue();
+        jvm.setVMOption("MinHeapFreeRatio", "0");
+        jvm.setVMOption("MaxHeapFreeRatio", "30");
+        System.gc();
+        jvm.setVMOption("MaxHeapFreeRatio", max);
+        jvm.setVMOption("MinHeapFreeRatio", min);
+    }
+}
