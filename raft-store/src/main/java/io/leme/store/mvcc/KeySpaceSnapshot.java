@@ -16,6 +16,7 @@ import io.leme.store.mvcc.hash.StateHash;
 import io.leme.store.mvcc.hash.StateHashCalculator;
 import io.leme.store.mvcc.range.KeyHistogram;
 import io.leme.store.mvcc.range.KeyReader;
+import io.leme.store.mvcc.range.MemoryLimit;
 import io.leme.store.mvcc.range.RangeQuery;
 import io.leme.store.mvcc.revision.RevisionWindow;
 import io.leme.store.mvcc.revision.StatePosition;
@@ -73,7 +74,7 @@ final class KeySpaceSnapshot {
     Result.TxnDone readOnly(Transaction txn) {
         TxnPath path = TxnPath.decide(txn, keys);
         TxnCheck.checkRanges(path, revisions());
-        new TxnMemoryCheck(keys, position.revision()).check(path);
+        new TxnMemoryCheck(keys, position.revision(), MemoryLimit.ofLocalRead()).check(path);
 
         List<Result> responses = new ArrayList<>();
         for (TxnOperation operation : path.operations()) {

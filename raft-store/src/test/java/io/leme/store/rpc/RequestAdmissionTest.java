@@ -129,7 +129,8 @@ class RequestAdmissionTest {
 
         assertThatThrownBy(put(connect(), MEBIBYTE)::get).hasMessageEndingWith("too many requests");
 
-        assertThat(stalled.getInputStream().read()).isEqualTo(-1);
+        assertThat(new String(stalled.getInputStream().readAllBytes(), UTF_8))
+                .startsWith("HTTP/1.1 429");
         awaitMebibytes(0);
     }
 

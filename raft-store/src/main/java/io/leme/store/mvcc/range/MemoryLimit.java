@@ -1,6 +1,7 @@
 package io.leme.store.mvcc.range;
 
 import io.leme.store.base.Bytes;
+import io.leme.store.base.StoreBudget;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 
@@ -14,6 +15,9 @@ import io.leme.store.error.StoreErrorException;
 /// size.
 public final class MemoryLimit {
     public static final long MAX_BYTES = 128L << 20;
+
+    private static final long LOCAL_READ_BYTES =
+            Math.min(MAX_BYTES, 2 * StoreBudget.ofHeap().rangeBytes());
 
     /// Measured memory of a key that is read, in addition to the bytes of the key and its value.
     private static final int READ_OVERHEAD = 150;
@@ -31,6 +35,11 @@ public final class MemoryLimit {
 
     private MemoryLimit(long maxBytes) {
         this.maxBytes = maxBytes;
+    }
+
+    /// For reads that are not in the log, which a member with a small heap may refuse earlier.
+    public static MemoryLimit ofLocalRead() {
+        return new MemoryLimit(LOCAL_READ_BYTES);
     }
 
     /// No limit, for operations that were checked before.

@@ -9,6 +9,7 @@ import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.lease.LeaseTable;
 import io.leme.store.mvcc.range.KeyReader;
+import io.leme.store.mvcc.range.MemoryLimit;
 import io.leme.store.mvcc.revision.RevisionWindow;
 
 /// Checks the preconditions of a transaction whose branches are decided, before its first operation
@@ -28,7 +29,7 @@ public final class TxnCheck {
     void check(TxnPath path) {
         checkPuts(path);
         checkRanges(path, revisions);
-        new TxnMemoryCheck(keys, revisions.current()).check(path);
+        new TxnMemoryCheck(keys, revisions.current(), new MemoryLimit()).check(path);
     }
 
     private void checkPuts(TxnPath path) {

@@ -22,13 +22,14 @@ import java.util.function.ToLongBiFunction;
 public final class TxnMemoryCheck {
     private final KeyReader keys;
     private final long revision;
-    private final MemoryLimit limit = new MemoryLimit();
+    private final MemoryLimit limit;
 
     /// Sizes of the values that the transaction puts, because its later operations may read them.
     private final NavigableMap<Bytes, Integer> putBytes = new TreeMap<>();
 
     /// @param revision the current revision of `keys`
-    public TxnMemoryCheck(KeyReader keys, long revision) {
+    public TxnMemoryCheck(KeyReader keys, long revision, MemoryLimit limit) {
+        this.limit = limit;
         this.keys = keys;
         this.revision = revision;
     }

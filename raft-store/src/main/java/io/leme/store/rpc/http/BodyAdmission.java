@@ -57,22 +57,30 @@ public final class BodyAdmission extends ChannelDuplexHandler {
         // Most clients read no response before they have sent the body.
         boolean waits = HttpUtil.is100ContinueExpected(refused);
         if (waits ? message instanceof HttpRequest : last) {
-            var marked =
-                    new DefaultFullHttpRequest(
-                            HttpVersion.HTTP_1_1, refused.method(), refused.uri());
-            marked.setDecoderResult(REFUSED);
-            HttpUtil.setKeepAlive(marked, !waits && HttpUtil.isKeepAlive(refused));
-            context.fireChannelRead(marked);
+            refuse(context, refused, !waits && HttpUtil.isKeepAlive(refused));
         }
     }
 
+    private static void refuse(ChannelHandlerContext context, HttpRequest head, boolean keepAlive) {
+        var marked = new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, head.method(), head.uri());
+        marked.setDecoderResult(REFUSED);
+        HttpUtil.setKeepAlive(marked, keepAlive);
+        context.fireChannelRead(marked);
+    }
+
+    /// Closes the connection also if the client does not read the refusal, because that frees what
+    /// has arrived of the body.
+    private void evict(ChannelHandlerContext context, HttpRequest head) {
+        skipped = head;
+        refuse(context, head, false);
+        context.executor()
+                .execute(() -> {
+                    var _ = context.close();
+                });
+    }
+
     private void begin(ChannelHandlerContext context, HttpRequest head) {
-        InboundMemory.Upload upload =
-                memory.begin(
-                        context.executor(),
-                        () -> {
-                            var _ = context.close();
-                        });
+        InboundMemory.Upload upload = memory.begin(context.executor(), () -> evict(context, head));
         uploads.add(upload);
         skipped = null;
         if (head.decoderResult().isFailure()) {

@@ -146,14 +146,17 @@ final class UnaryCall<ReqT, RespT> extends ServerCall<ReqT, RespT> {
     @Override
     public void sendHeaders(Metadata ignored) {}
 
-    /// If the message cannot be encoded, the call has no response, which [#close] reports to the
-    /// client.
+    /// If the message cannot be encoded or buffered, the call has no response, which [#close]
+    /// reports to the client.
     @Override
     @SuppressWarnings("IllegalCatch")
     public void sendMessage(RespT response) {
         ByteBuf buffer = null;
         try (InputStream bytes = method.descriptor().streamResponse(response)) {
             int length = bytes.available();
+            if (!DirectMemory.hasRoom(length)) {
+                return;
+            }
             buffer = streams.buffer(MessageStream.PREFIX_BYTES + length);
             buffer.writeByte(0).writeInt(length);
             ((Drainable) bytes).drainTo(new ByteBufOutputStream(buffer));

@@ -1,0 +1,49 @@
+package io.leme.store.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.leme.store.watch.event.EncodedEvent;
+import io.leme.store.watch.event.RevisionBatcher;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// Queues of clients that don't read share 2,000 bytes.
+class WatchSendQueueTest {
+    private final QueuedEvents all = new QueuedEvents(2000);
+    private final RecordingSink client = new RecordingSink();
+    private final WatchSendQueue first = new WatchSendQueue(client, all, _ -> {}, _ -> {});
+    private final WatchSendQueue second = new WatchSendQueue(client, all, _ -> {}, _ -> {});
+
+    @BeforeEach
+    void stopReading() {
+        client.setReady(false);
+    }
+
+    @Test
+    void sharedEventsCountOnce() {
+        WatchMessage.Events shared = events(1500);
+        first.add(shared);
+        second.add(shared);
+
+        assertThat(all.isFull()).isFalse();
+    }
+
+    @Test
+    void onlyAnEmptyQueueTakesEventsUntilMemoryReturns() {
+        first.add(events(2000));
+
+        assertThat(second.offer(events(10))).isTrue();
+        assertThat(second.offer(events(10))).isFalse();
+        first.clear();
+        assertThat(second.offer(events(2000))).isTrue();
+        client.setReady(true);
+        second.drain();
+        assertThat(all.isFull()).isFalse();
+    }
+
+    private static WatchMessage.Events events(int bytes) {
+        var batcher = new RevisionBatcher((_, _) -> new byte[bytes], false);
+        batcher.add(1, new EncodedEvent(null));
+        return new WatchMessage.Events(1, 1, batcher.pieces().getFirst().events(), false);
+    }
+}
