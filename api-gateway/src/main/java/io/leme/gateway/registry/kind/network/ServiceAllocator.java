@@ -9,10 +9,13 @@ import io.leme.gateway.meta.format.IpAddress;
 import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.meta.status.ApiException;
 import io.leme.gateway.meta.status.FieldError;
+import io.leme.gateway.meta.status.FieldErrors;
 import io.leme.gateway.registry.kind.validation.ValidatedField;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
@@ -46,16 +49,22 @@ public record ServiceAllocator(
         if (!ServiceTypes.mayUseNodePorts(spec)) {
             return;
         }
-        for (JsonNode each : spec.path("ports")) {
-            for (JsonNode before : current.path("ports")) {
-                boolean same =
-                        each.path("port").equals(before.path("port"))
-                                && each.path("protocol").equals(before.path("protocol"));
-                if (same && !each.has(NODE_PORT) && before.has(NODE_PORT)) {
-                    ((ObjectNode) each).set(NODE_PORT, before.get(NODE_PORT));
-                }
+        Map<String, JsonNode> earlier = new HashMap<>();
+        for (JsonNode each : current.path("ports")) {
+            if (each.has(NODE_PORT)) {
+                earlier.putIfAbsent(identity(each), each.get(NODE_PORT));
             }
         }
+        for (JsonNode each : spec.path("ports")) {
+            JsonNode nodePort = earlier.get(identity(each));
+            if (nodePort != null) {
+                ((ObjectNode) each).putIfAbsent(NODE_PORT, nodePort);
+            }
+        }
+    }
+
+    private static String identity(JsonNode port) {
+        return port.path("port").asText() + "/" + port.path("protocol").asText();
     }
 
     /// Allocates all addresses and ports that a service requests or needs, or none.
@@ -79,6 +88,7 @@ public record ServiceAllocator(
     }
 
     private void reservePorts(ObjectNode service, ObjectNode spec, boolean dryRun) {
+        Set<String> own = allocatedValues(service);
         if (ServiceTypes.mayUseNodePorts(spec)) {
             boolean all = ServiceTypes.needsNodePorts(spec);
             for (int i = 0; i < spec.path("ports").size(); i++) {
@@ -86,12 +96,13 @@ public record ServiceAllocator(
                 if (all || port.has(NODE_PORT)) {
                     PortField field =
                             new PortField(port, NODE_PORT, "spec.ports[" + i + "]." + NODE_PORT);
-                    reservePort(service, field, dryRun);
+                    reservePort(service, field, own, dryRun);
                 }
             }
         }
         if (ServiceTypes.needsHealthPort(spec)) {
-            reservePort(service, new PortField(spec, HEALTH_PORT, "spec." + HEALTH_PORT), dryRun);
+            reservePort(
+                    service, new PortField(spec, HEALTH_PORT, "spec." + HEALTH_PORT), own, dryRun);
         }
     }
 
@@ -114,7 +125,9 @@ public record ServiceAllocator(
         }
         String asked = spec.path(ServiceClusterIps.FIRST).asText("");
         if (asked.isEmpty()) {
-            asked = allocateAny(addresses, network::address, network.size(), service, dryRun);
+            asked =
+                    allocateAny(
+                            addresses, network::address, network.size(), service, Set.of(), dryRun);
         } else if (!network.contains(asked)) {
             throw outOfRange(service, asked, dryRun);
         } else if (!allocate(addresses, asked, service, dryRun)) {
@@ -130,8 +143,9 @@ public record ServiceAllocator(
         if (ServiceTypes.isExternalName(spec)) {
             return;
         }
-        List<FieldError> errors = new ArrayList<>();
-        ServiceClusterIps.check(ValidatedField.root(service, errors).at("spec"));
+        List<FieldError> errors =
+                FieldErrors.collect(found ->
+                        ServiceClusterIps.check(ValidatedField.root(service, found).at("spec")));
         if (!errors.isEmpty()) {
             throw ApiErrors.invalid(KIND, ObjectMeta.of(service).name(), errors);
         }
@@ -159,7 +173,7 @@ public record ServiceAllocator(
                         : "the provided network does not match the current range");
     }
 
-    private void reservePort(ObjectNode service, PortField field, boolean dryRun) {
+    private void reservePort(ObjectNode service, PortField field, Set<String> own, boolean dryRun) {
         int asked = field.owner().path(field.field()).asInt(0);
         if (asked == 0) {
             String free =
@@ -168,8 +182,10 @@ public record ServiceAllocator(
                             index -> Integer.toString(FIRST_PORT + index),
                             PORTS,
                             service,
+                            own,
                             dryRun);
             field.owner().put(field.field(), Integer.parseInt(free));
+            own.add(free);
             return;
         }
 
@@ -199,8 +215,8 @@ public record ServiceAllocator(
             IntFunction<String> value,
             int count,
             ObjectNode service,
+            Set<String> own,
             boolean dryRun) {
-        Set<String> own = allocatedValues(service);
         for (int i = 0; i < MAX_TRIES; i++) {
             String candidate = value.apply(random.nextInt(count));
             if (!own.contains(candidate) && allocate(allocations, candidate, service, dryRun)) {
