@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.codec.syntax.JsonParsers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
@@ -28,6 +29,7 @@ public final class JsonText {
 
     private static final JsonMapper MAPPER =
             JsonMapper.builder(JsonFactory.builder().recyclerPool(BUFFERS).build()).build();
+    private static final JsonParsers PARSERS = new JsonParsers();
     private static final ObjectWriter PRETTY = MAPPER.writer(printer());
 
     private JsonText() {}
@@ -54,7 +56,7 @@ public final class JsonText {
     ///
     /// @throws IOException when it is not one JSON object
     public static ObjectNode parseStored(byte[] text) throws IOException {
-        if (MAPPER.readTree(text) instanceof ObjectNode object) {
+        if (parseAny(text) instanceof ObjectNode object) {
             return object;
         }
 
@@ -63,7 +65,7 @@ public final class JsonText {
 
     /// Passes a text on to a generator of any format, without a tree.
     public static void copy(byte[] text, JsonGenerator target) throws IOException {
-        try (JsonParser parser = MAPPER.createParser(text)) {
+        try (JsonParser parser = PARSERS.of(text)) {
             parser.nextToken();
             target.copyCurrentStructure(parser);
         }
@@ -73,7 +75,10 @@ public final class JsonText {
     ///
     /// @throws IOException when the text is not JSON
     static JsonNode parseAny(byte[] text) throws IOException {
-        return MAPPER.readTree(text);
+        try (JsonParser parser = PARSERS.of(text)) {
+            JsonNode tree = MAPPER.readTree(parser);
+            return tree == null ? MAPPER.missingNode() : tree;
+        }
     }
 
     private static DefaultPrettyPrinter printer() {

@@ -114,6 +114,16 @@ class ApiObjectTest {
         assertThat(object.withApiVersion("a/v2").tree()).isEqualTo(tree.put("apiVersion", "a/v2"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"app", "nodeName", "spec"})
+    void storedFieldNamesMayBeLong(String field) throws IOException {
+        String name = "n".repeat(60_000);
+
+        ApiObject object = ApiObject.stored(NAME, bytes(STORED.replace(field, name)), 7);
+
+        assertThat(object.tree().findValue(name)).isNotNull();
+    }
+
     private String read(ObjectNode tree, String field) {
         return tree.at("/" + field.replace('.', '/')).asText();
     }

@@ -1,9 +1,7 @@
 package io.leme.gateway.codec.text;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.IntNode;
@@ -12,6 +10,7 @@ import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.leme.gateway.codec.syntax.JsonParsers;
 import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.meta.status.ApiException;
 import java.io.IOException;
@@ -30,8 +29,7 @@ public final class JsonCursor {
     private static final VarHandle WORDS =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long ONES = 0x0101010101010101L;
-    private static final JsonFactory PARSERS =
-            JsonFactory.builder().recyclerPool(JsonRecyclerPools.newBoundedPool(8)).build();
+    private static final JsonParsers PARSERS = new JsonParsers();
 
     private final byte[] text;
     private int at;
@@ -209,7 +207,7 @@ public final class JsonCursor {
     }
 
     private JsonNode parsed(int start) {
-        try (JsonParser parser = PARSERS.createParser(text, start, at - start)) {
+        try (JsonParser parser = PARSERS.of(text, start, at - start)) {
             if (parser.nextToken() == JsonToken.VALUE_STRING) {
                 return TextNode.valueOf(parser.getText());
             }
