@@ -33,10 +33,20 @@ public record OverloadPlan(
     /// @param kinds whose objects are updated
     /// @param updates of each kind in a round
     /// @param lists at once
+    /// @param creates of large secrets at once
+    /// @param puts of large values at once
     /// @param stall how long stalled clients stay
-    public record Amounts(int pods, int keys, int kinds, int updates, int lists, Duration stall) {
+    public record Amounts(
+            int pods,
+            int keys,
+            int kinds,
+            int updates,
+            int lists,
+            int creates,
+            int puts,
+            Duration stall) {
         public static Amounts full(int pods, int keys) {
-            return new Amounts(pods, keys, 48, 8, 20, Duration.ofSeconds(2));
+            return new Amounts(pods, keys, 48, 8, 20, 300, 500, Duration.ofSeconds(2));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.leme.bench.overload;
 
+import io.leme.bench.cluster.ProcessUsage;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -36,7 +37,6 @@ public final class OverloadRun {
             throws IOException, InterruptedException {
         var rounds = new ScenarioRounds(server, plan.amounts());
         while (!remaining.isEmpty()) {
-            long start = System.nanoTime();
             var run = new ScenarioRun(plan, remaining.remove(), server, rounds);
             boolean fit = run.run();
             rows.add(run.row());
@@ -44,9 +44,10 @@ public final class OverloadRun {
             progress.accept(
                     String.format(
                             Locale.ROOT,
-                            "%s (%.1f s)",
+                            "%s (CPU so far: server %.0f s, driver %.0f s)",
                             String.join("  ", run.row()),
-                            (System.nanoTime() - start) / 1e9));
+                            ProcessUsage.of(server.process().processId()).cpuSeconds(),
+                            ProcessUsage.own().cpuSeconds()));
             run.problems().forEach(progress);
             if (!fit) {
                 return;

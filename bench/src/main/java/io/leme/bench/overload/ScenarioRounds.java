@@ -71,9 +71,9 @@ final class ScenarioRounds {
                                     user.namespace().configMaps(),
                                     LargeBodies.configMapWithBadLabels(100_000)));
             case MERGE_PATCH -> mergePatch();
-            case LARGE_CREATES -> largeCreates(300);
+            case LARGE_CREATES -> largeCreates(amounts.creates());
             case STALLED_WRITERS -> stalledWriters(250);
-            case LARGE_PUTS -> StoreRounds.largePuts(server);
+            case LARGE_PUTS -> StoreRounds.largePuts(server, amounts.puts());
             case JSON_RANGE -> StoreRounds.jsonRange(server, amounts.keys());
             case HISTORY -> history();
             case STALLED_READERS -> stalledReaders(200);

@@ -23,9 +23,8 @@ final class StoreRounds {
     private static final int KEYS_PER_TXN = 125;
     private static final int TXNS_IN_FLIGHT = 8;
     private static final int VALUE_BYTES = 256;
-    private static final int PUTS = 500;
     private static final int PUT_BYTES = 1_000_000;
-    private static final int MANY_CONNECTIONS = 50;
+    private static final int MANY_CONNECTIONS = 10;
 
     private StoreRounds() {}
 
@@ -52,14 +51,14 @@ final class StoreRounds {
     }
 
     /// gRPC has no HTTP/1.1, so those rounds differ by using many connections.
-    static LoadRound largePuts(ServerUnderLoad server) {
+    static LoadRound largePuts(ServerUnderLoad server, int puts) {
         PutRequest put = put("/large", PUT_BYTES);
         return (protocol, outcomes) -> {
             int count = protocol == HttpProtocol.HTTP_2 ? 1 : MANY_CONNECTIONS;
             try (Connections connections = Connections.open(server.store(), count)) {
                 var load = new UnaryLoad<>(connections, KVGrpc.getPutMethod(), _ -> put);
-                var open = new CountDownLatch(PUTS);
-                for (int number = 0; number < PUTS; number++) {
+                var open = new CountDownLatch(puts);
+                for (int number = 0; number < puts; number++) {
                     load.start(
                             number % count,
                             number,
