@@ -101,6 +101,22 @@ class LargeErrorsTest extends EngineFixture {
                 .endsWith("and at least 996 more]");
     }
 
+    @Test
+    void aLongKeyInManagedFieldsCanBeReadAgain() {
+        String variable = "e".repeat(60_000);
+        create(
+                templates,
+                template("t", "{'name':'c','image':'i','env':[{'name':'" + variable + "'}]}"));
+
+        assertThat(
+                        templates
+                                .get(name("default", "t"), "")
+                                .tree()
+                                .at("/metadata/managedFields")
+                                .toString())
+                .contains(variable);
+    }
+
     private ApiObject store(String name, String containers) {
         keys.put(
                 "/registry/podtemplates/default/" + name,
