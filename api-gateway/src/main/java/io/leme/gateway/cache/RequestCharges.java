@@ -38,8 +38,10 @@ record RequestCharges(StoredType type, WatchCache cache, CacheMemory memory) {
     <T> T write(Optional<ApiObject> cached, Supplier<T> work) {
         int bytes = length(cached);
         if (bytes > SMALL_BYTES) {
+            long estimate = TreeCost.ofText(bytes) + TreeCost.ofJson(cached.orElseThrow().json());
+            // What was stored while there was more room has to stay deletable.
             RequestMemory.requireWorkspace(
-                    TreeCost.ofText(bytes) + TreeCost.ofJson(cached.orElseThrow().json()));
+                    Math.min(estimate, memory.budget().requestLimitBytes() / 2));
         }
         return RequestMemory.preemptibly(bytes, work);
     }

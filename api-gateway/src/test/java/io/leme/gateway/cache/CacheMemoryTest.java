@@ -124,6 +124,16 @@ class CacheMemoryTest {
         assertThat(budget.residentBytes()).isZero();
     }
 
+    @Test
+    void aStoredObjectIsNeverTooLargeToBeDeleted() {
+        Optional<ApiObject> huge = Optional.of(object("0", 1_000_000));
+        var charges = new RequestCharges(TYPE, busy, memory);
+
+        RequestMemory.with(budget.requests().open(() -> {}), () -> charges.write(huge, () -> true));
+
+        assertThat(budget.requests().usedBytes()).isEqualTo(budget.requestLimitBytes() / 2);
+    }
+
     private ObjectUpdate.Decision decide(WatchCache cache, Optional<ApiObject> current, int bytes) {
         ObjectUpdate update = _ -> new ObjectUpdate.Decision.Write(object("0", bytes).copy());
         return RequestMemory.with(
