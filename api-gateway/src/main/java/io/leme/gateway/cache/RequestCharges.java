@@ -51,7 +51,7 @@ record RequestCharges(StoredType type, WatchCache cache, CacheMemory memory) {
         Reservation request = RequestMemory.current().orElse(null);
         if (request != null && !objects.isEmpty()) {
             request.charge(REFERENCE_BYTES * objects.size());
-            cache.snapshots().add(objects, position, request::isOpen, request::disconnect);
+            cache.snapshots().add(objects, position, request::isOpen, request::disconnectIfSlow);
         }
     }
 

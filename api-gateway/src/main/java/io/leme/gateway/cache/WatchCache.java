@@ -1,6 +1,7 @@
 package io.leme.gateway.cache;
 
 import io.leme.gateway.codec.ApiObject;
+import io.leme.gateway.memory.TimeSlice;
 import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.meta.status.ApiStatus;
@@ -183,11 +184,19 @@ final class WatchCache {
             return scope;
         }
         return new Snapshot(
-                scope.revision(),
-                scope.position(),
-                scope.objects().stream()
-                        .filter(object -> selection.matches(object, type.fields()))
-                        .toList());
+                scope.revision(), scope.position(), selected(scope.objects(), selection));
+    }
+
+    private List<ApiObject> selected(List<ApiObject> all, SelectionPredicate selection) {
+        var slice = new TimeSlice();
+        List<ApiObject> selected = new ArrayList<>();
+        for (ApiObject object : all) {
+            slice.check();
+            if (selection.matches(object, type.fields())) {
+                selected.add(object);
+            }
+        }
+        return selected;
     }
 
     /// Opens a watch for changes after a revision; it fails with 410 when the history does not
@@ -235,6 +244,11 @@ final class WatchCache {
 
     /// Opens a watch that begins with the current state.
     BufferedWatch watchWithState(WatchQuery query) {
+        if (!query.selection().isWholeScope()) {
+            // Objects remember their labels and fields, so they are not parsed under the lock
+            // below.
+            var _ = snapshot(query.selection());
+        }
         lock.lock();
         try {
             List<ApiObject> state =

@@ -159,6 +159,11 @@ public final class RequestPool {
         atClients.remove(reservation);
     }
 
+    void disconnectIfSlow(Reservation reservation, long openedNanos) {
+        boolean overdue = now() - openedNanos >= LONGEST_STALL.toNanos();
+        disconnectIfStalled(reservation, overdue ? Duration.ZERO : STALL_BEFORE_LARGE);
+    }
+
     private void add(Reservation reservation, long bytes) {
         if (bytes != 0) {
             reservation.bytes += bytes;
@@ -252,12 +257,14 @@ public final class RequestPool {
     }
 
     private void disconnectStalledFor(Duration longest) {
-        long now = now();
-        for (Reservation each : List.copyOf(atClients)) {
-            if (now - each.clientSinceNanos() >= longest.toNanos() && atClients.remove(each)) {
-                disconnects.incrementAndGet();
-                each.disconnect();
-            }
+        atClients.forEach(each -> disconnectIfStalled(each, longest));
+    }
+
+    private void disconnectIfStalled(Reservation reservation, Duration longest) {
+        if (now() - reservation.clientSinceNanos() >= longest.toNanos()
+                && atClients.remove(reservation)) {
+            disconnects.incrementAndGet();
+            reservation.disconnect();
         }
     }
 }

@@ -13,6 +13,7 @@ public final class Reservation implements AutoCloseable {
 
     private final RequestPool pool;
     private final Runnable disconnect;
+    private final long openedNanos;
     private volatile boolean open = true;
     private long workspaceBytes;
     private volatile long clientSinceNanos;
@@ -20,6 +21,7 @@ public final class Reservation implements AutoCloseable {
     Reservation(RequestPool pool, Runnable disconnect) {
         this.pool = pool;
         this.disconnect = disconnect;
+        this.openedNanos = pool.now();
     }
 
     public void assignTo(String userName) {
@@ -77,6 +79,12 @@ public final class Reservation implements AutoCloseable {
     /// Ends the request, which then closes this reservation.
     public void disconnect() {
         disconnect.run();
+    }
+
+    /// Like [#disconnect], but spares a request that is still being processed, or whose client
+    /// keeps up and will be done soon.
+    public void disconnectIfSlow() {
+        pool.disconnectIfSlow(this, openedNanos);
     }
 
     public boolean isOpen() {

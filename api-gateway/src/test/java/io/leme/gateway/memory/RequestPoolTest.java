@@ -94,6 +94,21 @@ class RequestPoolTest {
     }
 
     @Test
+    void aRequestThatHoldsOldObjectsMayFinishUnlessItsClientIsSlow() {
+        Reservation deletion = holding("a", MB);
+        pass(Duration.ofSeconds(30));
+        deletion.disconnectIfSlow();
+        deletion.awaitClient();
+        deletion.disconnectIfSlow();
+        assertThat(disconnected).isEmpty();
+
+        pass(Duration.ofSeconds(30));
+        deletion.clientProgressed();
+        deletion.disconnectIfSlow();
+        assertThat(disconnected).containsExactly("a");
+    }
+
+    @Test
     void ofSuccessiveStepsOnlyTheLargestCounts() {
         Reservation request = holding("a", 0);
         List.of(MB, 3 * MB, 2 * MB).forEach(request::requireWorkspace);

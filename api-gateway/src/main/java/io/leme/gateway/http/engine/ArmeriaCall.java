@@ -9,6 +9,7 @@ import io.leme.gateway.http.Request;
 import io.leme.gateway.http.request.Query;
 import io.leme.gateway.memory.RequestPool;
 import io.leme.gateway.memory.Reservation;
+import io.leme.gateway.meta.status.ApiErrors;
 import io.netty.channel.Channel;
 import io.netty.util.AsciiString;
 import java.util.Optional;
@@ -27,13 +28,19 @@ record ArmeriaCall(
     private static final long RESET_MILLIS = 200;
 
     static ArmeriaCall of(ServiceRequestContext context, HttpRequest http, RequestPool pool) {
-        Reservation memory = pool.open(() -> disconnect(context));
+        var response = new CompletableFuture<HttpResponse>();
+        Reservation memory =
+                pool.open(() -> {
+                    if (response.isDone()) {
+                        disconnect(context);
+                    } else {
+                        http.abort(
+                                ApiErrors.tooManyRequests(
+                                        "the request's body arrives too slowly", 1));
+                    }
+                });
         return new ArmeriaCall(
-                context,
-                http,
-                memory,
-                new RequestBodyReader(http, memory),
-                new CompletableFuture<>());
+                context, http, memory, new RequestBodyReader(http, memory), response);
     }
 
     Request request() {

@@ -5,6 +5,7 @@ import com.linecorp.armeria.common.ContentTooLargeException;
 import com.linecorp.armeria.common.HttpRequest;
 import io.leme.gateway.memory.Reservation;
 import io.leme.gateway.meta.status.ApiErrors;
+import io.leme.gateway.meta.status.ApiException;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -54,6 +55,9 @@ final class RequestBodyReader implements Supplier<byte[]> {
             Thread.currentThread().interrupt();
             throw ApiErrors.timeout("the request's body did not arrive in time");
         } catch (ExecutionException e) {
+            if (e.getCause() instanceof ApiException refusal) {
+                throw refusal;
+            }
             if (e.getCause() instanceof ContentTooLargeException) {
                 throw ApiErrors.tooLarge(TOO_LARGE);
             }

@@ -88,9 +88,16 @@ class StalledClientsTest {
         }
         awaitReleased();
 
-        try (Socket _ = sending(request)) {
-            awaitCharged().disconnect();
+        try (Socket socket = sending(request)) {
+            Reservation stalled = awaitCharged();
+            if (request.startsWith("GET")) {
+                assertThat(status(socket)).endsWith("200");
+            }
+            stalled.disconnect();
             awaitReleased();
+            if (request.startsWith("POST")) {
+                assertThat(status(socket)).endsWith("429");
+            }
         }
     }
 
@@ -140,6 +147,10 @@ class StalledClientsTest {
     private Reservation awaitCharged() throws InterruptedException {
         eventually(() -> budget.requests().usedBytes() > 0);
         return started.take();
+    }
+
+    private static String status(Socket socket) throws IOException {
+        return new String(socket.getInputStream().readNBytes("HTTP/1.1 200".length()), UTF_8);
     }
 
     private void awaitReleased() {
