@@ -13,14 +13,18 @@ import java.time.Duration;
 import java.util.Optional;
 
 /// A user of the gateway with a namespace, and one connection for requests that have to succeed.
+///
+/// Threads: one at a time.
 final class ApiUser implements AutoCloseable {
     private static final String RBAC = "/apis/rbac.authorization.k8s.io/v1";
     private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration LONGEST_IDLE = Duration.ofSeconds(10);
     private static final int RETRY_MILLIS = 50;
 
     private final ApiEndpoint endpoint;
-    private final HttpConnections connection;
     private final BenchNamespace namespace;
+    private HttpConnections connection;
+    private long lastUseNanos = System.nanoTime();
 
     private ApiUser(ApiEndpoint endpoint, BenchNamespace namespace)
             throws IOException, InterruptedException {
@@ -100,7 +104,7 @@ final class ApiUser implements AutoCloseable {
     ///
     /// @throws IOException unless the request succeeds
     String call(OutgoingRequest request) throws IOException, InterruptedException {
-        return send(connection, request).await(200, 201);
+        return send(connection(), request).await(200, 201);
     }
 
     /// Repeats a request for as long as it gets this status code.
@@ -109,7 +113,7 @@ final class ApiUser implements AutoCloseable {
     void repeatWhile(int code, OutgoingRequest request) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         while (System.nanoTime() - deadline < 0) {
-            BlockingResponse response = send(connection, request);
+            BlockingResponse response = send(connection(), request);
             response.await(200, 201, code);
             if (response.status() != code) {
                 return;
@@ -117,6 +121,17 @@ final class ApiUser implements AutoCloseable {
             Thread.sleep(RETRY_MILLIS);
         }
         call(request);
+    }
+
+    /// Replaces an idle connection, because the gateway closes those.
+    private HttpConnections connection() throws IOException, InterruptedException {
+        if (System.nanoTime() - lastUseNanos > LONGEST_IDLE.toNanos()) {
+            HttpConnections idle = connection;
+            connection = connect(HttpProtocol.HTTP_2, 1);
+            idle.close();
+        }
+        lastUseNanos = System.nanoTime();
+        return connection;
     }
 
     private static BlockingResponse send(HttpConnections connection, OutgoingRequest request) {
