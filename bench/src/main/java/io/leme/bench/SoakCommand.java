@@ -37,7 +37,7 @@ final class SoakCommand implements Callable<Integer> {
 
     @Option(
             names = "--object-bytes",
-            defaultValue = "50000",
+            defaultValue = "20000",
             description = "size of an object (${DEFAULT-VALUE})")
     private int objectBytes;
 
