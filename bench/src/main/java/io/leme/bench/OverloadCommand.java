@@ -29,7 +29,7 @@ final class OverloadCommand implements Callable<Integer> {
             names = "--scenarios",
             split = ",",
             defaultValue = "all",
-            description = "scenarios to run (${DEFAULT-VALUE})")
+            description = "scenarios to run; `all` leaves out those with YAML (${DEFAULT-VALUE})")
     private List<String> scenarios = List.of();
 
     @Option(

@@ -38,7 +38,7 @@ public enum OverloadScenario {
         this.expected = Set.of(expected);
     }
 
-    /// @param names of scenarios, or `all`
+    /// @param names of scenarios, or `all`, which leaves out YAML because it is slow
     public static List<OverloadScenario> parseAll(List<String> names) {
         List<String> known = Arrays.stream(values()).map(OverloadScenario::label).toList();
         for (String name : names) {
@@ -48,7 +48,9 @@ public enum OverloadScenario {
             }
         }
         return Arrays.stream(values())
-                .filter(each -> names.contains("all") || names.contains(each.label()))
+                .filter(each ->
+                        (names.contains("all") && each != LIST_YAML && each != LISTS_YAML)
+                                || names.contains(each.label()))
                 .toList();
     }
 
