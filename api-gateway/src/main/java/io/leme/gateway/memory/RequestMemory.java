@@ -44,7 +44,12 @@ public final class RequestMemory {
             return work.get();
         }
         Reservation reservation = CURRENT.get();
-        var task = new FutureTask<>(() -> with(reservation, work));
+        return reservation.inTurn(() -> onPlatformThread(() -> with(reservation, work)));
+    }
+
+    /// Passes interrupts on, and always waits for the end, because the work uses the reservation.
+    private static <T> T onPlatformThread(Supplier<T> work) {
+        var task = new FutureTask<>(work::get);
         Thread worker = Thread.ofPlatform().daemon().name("large-request").start(task);
         boolean interrupted = false;
         try {

@@ -11,9 +11,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /// The memory of requests in progress.
 ///
@@ -38,6 +40,14 @@ public final class RequestPool {
     /// What the connection of a waiting request buffers, outside of the heap.
     private static final long WAITING_BYTES = 256 * 1024;
 
+    /// More large requests would only share the processors, and delay the small ones.
+    static final int MOST_LARGE = 32 * Runtime.getRuntime().availableProcessors();
+
+    /// After so long, the threads that have a turn probably wait for a webhook or for the store.
+    private static final Duration LONGEST_WAIT_FOR_TURN = Duration.ofSeconds(3);
+
+    private final Semaphore turns =
+            new Semaphore(2 * Runtime.getRuntime().availableProcessors(), true);
     private final LongSupplier limitBytes;
     private final Duration longestWait;
     private final LongSupplier nanoTime;
@@ -47,6 +57,7 @@ public final class RequestPool {
     private final AtomicLong refusals = new AtomicLong();
     private final AtomicLong disconnects = new AtomicLong();
     private long usedBytes;
+    private int largeCount;
 
     private enum Stage {
         SMALL,
@@ -151,6 +162,21 @@ public final class RequestPool {
         atClients.add(reservation);
     }
 
+    <T> T inTurn(Supplier<T> work) {
+        boolean hasTurn = false;
+        try {
+            hasTurn = turns.tryAcquire(LONGEST_WAIT_FOR_TURN.toNanos(), TimeUnit.NANOSECONDS);
+            return work.get();
+        } catch (InterruptedException deadline) {
+            Thread.currentThread().interrupt();
+            throw ApiErrors.timeout("the request was cancelled");
+        } finally {
+            if (hasTurn) {
+                turns.release();
+            }
+        }
+    }
+
     long now() {
         return nanoTime.getAsLong();
     }
@@ -166,7 +192,9 @@ public final class RequestPool {
 
     private void add(Reservation reservation, long bytes) {
         if (bytes != 0) {
+            largeCount -= reservation.bytes > SMALL_BYTES ? 1 : 0;
             reservation.bytes += bytes;
+            largeCount += reservation.bytes > SMALL_BYTES ? 1 : 0;
             usedBytes += bytes;
             bytesByUser.merge(
                     reservation.user, bytes, (held, more) -> held + more == 0 ? null : held + more);
@@ -181,7 +209,8 @@ public final class RequestPool {
             case SMALL -> after <= limit;
             case GROWING -> after <= largeLimitBytes();
             case NEW ->
-                    after <= limit / 2 || (usedBytes <= limit / 4 && after <= largeLimitBytes());
+                    largeCount < MOST_LARGE
+                            && after <= (usedBytes <= limit / 4 ? largeLimitBytes() : limit / 2);
         };
     }
 

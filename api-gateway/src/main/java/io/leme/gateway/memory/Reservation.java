@@ -1,5 +1,7 @@
 package io.leme.gateway.memory;
 
+import java.util.function.Supplier;
+
 /// The memory of one request.
 ///
 /// Threads: one at a time charges it, and one closes it after that. Any may disconnect the client
@@ -96,6 +98,11 @@ public final class Reservation implements AutoCloseable {
         clientResponded();
         settle(0);
         open = false;
+    }
+
+    /// Runs long work when few other requests do.
+    <T> T inTurn(Supplier<T> work) {
+        return pool.inTurn(work);
     }
 
     long clientSinceNanos() {

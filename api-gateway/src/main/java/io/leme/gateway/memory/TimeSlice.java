@@ -6,7 +6,7 @@ import java.util.concurrent.locks.LockSupport;
 ///
 /// Threads: one.
 public final class TimeSlice {
-    private static final long SLICE_NANOS = 3_000_000;
+    private static final long SLICE_NANOS = 2_000_000;
 
     private long startNanos = System.nanoTime();
 

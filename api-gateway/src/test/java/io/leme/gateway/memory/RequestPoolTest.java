@@ -11,14 +11,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RequestPoolTest {
     private static final long MB = 1 << 20;
 
+    private final AtomicLong limit = new AtomicLong(16 * MB);
     private final AtomicLong nanos = new AtomicLong();
-    private final RequestPool pool =
-            new RequestPool(() -> 16 * MB, Duration.ofSeconds(5), nanos::get);
+    private final RequestPool pool = new RequestPool(limit::get, Duration.ofSeconds(5), nanos::get);
     private final List<String> disconnected = new CopyOnWriteArrayList<>();
 
     @Test
@@ -59,6 +60,18 @@ class RequestPoolTest {
 
         other.close();
         growing.join();
+    }
+
+    @Test
+    void largeRequestsAreLimitedInNumberToo() {
+        limit.set(1_000_000 * MB);
+        var running =
+                Stream.generate(() -> holding("a", MB)).limit(RequestPool.MOST_LARGE).toList();
+        var waiting = waitFor(holding("a", 0), MB);
+
+        assertThat(waiting).isNotDone();
+        running.getFirst().close();
+        waiting.join();
     }
 
     @Test
