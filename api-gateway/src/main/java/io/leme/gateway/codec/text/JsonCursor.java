@@ -20,6 +20,7 @@ import java.math.BigInteger;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /// A position in a JSON text. Unlike a parser, it can begin anywhere, skips values without checking
 /// them, and leaves strings in place. Broken text that it notices is an InternalError.
@@ -33,6 +34,7 @@ public final class JsonCursor {
 
     private final byte[] text;
     private int at;
+    private @Nullable ContainerEnds ends;
 
     /// The UTF-8 of the last string: a part of the text, or a copy if it had escapes.
     private byte[] string;
@@ -223,6 +225,14 @@ public final class JsonCursor {
     }
 
     private int containerEnd() {
+        if (ends == null) {
+            ends = new ContainerEnds();
+        }
+        int known = ends.find(at);
+        return known < 0 ? scanContainer(ends) : known;
+    }
+
+    private int scanContainer(ContainerEnds found) {
         int depth = 0;
         int i = at;
         while (i < text.length) {
@@ -230,9 +240,12 @@ public final class JsonCursor {
             if (next == '"') {
                 i = stringEnd(i);
             } else if (next == '{' || next == '[') {
-                depth++;
-            } else if ((next == '}' || next == ']') && --depth == 0) {
-                return i;
+                found.opened(depth++, i - 1);
+            } else if (next == '}' || next == ']') {
+                found.closed(--depth, i);
+                if (depth == 0) {
+                    return i;
+                }
             }
         }
         throw broken();

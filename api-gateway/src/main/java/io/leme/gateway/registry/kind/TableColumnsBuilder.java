@@ -1,5 +1,6 @@
 package io.leme.gateway.registry.kind;
 
+import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -95,9 +96,10 @@ final class TableColumnsBuilder {
         }
         String absent = absent(words);
         boolean number = words.contains("integer") || words.contains("number");
+        JsonPointer pointer = JsonPointer.compile(source);
         return number
-                ? (object, _) -> number(object.at(source), absent)
-                : (object, _) -> text(object.at(source), absent);
+                ? (object, _) -> number(object.at(pointer), absent)
+                : (object, _) -> text(object.at(pointer), absent);
     }
 
     private static JsonNode number(JsonNode value, String absent) {

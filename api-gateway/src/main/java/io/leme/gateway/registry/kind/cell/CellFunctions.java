@@ -106,7 +106,7 @@ public final class CellFunctions {
 
     /// The condition of a type in `status.conditions`; missing when there is none.
     public static JsonNode condition(ObjectNode object, String type) {
-        for (JsonNode condition : object.at("/status/conditions")) {
+        for (JsonNode condition : object.path("status").path("conditions")) {
             if (condition.path("type").asText("").equals(type)) {
                 return condition;
             }

@@ -20,7 +20,7 @@ record ContainerRestarts(int count, Optional<Instant> last) {
     ///
     /// @param status of the container
     ContainerRestarts and(JsonNode status) {
-        String ended = status.at("/lastState/terminated/finishedAt").asText("");
+        String ended = status.path("lastState").path("terminated").path("finishedAt").asText("");
         return new ContainerRestarts(
                 count + status.path("restartCount").asInt(0),
                 Stream.of(last, KubernetesTime.parse(ended))

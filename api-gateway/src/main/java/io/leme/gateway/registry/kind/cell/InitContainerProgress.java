@@ -21,7 +21,7 @@ record InitContainerProgress(
     private static final String NOTHING_TO_SAY = "PodInitializing";
 
     static InitContainerProgress of(ObjectNode pod) {
-        JsonNode declared = pod.at("/spec/initContainers");
+        JsonNode declared = pod.path("spec").path("initContainers");
         Set<String> sidecars = new HashSet<>();
         declared.forEach(each -> {
             if (isSidecar(each)) {
@@ -32,7 +32,7 @@ record InitContainerProgress(
         int ready = 0;
         ContainerRestarts all = ContainerRestarts.NONE;
         ContainerRestarts ofSidecars = ContainerRestarts.NONE;
-        for (JsonNode container : pod.at("/status/initContainerStatuses")) {
+        for (JsonNode container : pod.path("status").path("initContainerStatuses")) {
             boolean sidecar = sidecars.contains(container.path("name").asText(""));
             all = all.and(container);
             ofSidecars = sidecar ? ofSidecars.and(container) : ofSidecars;

@@ -19,13 +19,18 @@ final class PodCells {
         cells.timed("pod-restarts", PodCells::restarts);
         cells.text("pod-address", PodCells::address);
         cells.text("pod-readiness-gates", PodCells::readinessGates);
-        cells.text("template-containers", pod -> names(pod.at("/template/spec/containers")));
-        cells.text("template-images", pod -> images(pod.at("/template/spec/containers")));
+        cells.text(
+                "template-containers",
+                pod -> names(pod.path("template").path("spec").path("containers")));
+        cells.text(
+                "template-images",
+                pod -> images(pod.path("template").path("spec").path("containers")));
         cells.text(
                 "template-labels",
                 pod ->
                         CellFunctions.orNone(
-                                LabelSelectorText.ofMap(pod.at("/template/metadata/labels"))));
+                                LabelSelectorText.ofMap(
+                                        pod.path("template").path("metadata").path("labels"))));
     }
 
     static String names(JsonNode containers) {
@@ -40,12 +45,12 @@ final class PodCells {
         InitContainerProgress initialization = InitContainerProgress.of(pod);
         int ready = initialization.readySidecars();
         if (isRunning(pod, initialization)) {
-            for (JsonNode container : pod.at("/status/containerStatuses")) {
+            for (JsonNode container : pod.path("status").path("containerStatuses")) {
                 ready += isReady(container) ? 1 : 0;
             }
         }
-        int total = pod.at("/spec/containers").size();
-        for (JsonNode container : pod.at("/spec/initContainers")) {
+        int total = pod.path("spec").path("containers").size();
+        for (JsonNode container : pod.path("spec").path("initContainers")) {
             total += InitContainerProgress.isSidecar(container) ? 1 : 0;
         }
         return ready + "/" + total;
@@ -63,8 +68,8 @@ final class PodCells {
     }
 
     private static String status(ObjectNode pod) {
-        String phase = pod.at("/status/phase").asText("");
-        String given = pod.at("/status/reason").asText("");
+        String phase = pod.path("status").path("phase").asText("");
+        String given = pod.path("status").path("reason").asText("");
         String reason = given.isEmpty() ? phase : given;
         if (CellFunctions.condition(pod, "PodScheduled")
                 .path("reason")
@@ -91,7 +96,7 @@ final class PodCells {
         String reason = otherwise;
         boolean running = false;
         List<JsonNode> statuses = new ArrayList<>();
-        pod.at("/status/containerStatuses").forEach(statuses::add);
+        pod.path("status").path("containerStatuses").forEach(statuses::add);
         Collections.reverse(statuses);
         for (JsonNode container : statuses) {
             JsonNode state = container.path("state");
@@ -130,19 +135,20 @@ final class PodCells {
             return initialization.restarts().text(now);
         }
         ContainerRestarts restarts = initialization.sidecarRestarts();
-        for (JsonNode container : pod.at("/status/containerStatuses")) {
+        for (JsonNode container : pod.path("status").path("containerStatuses")) {
             restarts = restarts.and(container);
         }
         return restarts.text(now);
     }
 
     private static String address(ObjectNode pod) {
-        String first = pod.at("/status/podIPs/0/ip").asText("");
-        return CellFunctions.orNone(first.isEmpty() ? pod.at("/status/podIP").asText("") : first);
+        String first = pod.path("status").path("podIPs").path(0).path("ip").asText("");
+        return CellFunctions.orNone(
+                first.isEmpty() ? pod.path("status").path("podIP").asText("") : first);
     }
 
     private static String readinessGates(ObjectNode pod) {
-        JsonNode gates = pod.at("/spec/readinessGates");
+        JsonNode gates = pod.path("spec").path("readinessGates");
         if (gates.isEmpty()) {
             return CellFunctions.NONE;
         }
