@@ -3,6 +3,7 @@ package io.leme.gateway.http.resource;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.JsonText;
+import io.leme.gateway.http.body.ListDocument;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.ResourceList;
 import java.nio.charset.StandardCharsets;

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.ApiObject;
 import io.leme.gateway.codec.JsonText;
+import io.leme.gateway.http.body.ListDocument;
 import io.leme.gateway.meta.GroupVersionKind;
 import io.leme.gateway.registry.ResourceList;
 import java.nio.ByteBuffer;

@@ -2,6 +2,8 @@ package io.leme.gateway.http.resource;
 
 import io.leme.gateway.codec.ApiObject;
 import io.leme.gateway.codec.ProtobufWriter;
+import io.leme.gateway.http.body.EncodingCache;
+import io.leme.gateway.http.body.StreamedBody;
 import io.leme.gateway.memory.TimeSlice;
 import io.leme.gateway.meta.GroupVersionKind;
 import io.leme.gateway.registry.ResourceList;

@@ -4,6 +4,7 @@ import io.leme.gateway.codec.ApiObject;
 import io.leme.gateway.codec.JsonText;
 import io.leme.gateway.codec.ProtobufWriter;
 import io.leme.gateway.http.Message;
+import io.leme.gateway.http.body.EncodingCache;
 import io.leme.gateway.http.request.Representation;
 import io.leme.gateway.meta.status.ApiStatus;
 import io.leme.gateway.storage.WatchSignal;

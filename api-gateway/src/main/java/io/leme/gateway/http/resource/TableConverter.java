@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.ApiObject;
 import io.leme.gateway.codec.JsonText;
+import io.leme.gateway.http.body.EncodingCache;
+import io.leme.gateway.http.body.ListDocument;
 import io.leme.gateway.meta.GroupVersionKind;
 import io.leme.gateway.meta.option.QueryParameters;
 import io.leme.gateway.meta.status.ApiErrors;

@@ -3,6 +3,7 @@ package io.leme.gateway.http.resource;
 import io.leme.gateway.codec.ProtobufWriter;
 import io.leme.gateway.http.HttpField;
 import io.leme.gateway.http.Reply;
+import io.leme.gateway.http.body.EncodingCache;
 import io.leme.gateway.http.request.NegotiatedMediaType;
 import io.leme.gateway.http.request.Query;
 import io.leme.gateway.http.request.Representation;

@@ -15,6 +15,8 @@ import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Message;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.Request;
+import io.leme.gateway.http.body.EncodingCache;
+import io.leme.gateway.http.body.Yaml;
 import io.leme.gateway.http.request.NegotiatedMediaType;
 import io.leme.gateway.http.request.Query;
 import io.leme.gateway.http.request.RequestInfo;

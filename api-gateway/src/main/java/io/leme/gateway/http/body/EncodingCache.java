@@ -1,4 +1,4 @@
-package io.leme.gateway.http.resource;
+package io.leme.gateway.http.body;
 
 import io.leme.gateway.codec.ApiObject;
 import java.util.LinkedHashMap;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// entry leaves first: a list that follows another finds its items, and so catches up with it.
 ///
 /// Threads: any.
-final class EncodingCache {
+public final class EncodingCache {
     private static final int ENTRY_BYTES = 256;
 
     private final long limitBytes;
@@ -21,16 +21,16 @@ final class EncodingCache {
 
     private record Key(ApiObject object, Object form) {}
 
-    EncodingCache(long limitBytes) {
+    public EncodingCache(long limitBytes) {
         this.limitBytes = limitBytes;
     }
 
     /// Counts a reader until it calls [#leave]. Nothing is kept for a single one.
-    void join() {
+    public void join() {
         readers.incrementAndGet();
     }
 
-    synchronized void leave() {
+    public synchronized void leave() {
         if (readers.decrementAndGet() == 1 && bytes > 0) {
             entries.clear();
             bytes = 0;
@@ -39,7 +39,7 @@ final class EncodingCache {
 
     /// @param form equal for equal encodings of an object
     /// @return shared, not to be changed
-    byte[] get(ApiObject object, Object form, Supplier<byte[]> encode) {
+    public byte[] get(ApiObject object, Object form, Supplier<byte[]> encode) {
         if (readers.get() < 2) {
             return encode.get();
         }

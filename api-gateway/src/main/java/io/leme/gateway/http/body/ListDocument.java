@@ -1,10 +1,11 @@
-package io.leme.gateway.http.resource;
+package io.leme.gateway.http.body;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.ApiObject;
 import io.leme.gateway.codec.JsonText;
+import io.leme.gateway.memory.TimeSlice;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -16,14 +17,15 @@ import java.util.Map;
 ///
 /// @param head the document without its last field
 /// @param field the name of that field, which has the items
-record ListDocument(ObjectNode head, String field, List<ApiObject> objects, ItemWriter items) {
+public record ListDocument(
+        ObjectNode head, String field, List<ApiObject> objects, ItemWriter items) {
     /// Writes the compact JSON of the item that stands for an object.
     @FunctionalInterface
-    interface ItemWriter {
+    public interface ItemWriter {
         void write(ApiObject object, OutputStream out) throws IOException;
     }
 
-    void writeJson(OutputStream out) throws IOException {
+    public void writeJson(OutputStream out) throws IOException {
         byte[] start = JsonText.compact(head);
         out.write(start, 0, start.length - 1);
         out.write((",\"" + field + "\":[").getBytes(StandardCharsets.US_ASCII));
@@ -37,14 +39,16 @@ record ListDocument(ObjectNode head, String field, List<ApiObject> objects, Item
         out.write('}');
     }
 
-    void writeYaml(OutputStream out) throws IOException {
+    public void writeYaml(OutputStream out) throws IOException {
         JsonGenerator yaml = Yaml.generator(out);
         yaml.writeStartObject();
         for (Map.Entry<String, JsonNode> each : head.properties()) {
             yaml.writeObjectField(each.getKey(), each.getValue());
         }
+        var slice = new TimeSlice();
         yaml.writeArrayFieldStart(field);
         for (ApiObject object : objects) {
+            slice.check();
             var json = new ByteArrayOutputStream();
             items.write(object, json);
             JsonText.copy(json.toByteArray(), yaml);

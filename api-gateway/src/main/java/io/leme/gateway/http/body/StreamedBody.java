@@ -1,4 +1,4 @@
-package io.leme.gateway.http.resource;
+package io.leme.gateway.http.body;
 
 import io.leme.gateway.http.HttpField;
 import io.leme.gateway.http.Message;
@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /// Sends a body in pieces while it is encoded, so that any length needs memory for one piece only.
-record StreamedBody(Content content) implements Reply.Source {
+public record StreamedBody(Content content) implements Reply.Source {
     private static final int PIECE_BYTES = 64 * 1024;
 
     /// Smaller bodies would not be compressed either.
@@ -19,12 +19,12 @@ record StreamedBody(Content content) implements Reply.Source {
 
     /// Writes a body; may be called again.
     @FunctionalInterface
-    interface Content {
+    public interface Content {
         void writeTo(OutputStream out) throws IOException;
     }
 
     /// A complete reply if the body turns out to be small, else a chunked one.
-    static Reply reply(int code, List<HttpField> fields, Content content) {
+    public static Reply reply(int code, List<HttpField> fields, Content content) {
         var whole = new Pieces(LARGEST_WHOLE_BYTES, _ -> false);
         return whole.fill(content)
                 ? new Reply.Full(code, fields, whole.rest())

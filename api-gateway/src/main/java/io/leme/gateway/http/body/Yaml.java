@@ -1,4 +1,4 @@
-package io.leme.gateway.http.resource;
+package io.leme.gateway.http.body;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -25,7 +25,7 @@ public final class Yaml {
         return MAPPER.createGenerator(out);
     }
 
-    static void write(byte[] json, OutputStream out) throws IOException {
+    public static void write(byte[] json, OutputStream out) throws IOException {
         JsonGenerator yaml = generator(out);
         JsonText.copy(json, yaml);
         yaml.close();
