@@ -1,10 +1,6 @@
 package io.leme.store;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.Appender;
-import ch.qos.logback.core.OutputStreamAppender;
+import io.leme.store.cli.LogSetup;
 import io.leme.store.cli.MemoryDirectory;
 import io.leme.store.cli.MemoryWatchdog;
 import io.leme.store.cli.ProcessOptions;
@@ -12,34 +8,31 @@ import io.leme.store.cli.ShutdownTimeout;
 import io.leme.store.cli.StandardInput;
 import io.leme.store.cli.StopSignals;
 import io.leme.store.config.InvalidSettingsException;
-import io.leme.store.config.MemberSettings.LogFormat;
-import io.leme.store.config.MemberSettings.Telemetry;
 import io.leme.store.config.Release;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.config.StoreSettings.Request;
 import io.leme.store.consensus.FatalErrorHandler;
 import io.leme.store.server.ResourceStack;
-import io.leme.store.telemetry.JsonLogEncoder;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.bridge.SLF4JBridgeHandler;
 
 /// `leme store`: runs one member in a process of its own.
 public final class StoreMain {
     private static final int WRONG_SETTINGS = 2;
     private static final int CANNOT_START = 1;
     private static final int BROKEN = 3;
-    private static final org.slf4j.Logger LOG = LoggerFactory.getLogger(StoreMain.class);
+    private static final Logger LOG = LoggerFactory.getLogger(StoreMain.class);
 
     private StoreMain() {}
 
     /// Exits with 2 on invalid settings, 1 when the member cannot start, 3 after a fatal error, and
     /// 4 when it did not stop in time.
     public static void main(String[] arguments) {
-        logAll();
+        LogSetup.redirectLibraries();
         ResourceStack resources = new ResourceStack();
         int status = run(ProcessOptions.parse(List.of(arguments)), resources);
         if (status != 0) {
@@ -84,7 +77,7 @@ public final class StoreMain {
     }
 
     private static void start(StoreSettings settings, ResourceStack resources) throws IOException {
-        setLog(settings.member().telemetry());
+        LogSetup.apply(settings.member().telemetry());
         MemoryWatchdog.start();
         settings.warnings().forEach(LOG::warn);
         LOG.info(
@@ -119,38 +112,6 @@ public final class StoreMain {
                 Runtime.getRuntime().halt(BROKEN);
             }
         };
-    }
-
-    /// Redirects `java.util.logging`, which some libraries use, to SLF4J.
-    private static void logAll() {
-        SLF4JBridgeHandler.removeHandlersForRootLogger();
-        SLF4JBridgeHandler.install();
-    }
-
-    private static void setLog(Telemetry telemetry) {
-        if (!(LoggerFactory.getLogger("io.leme") instanceof Logger ours)) {
-            return;
-        }
-        ours.setLevel(
-                switch (telemetry.logLevel()) {
-                    case DEBUG -> Level.DEBUG;
-                    case INFO -> Level.INFO;
-                    case WARN -> Level.WARN;
-                    case ERROR -> Level.ERROR;
-                });
-        if (telemetry.logFormat() == LogFormat.JSON) {
-            Logger root = ours.getLoggerContext().getLogger(Logger.ROOT_LOGGER_NAME);
-            root.iteratorForAppenders().forEachRemaining(StoreMain::writeJson);
-        }
-    }
-
-    private static void writeJson(Appender<ILoggingEvent> appender) {
-        if (appender instanceof OutputStreamAppender<ILoggingEvent> stream) {
-            JsonLogEncoder lines = new JsonLogEncoder();
-            lines.setContext(stream.getContext());
-            lines.start();
-            stream.setEncoder(lines);
-        }
     }
 
     private static String hex(long id) {
