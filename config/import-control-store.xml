@@ -47,7 +47,7 @@
   <subpackage name="config">
     <allow pkg="picocli"/>
     <allow pkg="org.yaml.snakeyaml"/>
-    <allow class="io.leme.store.tls.ClientCertificateRules"/>
+    <allow pkg="io.leme.store.tls"/>
     <allow pkg="io.leme.store.config"/>
   </subpackage>
 

@@ -9,19 +9,29 @@ enum Flag {
     CONFIG_FILE("config-file", "", "YAML file with all settings; other flags are ignored then."),
     NAME("name", "default", "Human-readable name of this member."),
     DATA_DIR("data-dir", "", "Data directory of this member (default: '${name}.etcd')."),
+    WAL_DIR("wal-dir", "", "Directory of the Raft log (default: in the data directory)."),
     LISTEN_CLIENT_URLS(
             "listen-client-urls", "http://localhost:2379", "URLs to listen on for clients."),
+    LISTEN_CLIENT_HTTP_URLS(
+            "listen-client-http-urls",
+            "",
+            "URLs for HTTP only; those for clients then serve gRPC only."),
     ADVERTISE_CLIENT_URLS(
             "advertise-client-urls",
             "http://localhost:2379",
             "Client URLs published to the cluster."),
-    LISTEN_PEER_URLS("listen-peer-urls", "http://localhost:2380", "URL to listen on for peers."),
+    LISTEN_PEER_URLS("listen-peer-urls", "http://localhost:2380", "URLs to listen on for peers."),
     INITIAL_ADVERTISE_PEER_URLS(
             "initial-advertise-peer-urls", "http://localhost:2380", "Peer URLs of this member."),
     INITIAL_CLUSTER("initial-cluster", "", "Initial members, as name=URL,... (default: this one)."),
     INITIAL_CLUSTER_STATE("initial-cluster-state", "new", "'new' or 'existing'."),
     INITIAL_CLUSTER_TOKEN(
             "initial-cluster-token", "etcd-cluster", "Token that identifies the cluster."),
+    FORCE_NEW_CLUSTER(
+            "force-new-cluster",
+            "false",
+            "Make this member, with its data, the only one of its cluster.",
+            Shape.SWITCH),
     HEARTBEAT_INTERVAL("heartbeat-interval", "100", "Milliseconds between heartbeats."),
     ELECTION_TIMEOUT("election-timeout", "1000", "Milliseconds until an election starts."),
     MAX_TXN_OPS("max-txn-ops", "128", "Maximum number of operations in a transaction."),
@@ -32,6 +42,11 @@ enum Flag {
     CLIENT_CERT_AUTH("client-cert-auth", "false", "Require client certificates.", Shape.SWITCH),
     PEER_CERT_FILE("peer-cert-file", "", "Certificate of the peer port."),
     PEER_KEY_FILE("peer-key-file", "", "Private key of the peer port."),
+    PEER_CLIENT_CERT_FILE(
+            "peer-client-cert-file",
+            "",
+            "Certificate for connections to peers (default: --peer-cert-file)."),
+    PEER_CLIENT_KEY_FILE("peer-client-key-file", "", "Private key for connections to peers."),
     PEER_TRUSTED_CA_FILE("peer-trusted-ca-file", "", "CA of peer certificates."),
     PEER_CLIENT_CERT_AUTH(
             "peer-client-cert-auth", "false", "Require peer certificates.", Shape.SWITCH),
@@ -46,8 +61,16 @@ enum Flag {
     CIPHER_SUITES("cipher-suites", "", "Cipher suites of TLS 1.2, separated by commas."),
     TLS_MIN_VERSION("tls-min-version", "TLS1.2", "Minimum version of TLS: TLS1.2 or TLS1.3."),
     TLS_MAX_VERSION("tls-max-version", "", "Maximum version of TLS: TLS1.2 or TLS1.3."),
-    LISTEN_METRICS_URLS(
-            "listen-metrics-urls", "", "URLs for metrics and health, without certificates."),
+    LISTEN_METRICS_URLS("listen-metrics-urls", "", "URLs for metrics and health."),
+    SOCKET_REUSE_PORT(
+            "socket-reuse-port", "false", "Set SO_REUSEPORT on listening sockets.", Shape.SWITCH),
+    SOCKET_REUSE_ADDRESS(
+            "socket-reuse-address",
+            "false",
+            "Set SO_REUSEADDR on listening sockets.",
+            Shape.SWITCH),
+    CORS("cors", "*", "Origins from which browsers may send requests."),
+    HOST_WHITELIST("host-whitelist", "*", "Host names that HTTP requests without TLS may name."),
     SNAPSHOT_COUNT("snapshot-count", "10000", "Log entries between two flushes of the state."),
     SNAPSHOT_CATCHUP_ENTRIES(
             "snapshot-catchup-entries", "5000", "Log entries kept for members that fell behind."),

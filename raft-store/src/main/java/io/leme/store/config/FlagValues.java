@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Parses the values of flags. An invalid value is added to the problems and replaced by a valid
 /// one, so that all problems are found in one pass.
@@ -121,10 +122,25 @@ final class FlagValues {
         return end == 0 || end != text.length() ? Optional.empty() : Optional.of(sum);
     }
 
+    /// The distinct words between commas, without blanks around them and without empty ones.
+    List<String> list(Flag flag) {
+        return words(line.value(flag));
+    }
+
+    private static List<String> words(String text) {
+        return Stream.of(text.split(","))
+                .map(String::strip)
+                .filter(word -> !word.isEmpty())
+                .distinct()
+                .toList();
+    }
+
+    /// An empty list stands for the default, as in etcd.
     List<URI> urls(Flag flag) {
+        List<String> given = list(flag);
         List<URI> urls = new ArrayList<>();
-        for (String text : line.value(flag).split(",", -1)) {
-            url("--" + flag.spelling(), text.strip()).ifPresent(urls::add);
+        for (String text : given.isEmpty() ? words(flag.defaultValue()) : given) {
+            url("--" + flag.spelling(), text).ifPresent(urls::add);
         }
         return urls;
     }
@@ -132,7 +148,7 @@ final class FlagValues {
     /// Parses `name=URL` pairs. A repeated name adds a URL to that member.
     Map<String, List<URI>> namedUrls(Flag flag, String text) {
         Map<String, List<URI>> members = new TreeMap<>();
-        for (String pair : text.split(",", -1)) {
+        for (String pair : words(text)) {
             int equals = pair.indexOf('=');
             if (equals <= 0) {
                 problems.add("--" + flag.spelling() + ": '" + pair + "' is not name=URL");
@@ -149,10 +165,12 @@ final class FlagValues {
     private Optional<URI> url(String flag, String text) {
         try {
             URI url = new URI(text);
-            String scheme = url.getScheme();
-            if (!"http".equals(scheme) && !"https".equals(scheme)) {
-                problems.add(flag + ": URL scheme must be http or https: " + text);
-            } else if (url.getHost() == null || url.getPort() < 0) {
+            SocketUrl socket = new SocketUrl(url);
+            if (socket.isUnix()) {
+                return Optional.of(url);
+            } else if (!List.of("http", "https").contains(socket.scheme())) {
+                problems.add(flag + ": URL scheme must be http, https, unix, or unixs: " + text);
+            } else if (socket.host().isEmpty() || socket.port() < 0) {
                 problems.add(flag + ": URL address does not have the form \"host:port\": " + text);
             } else if (url.getPath() != null && !url.getPath().isEmpty()) {
                 problems.add(flag + ": URL must not contain a path: " + text);

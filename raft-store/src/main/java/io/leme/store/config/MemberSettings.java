@@ -5,17 +5,22 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Settings of this member alone.
 ///
 /// `watchProgressInterval` is at least 100 ms. If `writerIdentity` is set, only clients whose
 /// certificate has this common name may write. Without `fsync`, writes are acknowledged before they
-/// are on disk.
+/// are on disk. `walDirectory` has the Raft log, if that is not in the data directory. With
+/// `forceNewCluster` the member becomes the only one of its cluster.
 public record MemberSettings(
         long id,
         String name,
         Path dataDirectory,
+        Optional<Path> walDirectory,
+        boolean forceNewCluster,
         Urls urls,
+        Listeners listeners,
         Security security,
         Duration watchProgressInterval,
         Telemetry telemetry,
@@ -31,7 +36,10 @@ public record MemberSettings(
                 other,
                 name,
                 dataDirectory,
+                walDirectory,
+                forceNewCluster,
                 urls,
+                listeners,
                 security,
                 watchProgressInterval,
                 telemetry,
@@ -47,18 +55,45 @@ public record MemberSettings(
     /// the maximum number of learners.
     public record Reconfiguration(boolean strict, int maxLearners) {}
 
-    /// The addresses on which this member listens, and those that others use.
+    /// The addresses on which this member listens, and those that others use. [SocketUrl] tells the
+    /// socket of each, and whether it has TLS. No list has a URL twice.
+    ///
+    /// @param listenClientHttp if there are any, they serve HTTP, and `listenClient` gRPC only
+    /// @param peer the advertised peer URLs
     public record Urls(
             List<URI> listenClient,
+            List<URI> listenClientHttp,
             List<URI> listenMetrics,
             List<URI> advertiseClient,
-            URI listenPeer,
+            List<URI> listenPeers,
             List<URI> peer) {
         public Urls {
-            listenMetrics = List.copyOf(listenMetrics);
             listenClient = List.copyOf(listenClient);
+            listenClientHttp = List.copyOf(listenClientHttp);
+            listenMetrics = List.copyOf(listenMetrics);
             advertiseClient = List.copyOf(advertiseClient);
+            listenPeers = List.copyOf(listenPeers);
             peer = List.copyOf(peer);
+        }
+
+        /// The first of the URLs on which this member listens for peers.
+        public URI listenPeer() {
+            return listenPeers.getFirst();
+        }
+    }
+
+    /// Options of the listening sockets, and limits for HTTP requests.
+    ///
+    /// @param corsOrigins the origins from which browsers may send requests; empty for all
+    /// @param allowedHosts the host names that requests without TLS may name; empty for all
+    public record Listeners(
+            boolean reusePort,
+            boolean reuseAddress,
+            Set<String> corsOrigins,
+            Set<String> allowedHosts) {
+        public Listeners {
+            corsOrigins = Set.copyOf(corsOrigins);
+            allowedHosts = Set.copyOf(allowedHosts);
         }
     }
 

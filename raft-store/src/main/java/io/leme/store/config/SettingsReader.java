@@ -16,6 +16,7 @@ import static io.leme.store.config.Flag.WRITER_IDENTITY;
 import io.leme.store.config.ClusterSettings.MemberAddress;
 import io.leme.store.config.MemberSettings.Authentication;
 import io.leme.store.config.MemberSettings.Connections;
+import io.leme.store.config.MemberSettings.Listeners;
 import io.leme.store.config.MemberSettings.LogRetention;
 import io.leme.store.config.MemberSettings.Maintenance;
 import io.leme.store.config.MemberSettings.Reconfiguration;
@@ -33,6 +34,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /// Creates settings from flags, and checks that they are consistent.
 final class SettingsReader {
@@ -64,11 +67,12 @@ final class SettingsReader {
         Urls urls = urls();
         Map<String, List<URI>> named = initialCluster(name);
         Path directory = values.path(Flag.DATA_DIR).orElse(Path.of(name + ".etcd"));
-        // A restart does not need the flags of the first start, as in etcd.
         if (MemberDirectory.owner(directory).isEmpty()) {
             checkOwnEntry(name, named, urls.peer());
         }
         boolean existing = isExisting();
+        boolean forceNewCluster = values.isOn(Flag.FORCE_NEW_CLUSTER);
+        Listeners listeners = listeners();
         Security security = security(urls);
         Duration progress = progressInterval();
         Telemetry telemetry = new TelemetryFlags(values, problems).telemetry();
@@ -82,6 +86,7 @@ final class SettingsReader {
         MaintenanceFlags flags = new MaintenanceFlags(line, values, problems);
         Authentication authentication = flags.authentication();
         Maintenance maintenance = flags.maintenance();
+        Reconfiguration reconfiguration = reconfiguration();
         if (!problems.isEmpty()) {
             throw new InvalidSettingsException(problems);
         }
@@ -102,7 +107,10 @@ final class SettingsReader {
                         id,
                         name,
                         directory,
+                        values.path(Flag.WAL_DIR),
+                        forceNewCluster,
                         urls,
+                        listeners,
                         security,
                         progress,
                         telemetry,
@@ -111,10 +119,13 @@ final class SettingsReader {
                         connections,
                         authentication,
                         maintenance,
-                        new Reconfiguration(
-                                values.isOn(Flag.STRICT_RECONFIG_CHECK),
-                                values.positive(Flag.MAX_LEARNERS)));
+                        reconfiguration);
         return new StoreSettings(cluster, member, existing, false, line.warnings());
+    }
+
+    private Reconfiguration reconfiguration() {
+        return new Reconfiguration(
+                values.isOn(Flag.STRICT_RECONFIG_CHECK), values.positive(Flag.MAX_LEARNERS));
     }
 
     private Urls urls() {
@@ -124,33 +135,27 @@ final class SettingsReader {
                     "--advertise-client-urls is required when --listen-client-urls is set"
                             + " explicitly");
         }
-        List<URI> listenPeer = values.urls(LISTEN_PEER_URLS);
-        if (listenPeer.size() > 1) {
-            problems.add(
-                    "--listen-peer-urls: one URL is supported, "
-                            + listenPeer.size()
-                            + " are given");
-        }
         return new Urls(
                 values.urls(LISTEN_CLIENT_URLS),
-                listenMetrics(),
+                values.urls(Flag.LISTEN_CLIENT_HTTP_URLS),
+                values.urls(Flag.LISTEN_METRICS_URLS),
                 values.urls(ADVERTISE_CLIENT_URLS),
-                listenPeer.isEmpty()
-                        ? URI.create(LISTEN_PEER_URLS.defaultValue())
-                        : listenPeer.getFirst(),
+                values.urls(LISTEN_PEER_URLS),
                 values.urls(INITIAL_ADVERTISE_PEER_URLS));
     }
 
-    /// Only HTTP is supported, because metrics and health need no certificate.
-    private List<URI> listenMetrics() {
-        if (line.given(Flag.LISTEN_METRICS_URLS).isEmpty()) {
-            return List.of();
-        }
-        List<URI> urls = values.urls(Flag.LISTEN_METRICS_URLS);
-        if (urls.stream().anyMatch(url -> "https".equals(url.getScheme()))) {
-            problems.add("--listen-metrics-urls: https is not supported: " + urls);
-        }
-        return urls;
+    private Listeners listeners() {
+        return new Listeners(
+                values.isOn(Flag.SOCKET_REUSE_PORT),
+                values.isOn(Flag.SOCKET_REUSE_ADDRESS),
+                allowed(Flag.CORS),
+                allowed(Flag.HOST_WHITELIST));
+    }
+
+    /// Empty if the list has `*`, which allows everything.
+    private Set<String> allowed(Flag flag) {
+        List<String> names = values.list(flag);
+        return names.contains("*") ? Set.of() : Set.copyOf(names);
     }
 
     /// 0 means etcd's default. The state is flushed after at least 10 entries.
@@ -193,6 +198,7 @@ final class SettingsReader {
         return values.namedUrls(INITIAL_CLUSTER, given.get());
     }
 
+    /// Only for a first start: a restart does not need these flags, as in etcd.
     private void checkOwnEntry(String name, Map<String, List<URI>> named, List<URI> own) {
         List<URI> listed = named.get(name);
         if (listed == null) {
@@ -240,7 +246,14 @@ final class SettingsReader {
         Parameters parameters = new TlsParameterFlags(line, problems).parameters();
         TlsFlags client = new TlsFlags(values, problems, "", parameters);
         TlsFlags peer = new TlsFlags(values, problems, "peer-", parameters);
-        Optional<PortTlsSettings> clientTls = client.settings(urls.listenClient());
+        Optional<PortTlsSettings> clientTls =
+                client.settings(
+                        Stream.of(
+                                        urls.listenClient(),
+                                        urls.listenClientHttp(),
+                                        urls.listenMetrics())
+                                .flatMap(List::stream)
+                                .toList());
         Optional<String> writer = line.given(WRITER_IDENTITY);
         if (writer.isPresent()
                 && (!client.isSecure(urls.listenClient())
@@ -251,7 +264,7 @@ final class SettingsReader {
         }
         return new Security(
                 clientTls,
-                peer.settings(List.of(urls.listenPeer())),
+                peer.settings(urls.listenPeers()),
                 writer,
                 values.isOn(Flag.CLIENT_CERT_AUTH));
     }

@@ -1,5 +1,6 @@
 package io.leme.store.config;
 
+import io.leme.store.config.PortTlsSettings.KeyFiles;
 import io.leme.store.config.PortTlsSettings.Parameters;
 import io.leme.store.tls.ClientCertificateRules;
 import java.net.URI;
@@ -30,10 +31,6 @@ final class TlsFlags {
         Optional<Path> authority = file("trusted-ca-file");
         boolean required = values.isOn(flag("client-cert-auth"));
         boolean secure = isSecure(urls);
-        boolean mixed = secure && urls.stream().anyMatch(url -> "http".equals(url.getScheme()));
-        if (mixed) {
-            problems.add("one port has http and https URLs: " + urls);
-        }
         if (required && authority.isEmpty()) {
             problems.add("--" + prefix + "client-cert-auth needs --" + prefix + "trusted-ca-file");
         }
@@ -71,7 +68,20 @@ final class TlsFlags {
                         key.get(),
                         authority,
                         clientRules(authority),
-                        parameters));
+                        parameters,
+                        outgoing()));
+    }
+
+    private Optional<KeyFiles> outgoing() {
+        if (prefix.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<Path> certificate = file("client-cert-file");
+        Optional<Path> key = file("client-key-file");
+        if (certificate.isPresent() != key.isPresent()) {
+            problems.add("--peer-client-cert-file and --peer-client-key-file need each other");
+        }
+        return certificate.flatMap(first -> key.map(second -> new KeyFiles(first, second)));
     }
 
     /// Without TLS there are no client certificates, so rules for them have no effect.
@@ -110,7 +120,7 @@ final class TlsFlags {
     }
 
     boolean isSecure(List<URI> urls) {
-        return urls.stream().anyMatch(url -> "https".equals(url.getScheme()));
+        return urls.stream().anyMatch(url -> new SocketUrl(url).isSecure());
     }
 
     private Optional<Path> file(String name) {

@@ -7,7 +7,6 @@ import java.util.Optional;
 /// Other values cause a warning if they can be ignored safely, and an error if a user may depend on
 /// their effect.
 enum UnsupportedFlag {
-    WAL_DIR("wal-dir", "", Treatment.WARN, "the log lives in the data directory"),
     INITIAL_ELECTION_TICK_ADVANCE("initial-election-tick-advance", "true", Treatment.WARN),
     PRE_VOTE("pre-vote", "true", Treatment.WARN, "elections always start with a pre-vote"),
     MAX_WALS("max-wals", "5", Treatment.WARN, "see --snapshot-catchup-entries"),
@@ -26,26 +25,6 @@ enum UnsupportedFlag {
             "the database is not memory-mapped"),
     RAFT_READ_TIMEOUT("raft-read-timeout", "5s", Treatment.WARN),
     RAFT_WRITE_TIMEOUT("raft-write-timeout", "5s", Treatment.WARN),
-    SOCKET_REUSE_PORT(
-            "socket-reuse-port",
-            "false",
-            Switch.YES,
-            Treatment.REFUSE,
-            "only one process can listen on a port"),
-    SOCKET_REUSE_ADDRESS(
-            "socket-reuse-address",
-            "false",
-            Switch.YES,
-            Treatment.REFUSE,
-            "only one process can listen on a port"),
-    LISTEN_CLIENT_HTTP_URLS(
-            "listen-client-http-urls", "", Treatment.REFUSE, "HTTP is on the client port"),
-    FORCE_NEW_CLUSTER(
-            "force-new-cluster",
-            "false",
-            Switch.YES,
-            Treatment.REFUSE,
-            "leme snapshot restore begins a new cluster"),
     DISCOVERY("discovery", "", Treatment.REFUSE, Discovery.NONE),
     DISCOVERY_TOKEN("discovery-token", "", Treatment.REFUSE, Discovery.NONE),
     DISCOVERY_ENDPOINTS("discovery-endpoints", "", Treatment.REFUSE, Discovery.NONE),
@@ -77,9 +56,6 @@ enum UnsupportedFlag {
     CLIENT_CERT_FILE("client-cert-file", "", Treatment.WARN),
     CLIENT_KEY_FILE("client-key-file", "", Treatment.WARN),
     AUTO_TLS("auto-tls", "false", Switch.YES, Treatment.REFUSE, "certificates are not generated"),
-    PEER_CLIENT_CERT_FILE(
-            "peer-client-cert-file", "", Treatment.REFUSE, "--peer-cert-file is used"),
-    PEER_CLIENT_KEY_FILE("peer-client-key-file", "", Treatment.REFUSE, "--peer-cert-file is used"),
     PEER_AUTO_TLS(
             "peer-auto-tls",
             "false",
@@ -93,9 +69,6 @@ enum UnsupportedFlag {
             Treatment.WARN,
             "the address of a peer is never compared with its certificate"),
     SELF_SIGNED_CERT_VALIDITY("self-signed-cert-validity", "1", Treatment.WARN),
-    CORS("cors", "*", Treatment.REFUSE, "requests of every origin are accepted"),
-    HOST_WHITELIST(
-            "host-whitelist", "*", Treatment.REFUSE, "requests for every host name are accepted"),
     LOGGER("logger", "zap", Treatment.WARN),
     LOG_OUTPUTS("log-outputs", "default", Treatment.WARN, "the log goes to standard error"),
     LOG_PACKAGE_LEVELS(

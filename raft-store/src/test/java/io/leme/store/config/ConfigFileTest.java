@@ -84,7 +84,8 @@ class ConfigFileTest {
                                         Optional.empty(),
                                         Optional.empty(),
                                         Optional.of("client.local")),
-                                parameters));
+                                parameters,
+                                Optional.empty()));
         assertThat(member.security().peer())
                 .contains(
                         new PortTlsSettings(
@@ -93,7 +94,8 @@ class ConfigFileTest {
                                 Optional.of(pem),
                                 new ClientCertificateRules(
                                         Optional.empty(), Optional.of("peer"), Optional.empty()),
-                                parameters));
+                                parameters,
+                                Optional.empty()));
         assertThat(settings.warnings())
                 .anyMatch(warning -> warning.startsWith("--config-file: settings come from"));
     }

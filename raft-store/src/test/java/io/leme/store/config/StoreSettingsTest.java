@@ -236,7 +236,8 @@ class StoreSettingsTest {
                                 + " --heartbeat-interval[100ms]",
                         "--advertise-client-urls is required when --listen-client-urls is"
                                 + " set explicitly",
-                        "--listen-client-urls: URL scheme must be http or https: ftp://x:1",
+                        "--listen-client-urls: URL scheme must be http, https, unix, or unixs:"
+                                + " ftp://x:1",
                         "--initial-cluster-state: 'old' is neither 'new' nor 'existing'",
                         "--watch-progress-notify-interval: 'often' is not a duration such"
                                 + " as 10m, 5s or 250ms",

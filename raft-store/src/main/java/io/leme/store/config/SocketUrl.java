@@ -1,0 +1,60 @@
+package io.leme.store.config;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+
+/// The socket that a URL of etcd names: `http` and `https` with a host and a port, or `unix` and
+/// `unixs` with a file.
+///
+/// [URI#getHost] is no substitute, because it is null for names with an underscore, which Docker
+/// gives to containers.
+public record SocketUrl(URI url) {
+    /// Whether connections use TLS.
+    public boolean isSecure() {
+        return scheme().equals("https") || scheme().equals("unixs");
+    }
+
+    /// The file of a Unix domain socket; empty for TCP. As in etcd, `unix://name:2379` is the file
+    /// `name:2379` in the working directory.
+    public Optional<Path> unixPath() {
+        if (!isUnix()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                Path.of(
+                        url.isOpaque()
+                                ? url.getSchemeSpecificPart()
+                                : authority() + url.getPath()));
+    }
+
+    /// The host name or the address, without the brackets of IPv6; empty if there is none.
+    public String host() {
+        String authority = authority();
+        String host = port() < 0 ? authority : authority.substring(0, authority.lastIndexOf(':'));
+        return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
+    }
+
+    /// The port; 0 is any free port, and -1 is none.
+    public int port() {
+        String authority = authority();
+        int colon = authority.lastIndexOf(':');
+        String digits = authority.substring(colon + 1);
+        return colon >= 0 && digits.matches("\\d{1,5}") ? Integer.parseInt(digits) : -1;
+    }
+
+    boolean isUnix() {
+        return scheme().equals("unix") || scheme().equals("unixs");
+    }
+
+    String scheme() {
+        return Objects.requireNonNullElse(url.getScheme(), "").toLowerCase(Locale.ROOT);
+    }
+
+    private String authority() {
+        String authority = Objects.requireNonNullElse(url.getAuthority(), "");
+        return authority.substring(authority.lastIndexOf('@') + 1);
+    }
+}
