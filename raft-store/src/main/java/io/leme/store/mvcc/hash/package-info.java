@@ -5,7 +5,10 @@
 /// leases. Both are independent of how much of the compacted history a member has already removed
 /// from disk.
 ///
-/// Used by `mvcc`, which computes them for a view.
+/// [io.leme.store.mvcc.hash.KeyBucketScan] reads the key space as etcd stores it, for HashKV and
+/// for snapshots that etcd can restore.
+///
+/// Used by `mvcc`, which computes the hashes for a view, and by `offline.etcd`.
 @NullMarked
 package io.leme.store.mvcc.hash;
 

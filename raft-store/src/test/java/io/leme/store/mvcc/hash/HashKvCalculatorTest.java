@@ -42,8 +42,8 @@ class HashKvCalculatorTest {
 
             for (long revision : new long[] {150, 170, position.revision()}) {
                 int whole = new HashKvCalculator(backend, position).upTo(revision);
-                for (int most : new int[] {1, 2, 7, KEYS}) {
-                    assertThat(new HashKvCalculator(backend, position, most).upTo(revision))
+                for (int sortBytes : new int[] {1, 250, 750, KEYS * 100}) {
+                    assertThat(new HashKvCalculator(backend, position, sortBytes).upTo(revision))
                             .isEqualTo(whole);
                 }
             }

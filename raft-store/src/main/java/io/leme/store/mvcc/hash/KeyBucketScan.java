@@ -1,0 +1,201 @@
+package io.leme.store.mvcc.hash;
+
+import io.leme.store.base.ByteInput;
+import io.leme.store.base.Bytes;
+import io.leme.store.base.KeyInterval;
+import io.leme.store.base.StoreBudget;
+import io.leme.store.command.VersionedKeyValue;
+import io.leme.store.mvcc.hash.OldVersionBatch.Version;
+import io.leme.store.mvcc.range.KeyCursor;
+import io.leme.store.mvcc.range.KeyReader;
+import io.leme.store.mvcc.revision.EventRow;
+import io.leme.store.mvcc.revision.PastKey;
+import io.leme.store.mvcc.revision.PastRow;
+import io.leme.store.mvcc.revision.StatePosition;
+import io.leme.store.mvcc.revision.StoredVersion;
+import io.leme.store.storage.Cursor;
+import io.leme.store.storage.Reader;
+import io.leme.store.storage.Table;
+import java.nio.ByteBuffer;
+import java.util.function.Consumer;
+
+/// Reads the key space as the rows that an etcd with the same history has in its bucket `key`, in
+/// the order of their revisions.
+///
+/// Versions at or below the compact revision are stored by key and have to be sorted first: as many
+/// at a time as fit into a part of the heap, with one scan over all keys for each such batch.
+///
+/// etcd and its tools take the revision from the last row. So a revision without events, to which a
+/// restore has bumped, is a row too: the deletion of the empty key, which no client can see.
+public final class KeyBucketScan {
+    private final Reader rows;
+    private final StatePosition position;
+    private final KeyReader keys;
+    private final long maxSortBytes;
+
+    public KeyBucketScan(Reader rows, StatePosition position) {
+        this(rows, position, StoreBudget.ofHeap().rangeBytes());
+    }
+
+    KeyBucketScan(Reader rows, StatePosition position, long maxSortBytes) {
+        this.rows = rows;
+        this.position = position;
+        this.keys = new KeyReader(rows);
+        this.maxSortBytes = maxSortBytes;
+    }
+
+    /// Visits all rows: the versions that are visible at the compact revision, the deletions of
+    /// that revision, and all later events.
+    public void all(Consumer<KeyBucketRow> visitor) {
+        long compacted = position.compactRevision();
+        oldVersions(compacted, true, visitor);
+        if (compacted > StatePosition.FRESH.revision() && !hasEvents(compacted)) {
+            visitor.accept(KeyBucketRow.deletion(compacted, 0, Bytes.EMPTY));
+        }
+        events(position.revision(), visitor);
+    }
+
+    /// Visits the rows that etcd's HashKV covers. Of the versions at or below the compact revision,
+    /// etcd takes those that are still visible at `revision`, or all if no key exists then.
+    void hashed(long revision, Consumer<KeyBucketRow> visitor) {
+        oldVersions(hasKeys(revision) ? revision : position.compactRevision(), false, visitor);
+        events(revision, visitor);
+    }
+
+    private boolean hasKeys(long revision) {
+        try (KeyCursor visible = keys.at(KeyInterval.EVERYTHING, revision)) {
+            return visible.next();
+        }
+    }
+
+    private boolean hasEvents(long revision) {
+        try (Cursor events = eventsOf(revision)) {
+            return events.next();
+        }
+    }
+
+    private Cursor eventsOf(long revision) {
+        return rows.cursor(
+                Table.REVISIONS, EventRow.firstOf(revision), EventRow.firstOf(revision + 1));
+    }
+
+    /// Visits the events above the compact revision, up to `last`.
+    private void events(long last, Consumer<KeyBucketRow> visitor) {
+        long previous = Math.max(StatePosition.FRESH.revision(), position.compactRevision());
+        try (Cursor events = rows.cursor(Table.REVISIONS, EventRow.firstOf(previous + 1), null)) {
+            while (events.next()) {
+                long revision = EventRow.revisionOf(events.key());
+                bump(previous, revision - 1, last, visitor);
+                if (revision > last) {
+                    return;
+                }
+                visitor.accept(event(revision, EventRow.subOf(events.key()), events.value()));
+                previous = revision;
+            }
+        }
+        bump(previous, position.revision(), last, visitor);
+    }
+
+    /// Visits the row that stands for the revisions without events from `previous` to `bumped`.
+    private static void bump(
+            long previous, long bumped, long last, Consumer<KeyBucketRow> visitor) {
+        if (previous < bumped && bumped <= last) {
+            visitor.accept(KeyBucketRow.deletion(bumped, 0, Bytes.EMPTY));
+        }
+    }
+
+    private static KeyBucketRow event(long revision, long sub, ByteBuffer event) {
+        return EventRow.isDelete(event)
+                ? KeyBucketRow.deletion(revision, sub, EventRow.keyOf(event))
+                : KeyBucketRow.put(sub, EventRow.keyValue(revision, event));
+    }
+
+    /// Visits the versions at or below the compact revision that are visible at `visibleAt`.
+    private void oldVersions(
+            long visibleAt, boolean withDeletions, Consumer<KeyBucketRow> visitor) {
+        Version last = null;
+        boolean more = position.compactRevision() > 0;
+        while (more) {
+            var batch = new OldVersionBatch(maxSortBytes, last);
+            addCurrent(batch);
+            addSuperseded(visibleAt, batch);
+            if (withDeletions) {
+                addDeletions(batch);
+            }
+            for (Version version : batch.sorted()) {
+                visitor.accept(row(version));
+                last = version;
+            }
+            more = !batch.isLast();
+        }
+    }
+
+    private void addCurrent(OldVersionBatch batch) {
+        try (Cursor live = rows.cursor(Table.LIVE, Bytes.EMPTY, null)) {
+            while (live.next()) {
+                ByteBuffer row = live.value();
+                var header = new ByteInput(row.duplicate());
+                long mod = header.varint();
+                if (mod <= position.compactRevision() && batch.accepts(mod, header.varint())) {
+                    batch.add(located(live.key(), StoredVersion.of(row), Version.CURRENT));
+                }
+            }
+        }
+    }
+
+    private void addSuperseded(long visibleAt, OldVersionBatch batch) {
+        try (Cursor past = rows.cursor(Table.PAST, Bytes.EMPTY, null)) {
+            while (past.next()) {
+                if (PastKey.supersededAtOf(past.key()) <= visibleAt) {
+                    continue;
+                }
+                ByteBuffer row = past.value();
+                long mod = PastRow.modOf(row);
+                if (mod <= position.compactRevision()
+                        && batch.accepts(mod, PastRow.versionWithoutValue(row).sub())) {
+                    PastKey key = PastKey.of(past.key());
+                    batch.add(located(key.key(), PastRow.version(row, rows), key.supersededAt()));
+                }
+            }
+        }
+    }
+
+    /// Adds the deletions of the compact revision, which a watch from that revision receives.
+    private void addDeletions(OldVersionBatch batch) {
+        long compacted = position.compactRevision();
+        try (Cursor events = eventsOf(compacted)) {
+            while (events.next()) {
+                long sub = EventRow.subOf(events.key());
+                ByteBuffer event = events.value();
+                if (EventRow.isDelete(event) && batch.accepts(compacted, sub)) {
+                    batch.add(
+                            new Version(
+                                    compacted, sub, EventRow.keyOf(event), Version.DELETION, 0));
+                }
+            }
+        }
+    }
+
+    private static Version located(Bytes key, StoredVersion version, long supersededAt) {
+        int valueBytes = KeyBucketRow.messageBytes(version.toKeyValue(key));
+        return new Version(version.mod(), version.sub(), key, supersededAt, valueBytes);
+    }
+
+    private KeyBucketRow row(Version version) {
+        return version.supersededAt() == Version.DELETION
+                ? KeyBucketRow.deletion(version.mod(), version.sub(), version.key())
+                : KeyBucketRow.put(
+                        version.mod(), version.sub(), version.valueBytes(), () -> read(version));
+    }
+
+    private VersionedKeyValue read(Version version) {
+        StoredVersion stored =
+                version.supersededAt() == Version.CURRENT
+                        ? keys.latest(version.key())
+                        : keys.superseded(version.key(), version.supersededAt());
+        if (stored == null) {
+            throw new IllegalStateException("a row of the snapshot is gone: " + version);
+        }
+        return stored.toKeyValue(version.key());
+    }
+}
