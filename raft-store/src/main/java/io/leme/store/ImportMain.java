@@ -57,7 +57,7 @@ public final class ImportMain implements Runnable {
                         new SnapshotFile(file),
                         !skipHashCheck,
                         path -> RocksBackend.open(path, RocksSettings.DEFAULT));
-        var hash = founder.directory().build(source, StateRestore.DEFAULT);
+        var hash = founder.directory().build(source.withoutAlarms(), StateRestore.DEFAULT);
         System.out.println("imported revision " + hash.revision());
     }
 }

@@ -4,11 +4,14 @@ import io.leme.store.apply.StateRestore;
 import io.leme.store.cli.DataDirectoryOptions;
 import io.leme.store.cli.OfflineCommandRunner;
 import io.leme.store.config.InvalidSettingsException;
+import io.leme.store.offline.DataDirectoryBuilder;
 import io.leme.store.offline.SnapshotFile;
 import io.leme.store.offline.SnapshotStatus;
+import io.leme.store.offline.etcd.EtcdSnapshot;
 import io.leme.store.rpc.SnapshotDownload;
 import io.leme.store.rpc.SnapshotDownload.Account;
 import io.leme.store.rpc.SnapshotDownload.Certificate;
+import io.leme.store.storage.Backend;
 import io.leme.store.storage.files.DurableFiles;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import io.leme.store.storage.rocksdb.RocksSettings;
@@ -85,10 +88,9 @@ public final class SnapshotMain implements Runnable {
                             description = "simple or json.")
                     OfflineCommandRunner.Form form)
             throws IOException {
+        var snapshot = new SnapshotFile(file);
         SnapshotStatus status =
-                SnapshotStatus.of(
-                        new SnapshotFile(file),
-                        path -> RocksBackend.open(path, RocksSettings.DEFAULT));
+                SnapshotStatus.of(snapshot, content(snapshot, false), SnapshotMain::open);
         System.out.println(status.text(form == OfflineCommandRunner.Form.JSON));
     }
 
@@ -107,7 +109,11 @@ public final class SnapshotMain implements Runnable {
             @Option(
                             names = "--mark-compacted",
                             description = "Let watchers of the old cluster notice.")
-                    boolean markCompacted)
+                    boolean markCompacted,
+            @Option(
+                            names = "--skip-hash-check",
+                            description = "Take a database without a checksum, as member/snap/db.")
+                    boolean skipHashCheck)
             throws IOException {
         if (bump < 0 || (markCompacted && bump == 0)) {
             throw new InvalidSettingsException(
@@ -116,9 +122,20 @@ public final class SnapshotMain implements Runnable {
         var hash =
                 founder.directory()
                         .build(
-                                new SnapshotFile(file)::unpack,
+                                content(new SnapshotFile(file), skipHashCheck),
                                 new StateRestore(bump, markCompacted));
         System.out.println("restored revision " + hash.revision());
+    }
+
+    private static DataDirectoryBuilder.Source content(SnapshotFile file, boolean skipHashCheck)
+            throws IOException {
+        return file.isDatabase()
+                ? new EtcdSnapshot(file, !skipHashCheck, SnapshotMain::open)
+                : file::unpack;
+    }
+
+    private static Backend open(Path state) {
+        return RocksBackend.open(state, RocksSettings.DEFAULT);
     }
 
     /// The credentials of the client.

@@ -16,7 +16,7 @@ import java.util.List;
 ///
 /// Rows, version 1: key `alarm/`, the kind (1 no space, 2 corrupt) and the member's id in 8 bytes;
 /// the value is empty.
-final class AlarmTable {
+public final class AlarmTable {
     private static final Bytes PREFIX = Bytes.utf8("alarm/");
 
     /// The upper bound of the alarms' keys: "0" follows "/" in ASCII.
@@ -27,7 +27,7 @@ final class AlarmTable {
 
     private AlarmTable() {}
 
-    static void put(IndexedBatch rows, SwitchAlarm change) {
+    public static void put(IndexedBatch rows, SwitchAlarm change) {
         if (change.raised()) {
             rows.put(Table.META, key(change.alarm()), Bytes.EMPTY);
         } else {
@@ -35,7 +35,7 @@ final class AlarmTable {
         }
     }
 
-    static List<Alarm> all(Reader rows) {
+    public static List<Alarm> all(Reader rows) {
         List<Alarm> alarms = new ArrayList<>();
         try (Cursor cursor = rows.cursor(Table.META, PREFIX, AFTER_PREFIX)) {
             while (cursor.next()) {

@@ -8,6 +8,7 @@ import io.leme.store.storage.Reader;
 import io.leme.store.storage.Table;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Reads leases and the keys attached to them.
@@ -28,13 +29,18 @@ public final class LeaseReader {
     /// All leases, sorted by id as unsigned numbers.
     public List<Lease> all() {
         List<Lease> leases = new ArrayList<>();
+        forEach(leases::add);
+        return leases;
+    }
+
+    /// Visits the leases in the same order.
+    public void forEach(Consumer<Lease> visitor) {
         try (Cursor cursor = rows.cursor(Table.LEASES, Bytes.EMPTY, null)) {
             while (cursor.next()) {
                 long id = new ByteInput(cursor.key()).fixed64();
-                leases.add(new Lease(id, new ByteInput(cursor.value()).varint()));
+                visitor.accept(new Lease(id, new ByteInput(cursor.value()).varint()));
             }
         }
-        return leases;
     }
 
     /// The keys attached to a lease, in key order.

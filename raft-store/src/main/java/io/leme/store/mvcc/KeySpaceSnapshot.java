@@ -122,6 +122,10 @@ final class KeySpaceSnapshot {
         return new StateHashCalculator(published, position).compute();
     }
 
+    Reader rows() {
+        return published;
+    }
+
     private RevisionWindow revisions() {
         return new RevisionWindow(position.revision(), position.compactRevision());
     }

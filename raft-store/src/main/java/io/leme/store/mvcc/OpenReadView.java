@@ -10,6 +10,7 @@ import io.leme.store.lease.Lease;
 import io.leme.store.mvcc.hash.StateHash;
 import io.leme.store.mvcc.revision.KeySink;
 import io.leme.store.mvcc.revision.StatePosition;
+import io.leme.store.storage.Reader;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
@@ -113,6 +114,11 @@ final class OpenReadView implements ReadView {
     @Override
     public StateHash stateHash() {
         return read(KeySpaceSnapshot::stateHash);
+    }
+
+    @Override
+    public Reader rows() {
+        return read(KeySpaceSnapshot::rows);
     }
 
     private <T> T read(Function<KeySpaceSnapshot, T> read) {

@@ -9,6 +9,7 @@ import io.leme.store.mvcc.hash.StateHash;
 import io.leme.store.mvcc.revision.KeySink;
 import io.leme.store.mvcc.revision.RevisionEvents;
 import io.leme.store.mvcc.revision.RevisionWindow;
+import io.leme.store.storage.Reader;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -83,6 +84,10 @@ public interface ReadView extends AutoCloseable {
     /// Computes a hash that is equal on all members with the same state, whatever part of the
     /// compacted history each of them has already removed from disk. Reads the whole state.
     StateHash stateHash();
+
+    /// The rows of all tables. The caller must close its cursors and stop reading before it closes
+    /// this view. Reads fail with STOPPED once the state is being closed or replaced.
+    Reader rows();
 
     @Override
     void close();

@@ -55,8 +55,8 @@ public record SnapshotFile(Path path) {
         return size % BLOCK == DIGEST_BYTES ? size - DIGEST_BYTES : size;
     }
 
-    /// Whether the snapshot was written by etcd: its content is a bbolt file.
-    public boolean isFromEtcd() throws IOException {
+    /// Whether the content is a bbolt database, as etcd writes it, and not an archive.
+    public boolean isDatabase() throws IOException {
         try (FileChannel file = FileChannel.open(path)) {
             ByteBuffer magic = ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN);
             file.read(magic, BOLT_MAGIC_AT);
@@ -64,13 +64,9 @@ public record SnapshotFile(Path path) {
         }
     }
 
-    /// Verifies the snapshot and unpacks the files of its state into `directory`, which must exist
+    /// Verifies an archive and unpacks the files of its state into `directory`, which must exist
     /// and be empty.
     public void unpack(Path directory) throws IOException {
-        if (isFromEtcd()) {
-            throw new BadSnapshotException(
-                    path + " is a snapshot of etcd: `leme import etcd-snapshot` reads it");
-        }
         verify();
         try (FileChannel file = FileChannel.open(path);
                 InputStream content = new BufferedInputStream(Channels.newInputStream(file))) {

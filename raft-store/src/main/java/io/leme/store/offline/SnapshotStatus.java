@@ -26,10 +26,14 @@ import java.nio.file.Path;
 public record SnapshotStatus(int hash, long revision, long totalKeys, long totalSizeBytes) {
 
     /// Verifies a snapshot and reads it completely, from a temporary directory.
-    public static SnapshotStatus of(SnapshotFile file, BackendFactory backends) throws IOException {
+    ///
+    /// @param content reads the state from `file`
+    public static SnapshotStatus of(
+            SnapshotFile file, DataDirectoryBuilder.Source content, BackendFactory backends)
+            throws IOException {
         Path temporary = Files.createTempDirectory("leme-snapshot-");
         try {
-            file.unpack(temporary);
+            content.fill(temporary);
             try (Backend state = backends.open(temporary)) {
                 StateFormat.check(state);
                 StateHash hash = hash(state);

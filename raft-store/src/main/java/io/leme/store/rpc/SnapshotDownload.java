@@ -6,6 +6,9 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
+import io.leme.store.rpc.service.SnapshotFormatHeader;
+import io.leme.store.tls.PemFile;
+import io.leme.store.tls.ReloadingKeyManager;
 import io.leme.wire.rpc.AuthGrpc;
 import io.leme.wire.rpc.AuthenticateRequest;
 import io.leme.wire.rpc.MaintenanceGrpc;
@@ -51,7 +54,8 @@ public final class SnapshotDownload {
         this.member = member;
     }
 
-    /// Writes the snapshot, which may be incomplete: the caller has to compare its checksum.
+    /// Writes the snapshot: an archive, or a database if the member is an etcd. It may be
+    /// incomplete: the caller has to compare its checksum.
     ///
     /// @throws IOException when the member refuses or the file cannot be written
     public void to(Path file) throws IOException {
@@ -63,10 +67,11 @@ public final class SnapshotDownload {
                                 StandardOpenOption.TRUNCATE_EXISTING,
                                 StandardOpenOption.WRITE);
                 OutputStream stream = Channels.newOutputStream(target)) {
+            Metadata headers = token(channel);
+            SnapshotFormatHeader.askForArchive(headers);
             Iterator<SnapshotResponse> pieces =
                     MaintenanceGrpc.newBlockingStub(channel)
-                            .withInterceptors(
-                                    MetadataUtils.newAttachHeadersInterceptor(token(channel)))
+                            .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
                             .snapshot(SnapshotRequest.getDefaultInstance());
             while (pieces.hasNext()) {
                 pieces.next().getBlob().writeTo(stream);
@@ -103,9 +108,13 @@ public final class SnapshotDownload {
         }
         try {
             SslContextBuilder tls = GrpcSslContexts.forClient();
-            member.authority.ifPresent(file -> tls.trustManager(file.toFile()));
-            member.certificate.ifPresent(
-                    own -> tls.keyManager(own.certificate.toFile(), own.privateKey.toFile()));
+            if (member.authority.isPresent()) {
+                tls.trustManager(new PemFile(member.authority.get()).certificates());
+            }
+            if (member.certificate.isPresent()) {
+                Certificate own = member.certificate.get();
+                tls.keyManager(new ReloadingKeyManager(own.certificate, own.privateKey));
+            }
             return builder.sslContext(tls.build()).build();
         } catch (IllegalArgumentException unusable) {
             throw new IOException("cannot use the certificates: " + unusable.getMessage());

@@ -12,6 +12,8 @@ import io.leme.store.config.StoreSettings;
 import io.leme.store.consensus.Proposer;
 import io.leme.store.consensus.ratis.RatisNode;
 import io.leme.store.lease.LeaseClock;
+import io.leme.store.offline.bolt.BoltWriter;
+import io.leme.store.offline.etcd.EtcdExport;
 import io.leme.store.rpc.ClientPort;
 import io.leme.store.rpc.call.CallerProposer;
 import io.leme.store.service.BoundedExecutor;
@@ -27,6 +29,7 @@ import io.leme.store.service.maintenance.MaintenanceOperations;
 import io.leme.store.service.maintenance.MemberHealth;
 import io.leme.store.service.maintenance.SnapshotArchives;
 import io.leme.store.service.maintenance.SpaceQuota;
+import io.leme.store.storage.Reader;
 import io.leme.store.watch.WatchHub;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -161,7 +164,15 @@ public final class ServiceFactory {
             tasks.schedule(SIZE_CHECK, disarm::run);
         }
         return new ClientPort.Upkeep(
-                maintenance, alarms, quota, new SnapshotArchives(state, backupDirectory()));
+                maintenance,
+                alarms,
+                quota,
+                new SnapshotArchives(state, state, ServiceFactory::database, backupDirectory()));
+    }
+
+    private static SnapshotArchives.Content database(Reader rows) {
+        BoltWriter database = EtcdExport.of(rows);
+        return new SnapshotArchives.Content(database.sizeBytes(), database::writeTo);
     }
 
     private Path backupDirectory() {

@@ -3,12 +3,14 @@ package io.leme.store.offline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.leme.store.apply.BackendKind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,7 +23,7 @@ class SnapshotFileTest {
     @Test
     void aWholeFileIsVerified() throws Exception {
         assertThat(file(whole()).verify()).isEqualTo(CONTENT);
-        assertThat(file(whole()).isFromEtcd()).isFalse();
+        assertThat(file(whole()).isDatabase()).isFalse();
     }
 
     @Test
@@ -46,10 +48,21 @@ class SnapshotFileTest {
         System.arraycopy(magic, 0, content, 16, magic.length);
         SnapshotFile etcds = file(withDigest(content));
 
-        assertThat(etcds.isFromEtcd()).isTrue();
-        assertThatExceptionOfType(BadSnapshotException.class)
-                .isThrownBy(() -> etcds.unpack(directory))
-                .withMessageContaining("leme import etcd-snapshot");
+        assertThat(etcds.isDatabase()).isTrue();
+    }
+
+    /// The file was saved by the first release, and has two keys, history, a lease and a user.
+    @Test
+    void anArchiveOfTheFirstReleaseIsRead() throws Exception {
+        SnapshotFile archive;
+        try (var golden =
+                new GZIPInputStream(
+                        getClass().getResourceAsStream("/golden/snapshot/archive.db.gz"))) {
+            archive = file(golden.readAllBytes());
+        }
+
+        assertThat(SnapshotStatus.of(archive, archive::unpack, BackendKind.ROCKSDB.factory()))
+                .isEqualTo(new SnapshotStatus(0xbaefe31a, 6, 2, 108_064));
     }
 
     private void refused(byte[] bytes, String why) throws IOException {

@@ -14,6 +14,7 @@ import io.leme.store.mvcc.hash.StateHash;
 import io.leme.store.mvcc.revision.Event;
 import io.leme.store.mvcc.revision.KeySink;
 import io.leme.store.mvcc.revision.RevisionEvents;
+import io.leme.store.storage.Reader;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -144,6 +145,11 @@ final class ScriptedStore implements ReadViewSource {
 
         @Override
         public StateHash stateHash() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public Reader rows() {
             throw new UnsupportedOperationException();
         }
 

@@ -10,7 +10,7 @@ import java.util.Optional;
 /// A bucket: a named tree of rows, sorted by key.
 public final class Bucket {
     private static final int MAX_DEPTH = 32;
-    private static final int HEADER_BYTES = 16;
+    static final int HEADER_BYTES = 16;
 
     private final BoltFile file;
     private final long root;

@@ -4,6 +4,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
+import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -35,6 +36,17 @@ record Meta(int pageSize, long root, long transaction) {
                         at(file, offset).filter(meta -> offset == 0 || offset == meta.pageSize))
                 .flatMap(Optional::stream)
                 .max(Comparator.comparingLong(Meta::transaction));
+    }
+
+    /// Writes this into a little-endian page, after its header.
+    void writeTo(ByteBuffer page, long freelistPage, long pageCount) {
+        MemorySegment meta = MemorySegment.ofBuffer(page);
+        int flags = 0;
+        long rootSequence = 0;
+        page.putInt(MAGIC).putInt(VERSION).putInt(pageSize).putInt(flags);
+        page.putLong(root).putLong(rootSequence).putLong(freelistPage).putLong(pageCount);
+        page.putLong(transaction);
+        page.putLong(checksum(meta));
     }
 
     private static Optional<Meta> at(MemorySegment file, long page) {

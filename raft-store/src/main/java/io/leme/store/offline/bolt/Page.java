@@ -13,8 +13,10 @@ import java.lang.foreign.ValueLayout;
 final class Page {
     static final int BRANCH = 0x01;
     static final int LEAF = 0x02;
+    static final int META = 0x04;
+    static final int FREELIST = 0x10;
     static final int BUCKET_ROW = 0x01;
-    private static final int ELEMENT_BYTES = 16;
+    static final int ELEMENT_BYTES = 16;
 
     private static final ValueLayout.OfShort SHORT =
             ValueLayout.JAVA_SHORT_UNALIGNED.withOrder(LITTLE_ENDIAN);

@@ -1,4 +1,4 @@
-/// A reader for files of bbolt, the database of etcd, which is also the content of its snapshots.
+/// Reads and writes files of bbolt, the database of etcd, which is the content of its snapshots.
 ///
 /// The file consists of *pages* of one size. The first two are *meta* pages, which are written
 /// alternately; the one with the higher transaction id is valid. A *bucket* is a B+ tree of branch

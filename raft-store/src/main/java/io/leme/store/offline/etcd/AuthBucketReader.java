@@ -1,8 +1,6 @@
 package io.leme.store.offline.etcd;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.UnknownFieldSet;
 import io.leme.store.auth.AuthRole;
 import io.leme.store.auth.AuthState;
 import io.leme.store.auth.AuthUser;
@@ -15,7 +13,6 @@ import io.leme.store.offline.BadSnapshotException;
 import io.leme.store.offline.bolt.Bucket;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -33,19 +30,13 @@ final class AuthBucketReader {
     private static final int HASH = 2;
     private static final int ROLES = 3;
     private static final int PERMISSIONS = 2;
-    private static final Bytes ENABLED = Bytes.utf8("authEnabled");
-    private static final Bytes REVISION = Bytes.utf8("authRevision");
 
     private AuthBucketReader() {}
 
     static AuthState read(Bucket root) throws IOException {
-        Map<Bytes, Bytes> settings = new HashMap<>();
-        Optional<Bucket> auth = root.bucket("auth");
-        if (auth.isPresent()) {
-            auth.get().forEach(settings::put);
-        }
-        Bytes enabled = settings.getOrDefault(ENABLED, Bytes.EMPTY);
-        Bytes revision = settings.get(REVISION);
+        Map<Bytes, Bytes> settings = EtcdDatabase.rows(root, EtcdDatabase.AUTH);
+        Bytes enabled = settings.getOrDefault(EtcdDatabase.AUTH_ENABLED, Bytes.EMPTY);
+        Bytes revision = settings.get(EtcdDatabase.AUTH_REVISION);
         return new AuthState(
                 enabled.length() == 1 && enabled.at(0) == 1,
                 revision == null ? AuthState.FRESH.revision() : new ByteInput(revision).fixed64(),
@@ -55,14 +46,14 @@ final class AuthBucketReader {
 
     private static NavigableMap<String, AuthUser> users(Bucket root) throws IOException {
         NavigableMap<String, AuthUser> users = new TreeMap<>();
-        Optional<Bucket> bucket = root.bucket("authUsers");
+        Optional<Bucket> bucket = root.bucket(EtcdDatabase.USERS);
         if (bucket.isPresent()) {
             bucket.get()
                     .forEach((key, row) -> {
-                        UnknownFieldSet fields = fields(row);
-                        var roles = new TreeSet<>(strings(fields, ROLES));
-                        String name = string(fields, NAME);
-                        users.put(name, new AuthUser(name, string(fields, HASH), roles));
+                        var fields = ProtobufFields.of(row);
+                        var roles = new TreeSet<>(fields.strings(ROLES));
+                        String name = fields.string(NAME);
+                        users.put(name, new AuthUser(name, fields.string(HASH), roles));
                     });
         }
         return users;
@@ -70,18 +61,17 @@ final class AuthBucketReader {
 
     private static NavigableMap<String, AuthRole> roles(Bucket root) throws IOException {
         NavigableMap<String, AuthRole> roles = new TreeMap<>();
-        Optional<Bucket> bucket = root.bucket("authRoles");
+        Optional<Bucket> bucket = root.bucket(EtcdDatabase.ROLES);
         if (bucket.isPresent()) {
             bucket.get()
                     .forEach((key, row) -> {
-                        UnknownFieldSet fields = fields(row);
+                        var fields = ProtobufFields.of(row);
                         List<Permission> permissions = new ArrayList<>();
-                        for (ByteString each :
-                                fields.getField(PERMISSIONS).getLengthDelimitedList()) {
+                        for (ByteString each : fields.all(PERMISSIONS)) {
                             permissions.add(
                                     permission(io.leme.wire.auth.Permission.parseFrom(each)));
                         }
-                        String name = string(fields, NAME);
+                        String name = fields.string(NAME);
                         roles.put(name, new AuthRole(name, permissions));
                     });
         }
@@ -100,21 +90,6 @@ final class AuthBucketReader {
                 };
         return new Permission(
                 kind, new KeyInterval(bytes(permission.getKey()), bytes(permission.getRangeEnd())));
-    }
-
-    private static UnknownFieldSet fields(Bytes row) throws InvalidProtocolBufferException {
-        return UnknownFieldSet.parseFrom(row.toArray());
-    }
-
-    private static String string(UnknownFieldSet fields, int number) {
-        List<String> all = strings(fields, number);
-        return all.isEmpty() ? "" : all.getLast();
-    }
-
-    private static List<String> strings(UnknownFieldSet fields, int number) {
-        return fields.getField(number).getLengthDelimitedList().stream()
-                .map(ByteString::toStringUtf8)
-                .toList();
     }
 
     static Bytes bytes(ByteString string) {

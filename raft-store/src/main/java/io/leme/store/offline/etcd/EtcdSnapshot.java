@@ -1,10 +1,12 @@
 package io.leme.store.offline.etcd;
 
-import com.google.protobuf.UnknownFieldSet;
+import io.leme.store.apply.AlarmTable;
 import io.leme.store.auth.AuthState;
 import io.leme.store.auth.AuthTable;
 import io.leme.store.base.ByteInput;
 import io.leme.store.base.Bytes;
+import io.leme.store.command.Alarm;
+import io.leme.store.command.SwitchAlarm;
 import io.leme.store.lease.Lease;
 import io.leme.store.lease.LeaseTable;
 import io.leme.store.mvcc.revision.StatePosition;
@@ -19,26 +21,37 @@ import io.leme.store.storage.IndexedBatch;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Converts a snapshot of etcd to a state of this store.
+/// Converts a database of etcd to a state of this store.
 public final class EtcdSnapshot implements DataDirectoryBuilder.Source {
     private static final int LEASE_TTL = 2;
-    private static final Bytes SCHEDULED = Bytes.utf8("scheduledCompactRev");
-    private static final Bytes FINISHED = Bytes.utf8("finishedCompactRev");
+    private static final int ALARM_MEMBER = 1;
+    private static final int ALARM_TYPE = 2;
 
     private final SnapshotFile file;
     private final boolean hasChecksum;
     private final BackendFactory backends;
+    private final boolean keepsAlarms;
 
     /// @param hasChecksum false for a file without a checksum, such as a copy of `member/snap/db`
     public EtcdSnapshot(SnapshotFile file, boolean hasChecksum, BackendFactory backends) {
+        this(file, hasChecksum, backends, true);
+    }
+
+    private EtcdSnapshot(
+            SnapshotFile file, boolean hasChecksum, BackendFactory backends, boolean keepsAlarms) {
         this.file = file;
         this.hasChecksum = hasChecksum;
         this.backends = backends;
+        this.keepsAlarms = keepsAlarms;
+    }
+
+    /// The same snapshot, whose alarms are left out.
+    public EtcdSnapshot withoutAlarms() {
+        return new EtcdSnapshot(file, hasChecksum, backends, false);
     }
 
     @Override
@@ -51,6 +64,9 @@ public final class EtcdSnapshot implements DataDirectoryBuilder.Source {
             copyLeases(database.root(), state);
             long revision = new KeyBucketImporter(state, compactRevision).copy(database.root());
             copyAuth(database.root(), state);
+            if (keepsAlarms) {
+                copyAlarms(database.root(), state);
+            }
             Batch batch = state.newBatch();
             StatePosition fresh = StatePosition.FRESH;
             new StatePosition(
@@ -67,12 +83,10 @@ public final class EtcdSnapshot implements DataDirectoryBuilder.Source {
     /// The compact revision. It includes a compaction that was only scheduled, because etcd
     /// finishes it at its next start.
     private static long compactRevision(Bucket root) throws IOException {
-        Map<Bytes, Bytes> revisions = new HashMap<>();
-        Optional<Bucket> meta = root.bucket("meta");
-        if (meta.isPresent()) {
-            meta.get().forEach(revisions::put);
-        }
-        return Math.max(revision(revisions.get(SCHEDULED)), revision(revisions.get(FINISHED)));
+        Map<Bytes, Bytes> meta = EtcdDatabase.rows(root, EtcdDatabase.META);
+        return Math.max(
+                revision(meta.get(EtcdDatabase.SCHEDULED_COMPACTION)),
+                revision(meta.get(EtcdDatabase.FINISHED_COMPACTION)));
     }
 
     private static long revision(@Nullable Bytes row) throws IOException {
@@ -81,7 +95,7 @@ public final class EtcdSnapshot implements DataDirectoryBuilder.Source {
 
     /// Copies the leases. A lease is a protobuf message with id (1) and granted seconds (2).
     private static void copyLeases(Bucket root, Backend state) throws IOException {
-        Optional<Bucket> bucket = root.bucket("lease");
+        Optional<Bucket> bucket = root.bucket(EtcdDatabase.LEASES);
         if (bucket.isEmpty()) {
             return;
         }
@@ -90,10 +104,26 @@ public final class EtcdSnapshot implements DataDirectoryBuilder.Source {
         var leases = new LeaseTable(rows);
         bucket.get()
                 .forEach((key, row) -> {
-                    var fields = UnknownFieldSet.parseFrom(row.toArray());
-                    long ttl = fields.getField(LEASE_TTL).getVarintList().getLast();
+                    long ttl = ProtobufFields.of(row).number(LEASE_TTL);
                     leases.grant(new Lease(new ByteInput(key).fixed64(), ttl));
                 });
+        rows.seal();
+        state.write(batch);
+    }
+
+    /// Copies the alarms. The key of a row is a protobuf message with member (1) and type (2).
+    private static void copyAlarms(Bucket root, Backend state) throws IOException {
+        Batch batch = state.newBatch();
+        var rows = new IndexedBatch(state, batch);
+        for (Bytes key : EtcdDatabase.rows(root, EtcdDatabase.ALARMS).keySet()) {
+            var alarm = ProtobufFields.of(key);
+            for (Alarm.Kind kind : Alarm.Kind.values()) {
+                if (alarm.number(ALARM_TYPE) == EtcdDatabase.alarmType(kind)) {
+                    var raised = new Alarm(alarm.number(ALARM_MEMBER), kind);
+                    AlarmTable.put(rows, new SwitchAlarm(raised, true));
+                }
+            }
+        }
         rows.seal();
         state.write(batch);
     }

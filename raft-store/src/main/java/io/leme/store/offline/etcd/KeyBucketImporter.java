@@ -10,10 +10,15 @@ import io.leme.store.storage.IndexedBatch;
 import io.leme.wire.kv.KeyValue;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Copies the bucket `key`, which holds all versions of all keys in the order of their revisions,
 /// in batches of bounded size.
 final class KeyBucketImporter {
+    private static final Logger LOG = LoggerFactory.getLogger(KeyBucketImporter.class);
+    private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final int MAX_BATCH_ROWS = 1_000;
     private static final int MAX_BATCH_BYTES = 4 << 20;
 
@@ -24,6 +29,8 @@ final class KeyBucketImporter {
     private KeyImporter target;
     private int batchRows;
     private long batchBytes;
+    private long totalBytes;
+    private long reportedNanos = System.nanoTime();
     private long revision = StatePosition.FRESH.revision();
 
     KeyBucketImporter(Backend state, long compacted) {
@@ -36,7 +43,7 @@ final class KeyBucketImporter {
 
     /// @return the last revision, or 1 if there is none
     long copy(Bucket root) throws IOException {
-        Optional<Bucket> keys = root.bucket("key");
+        Optional<Bucket> keys = root.bucket(EtcdDatabase.KEYS);
         if (keys.isPresent()) {
             keys.get().forEach(this::copy);
             write();
@@ -48,7 +55,7 @@ final class KeyBucketImporter {
         RevisionKey revisionKey = RevisionKey.of(key);
         revision = Math.max(revision, revisionKey.main());
         KeyValue keyValue = KeyValue.parseFrom(row.toArray());
-        // A restored etcd marks a bumped revision with a row without a key.
+        // A row without a key marks a revision that a restore has bumped.
         if (keyValue.getKey().isEmpty()) {
             return;
         }
@@ -62,6 +69,7 @@ final class KeyBucketImporter {
         }
         batchRows++;
         batchBytes += row.length();
+        totalBytes += row.length();
         if (batchRows == MAX_BATCH_ROWS || batchBytes >= MAX_BATCH_BYTES) {
             write();
         }
@@ -75,6 +83,10 @@ final class KeyBucketImporter {
         target = new KeyImporter(rows, compacted);
         batchRows = 0;
         batchBytes = 0;
+        if (System.nanoTime() - reportedNanos > PROGRESS_NANOS) {
+            reportedNanos = System.nanoTime();
+            LOG.info("read {} MiB of keys, up to revision {}", totalBytes >> 20, revision);
+        }
     }
 
     private static io.leme.store.command.VersionedKeyValue convert(KeyValue keyValue) {

@@ -1,11 +1,12 @@
-/// Converts the database of etcd to rows of this store: keys with all their revisions, versions and
-/// leases, the compact revision, users and roles. Members, alarms and etcd's internal data are not
-/// converted.
+/// Converts the database of etcd to rows of this store, and back: keys with all their revisions,
+/// versions and leases, the compact revision, users, roles and alarms. Members and the position in
+/// the Raft log are not converted.
 ///
-/// This package reads bbolt files and the protobuf messages in them, and writes rows. Tests compare
+/// This package reads and writes bbolt files and the protobuf messages in them. Tests compare
 /// etcd's own checksum over all keys (HashKV) before and after the conversion.
 ///
-/// Used by `leme import etcd-snapshot`.
+/// Used by `leme import etcd-snapshot` and `leme snapshot`, and by `server` for the snapshots of a
+/// running member.
 @NullMarked
 package io.leme.store.offline.etcd;
 

@@ -4,6 +4,7 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.time.Duration;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -35,6 +36,28 @@ public final class BlockingSender<RespT> {
             throw Status.CANCELLED.asException();
         }
         observer.onNext(message);
+    }
+
+    /// Waits until [#send] would not block. Returns false if it still would after `timeout`.
+    ///
+    /// @throws StatusException when the thread is interrupted
+    public boolean awaitReady(Duration timeout) throws StatusException {
+        lock.lock();
+        try {
+            long leftNanos = timeout.toNanos();
+            while (!observer.isReady() && !observer.isCancelled()) {
+                if (leftNanos <= 0) {
+                    return false;
+                }
+                leftNanos = stateChanged.awaitNanos(leftNanos);
+            }
+            return true;
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw Status.CANCELLED.withCause(interrupted).asException();
+        } finally {
+            lock.unlock();
+        }
     }
 
     private void signal() {

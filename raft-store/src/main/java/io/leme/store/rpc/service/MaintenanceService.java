@@ -1,12 +1,14 @@
 package io.leme.store.rpc.service;
 
+import io.grpc.BindableService;
+import io.grpc.ServerInterceptors;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.StreamObserver;
 import io.leme.store.command.Alarm;
 import io.leme.store.config.Release;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.rpc.call.BlockingCall;
-import io.leme.store.rpc.call.BlockingSender;
 import io.leme.store.rpc.call.Responder;
 import io.leme.store.rpc.convert.ResponseHeaderFactory;
 import io.leme.store.service.cluster.Members;
@@ -39,7 +41,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
 /// etcd's Maintenance service.
-public final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase {
+public final class MaintenanceService implements BindableService, MaintenanceGrpc.AsyncService {
     private static final Pattern VERSION =
             Pattern.compile("\\d+\\.\\d+(\\.\\d+(-[\\w.-]+)?(\\+[\\w.-]+)?)?");
 
@@ -60,6 +62,12 @@ public final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBas
         this.members = members;
         this.backups = backups;
         this.headers = headers;
+    }
+
+    @Override
+    public ServerServiceDefinition bindService() {
+        return ServerInterceptors.intercept(
+                MaintenanceGrpc.bindService(this), new SnapshotFormatHeader());
     }
 
     /// Raising or clearing the alarm NONE does nothing, and unknown alarms count as NONE.
@@ -152,7 +160,7 @@ public final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBas
     @Override
     public void snapshot(SnapshotRequest request, StreamObserver<SnapshotResponse> observer) {
         BlockingCall.start(
-                new SnapshotSender(backups, new BlockingSender<>(observer), observer), observer);
+                new SnapshotSender(backups, SnapshotFormatHeader.current(), observer), observer);
     }
 
     /// As in etcd, the response has no header.

@@ -2,6 +2,7 @@ package io.leme.store.rpc.service;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.StreamObserver;
@@ -9,58 +10,80 @@ import io.leme.store.config.Release;
 import io.leme.store.rpc.call.BlockingCall;
 import io.leme.store.rpc.call.BlockingSender;
 import io.leme.store.service.maintenance.SnapshotArchives;
-import io.leme.store.service.maintenance.SnapshotArchives.Backup;
+import io.leme.store.service.maintenance.SnapshotArchives.Content;
+import io.leme.store.service.maintenance.SnapshotArchives.Format;
 import io.leme.wire.rpc.SnapshotResponse;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/// Sends a copy of the state to a client: a tar archive in pieces of at most 32 KiB, then a piece
-/// of its own with the SHA-256 of all others. etcd's snapshots have the same form, so `etcdctl
-/// snapshot save` accepts it; the archive has the files of this store.
-final class SnapshotSender implements BlockingCall.Sender {
+/// Sends a copy of the state to a client as etcd does: in pieces of at most 32 KiB, then a piece of
+/// its own with the SHA-256 of all others.
+final class SnapshotSender implements BlockingCall.Sender, SnapshotArchives.Receiver {
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotSender.class);
     private static final int PIECE_BYTES = 32 * 1024;
+    private static final Duration WAIT = Duration.ofSeconds(1);
+
+    /// Ends the call of a client that has stopped reading, because other snapshots may wait for it.
+    private static final Duration MAX_STALL = Duration.ofMinutes(5);
 
     private final SnapshotArchives backups;
+    private final Format format;
     private final BlockingSender<SnapshotResponse> sender;
     private final StreamObserver<SnapshotResponse> observer;
 
     SnapshotSender(
-            SnapshotArchives backups,
-            BlockingSender<SnapshotResponse> sender,
-            StreamObserver<SnapshotResponse> observer) {
+            SnapshotArchives backups, Format format, StreamObserver<SnapshotResponse> observer) {
         this.backups = backups;
-        this.sender = sender;
+        this.format = format;
+        this.sender = new BlockingSender<>(observer);
         this.observer = observer;
     }
 
     @Override
     public void send() throws StatusException {
-        MessageDigest digest = sha256();
-        try (Backup backup = backups.open();
-                Pieces pieces = new Pieces(backup.sizeBytes())) {
-            backup.writeTo(new DigestOutputStream(pieces, digest));
-            pieces.flush();
-        } catch (ClientGoneException ended) {
-            throw ended.status;
+        try {
+            backups.send(format, this);
+        } catch (UncheckedIOException failure) {
+            throw status(Objects.requireNonNull(failure.getCause()));
         } catch (IOException failure) {
-            throw Status.UNAVAILABLE
-                    .withDescription("etcdserver: the snapshot cannot be read: " + failure)
-                    .asException();
+            throw status(failure);
         }
-        sender.send(piece(digest.digest(), 0));
         observer.onCompleted();
     }
 
-    private static SnapshotResponse piece(byte[] blob, long remaining) {
-        ByteString bytes = UnsafeByteOperations.unsafeWrap(blob);
-        return SnapshotResponse.newBuilder()
-                .setBlob(bytes)
-                .setRemainingBytes(remaining)
-                .setVersion(Release.ETCD_VERSION)
-                .build();
+    @Override
+    public void requireConnected() {
+        if (Context.current().isCancelled()) {
+            throw new UncheckedIOException(new ClientGoneException(Status.CANCELLED.asException()));
+        }
+    }
+
+    @Override
+    public void receive(Content content, Runnable whileWaiting) throws IOException {
+        LOG.info("sending a snapshot of {} bytes", content.sizeBytes());
+        MessageDigest digest = sha256();
+        var pieces = new Pieces(content.sizeBytes(), whileWaiting);
+        content.writer().writeTo(new DigestOutputStream(pieces, digest));
+        pieces.flush();
+        pieces.send(digest.digest());
+        LOG.info("sent a snapshot of {} bytes", content.sizeBytes());
+    }
+
+    private static StatusException status(IOException failure) {
+        return failure instanceof ClientGoneException gone
+                ? gone.status
+                : Status.UNAVAILABLE
+                        .withDescription("etcdserver: the snapshot cannot be read: " + failure)
+                        .asException();
     }
 
     private static MessageDigest sha256() {
@@ -71,9 +94,10 @@ final class SnapshotSender implements BlockingCall.Sender {
         }
     }
 
-    /// The client has disconnected.
+    /// The client has disconnected, or stopped reading.
     private static final class ClientGoneException extends IOException {
         private static final long serialVersionUID = 1L;
+
         private final transient StatusException status;
 
         ClientGoneException(StatusException status) {
@@ -84,12 +108,14 @@ final class SnapshotSender implements BlockingCall.Sender {
 
     /// Splits the bytes that are written into messages.
     private final class Pieces extends OutputStream {
+        private final Runnable whileWaiting;
         private byte[] piece = new byte[PIECE_BYTES];
         private int filled;
         private long remaining;
 
-        Pieces(long size) {
+        Pieces(long size, Runnable whileWaiting) {
             this.remaining = size;
+            this.whileWaiting = whileWaiting;
         }
 
         @Override
@@ -116,14 +142,35 @@ final class SnapshotSender implements BlockingCall.Sender {
             if (filled == 0) {
                 return;
             }
-            byte[] full = filled == PIECE_BYTES ? piece : java.util.Arrays.copyOf(piece, filled);
+            byte[] full = filled == PIECE_BYTES ? piece : Arrays.copyOf(piece, filled);
             remaining -= filled;
             piece = new byte[PIECE_BYTES];
             filled = 0;
+            send(full);
+        }
+
+        void send(byte[] blob) throws ClientGoneException {
+            ByteString bytes = UnsafeByteOperations.unsafeWrap(blob);
             try {
-                sender.send(SnapshotSender.piece(full, remaining));
+                awaitClient();
+                sender.send(
+                        SnapshotResponse.newBuilder()
+                                .setBlob(bytes)
+                                .setRemainingBytes(remaining)
+                                .setVersion(Release.ETCD_MINOR_VERSION)
+                                .build());
             } catch (StatusException gone) {
                 throw new ClientGoneException(gone);
+            }
+        }
+
+        private void awaitClient() throws StatusException {
+            for (long waits = 1; !sender.awaitReady(WAIT); waits++) {
+                whileWaiting.run();
+                if (waits >= MAX_STALL.dividedBy(WAIT)) {
+                    throw BlockingCall.failure(
+                            "etcdserver: the client has stopped reading the snapshot");
+                }
             }
         }
     }

@@ -1,56 +1,118 @@
 package io.leme.store.service.maintenance;
 
 import io.leme.store.consensus.ReplicatedState;
+import io.leme.store.mvcc.ReadView;
+import io.leme.store.mvcc.ReadViewSource;
+import io.leme.store.mvcc.revision.StatePosition;
+import io.leme.store.storage.Reader;
+import io.leme.store.storage.Table;
 import io.leme.store.storage.files.DurableFiles;
 import io.leme.store.storage.files.TarWriter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 
 /// Creates copies of the whole state for clients (etcd: `Snapshot` of the Maintenance service).
 public final class SnapshotArchives {
+    /// Each takes heap for sorting, and keeps memtables alive. Further ones wait.
+    private static final int MAX_DATABASES = 2;
+
+    private static final long TURN_CHECK_MILLIS = 200;
+
     private final ReplicatedState state;
+    private final ReadViewSource views;
+    private final Function<Reader, Content> toDatabase;
     private final Path directory;
     private final AtomicLong made = new AtomicLong();
+    private final Semaphore turns = new Semaphore(MAX_DATABASES, true);
 
+    /// The forms of a copy.
+    public enum Format {
+        /// A bbolt database, which etcd can restore. Takes no disk space.
+        ETCD_DATABASE,
+        /// A tar archive of the state's files, which is faster to save and to restore.
+        ARCHIVE
+    }
+
+    /// Writes the bytes of a copy.
+    @FunctionalInterface
+    public interface Writer {
+        void writeTo(OutputStream target) throws IOException;
+    }
+
+    /// The bytes of a copy.
+    public record Content(long sizeBytes, Writer writer) {}
+
+    /// The client that receives a copy.
+    public interface Receiver {
+        /// Called often while a copy is prepared.
+        ///
+        /// @throws java.io.UncheckedIOException when the client has disconnected
+        void requireConnected();
+
+        /// Sends the copy.
+        ///
+        /// @param whileWaiting to be called every second while the client does not read. It throws
+        ///   when the state is being closed or replaced, which has to wait for this call to end.
+        void receive(Content content, Runnable whileWaiting) throws IOException;
+    }
+
+    /// @param toDatabase converts rows to etcd's database
     /// @param directory on the file system of the state, and for this object alone: files of an
     ///   earlier run are deleted
-    public SnapshotArchives(ReplicatedState state, Path directory) {
+    public SnapshotArchives(
+            ReplicatedState state,
+            ReadViewSource views,
+            Function<Reader, Content> toDatabase,
+            Path directory) {
         this.state = state;
+        this.views = views;
+        this.toDatabase = toDatabase;
         this.directory = directory;
         DurableFiles.deleteTree(directory);
     }
 
-    /// Copies the current state, as a tar archive of its files. The copy takes disk space until it
-    /// is closed.
-    public Backup open() {
-        Path copy = directory.resolve("backup-" + made.incrementAndGet());
-        DurableFiles.createDirectories(directory);
-        state.checkpoint(copy);
-        return new Backup(copy);
+    /// Passes a copy of the current state to `receiver`, and releases it afterwards. Blocks.
+    public void send(Format format, Receiver receiver) throws IOException {
+        switch (format) {
+            case ETCD_DATABASE -> sendDatabase(receiver);
+            case ARCHIVE -> sendArchive(receiver);
+        }
     }
 
-    /// A copy on disk, which is deleted when it is closed.
-    public static final class Backup implements AutoCloseable {
-        private final Path copy;
-        private final TarWriter tar;
-
-        private Backup(Path copy) {
-            this.copy = copy;
-            this.tar = new TarWriter(copy);
+    private void sendDatabase(Receiver receiver) throws IOException {
+        awaitTurn(receiver);
+        try (ReadView view = views.open()) {
+            Reader rows = new PausingReader(view.rows(), receiver::requireConnected);
+            receiver.receive(toDatabase.apply(rows), () -> rows.get(Table.META, StatePosition.KEY));
+        } finally {
+            turns.release();
         }
+    }
 
-        public long sizeBytes() throws IOException {
-            return tar.sizeBytes();
+    private void awaitTurn(Receiver receiver) throws IOException {
+        try {
+            while (!turns.tryAcquire(TURN_CHECK_MILLIS, TimeUnit.MILLISECONDS)) {
+                receiver.requireConnected();
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while other snapshots were sent", interrupted);
         }
+    }
 
-        public void writeTo(OutputStream target) throws IOException {
-            tar.writeTo(target);
-        }
-
-        @Override
-        public void close() {
+    private void sendArchive(Receiver receiver) throws IOException {
+        Path copy = directory.resolve("backup-" + made.incrementAndGet());
+        DurableFiles.createDirectories(directory);
+        try {
+            state.checkpoint(copy);
+            var tar = new TarWriter(copy);
+            receiver.receive(new Content(tar.sizeBytes(), tar::writeTo), () -> {});
+        } finally {
             DurableFiles.deleteTree(copy);
         }
     }

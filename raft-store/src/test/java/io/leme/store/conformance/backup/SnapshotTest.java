@@ -9,6 +9,7 @@ import io.leme.store.conformance.process.Member;
 import io.leme.store.conformance.process.MemberSettings;
 import io.leme.store.conformance.process.Program;
 import io.leme.store.conformance.process.Tool;
+import io.leme.store.offline.SnapshotFile;
 import io.leme.testing.Eventually;
 import io.leme.testing.Programs;
 import io.leme.wire.rpc.ClusterGrpc;
@@ -34,7 +35,7 @@ class SnapshotTest {
 
     @Test
     void aSavedStateBeginsANewClusterThatGrows() throws Exception {
-        Programs.require("etcdctl");
+        Programs.require("etcd", "etcdctl");
         Path file = directory.resolve("saved.db");
         long revision;
         List<?> keys;
@@ -51,6 +52,8 @@ class SnapshotTest {
             assertThat(fields(own).subList(0, 3))
                     .isEqualTo(fields(file).subList(0, 3))
                     .contains(Long.toString(revision), Integer.toString(keys.size()));
+            assertThat(new SnapshotFile(own).isDatabase()).isFalse();
+            etcdRestores(file, content);
         }
 
         try (var places = Cluster.prepare(ClusterPlan.of(Program.LEME, 2), "snapshot-restored")) {
@@ -70,6 +73,32 @@ class SnapshotTest {
                 content.put("new", "in the new cluster", 0);
                 grows(a, places.member(1), content);
             }
+        }
+    }
+
+    /// etcd starts on the file with the same keys, history, leases and hash.
+    private static void etcdRestores(Path file, Content source) {
+        try (var places = Cluster.prepare(ClusterPlan.of(Program.ETCD, 1), "snapshot-in-etcd")) {
+            Member etcd = places.member(0);
+            MemberSettings member = etcd.settings();
+            Tool.etcdctl(
+                            "snapshot",
+                            "restore",
+                            file.toString(),
+                            "--name=" + member.name(),
+                            "--data-dir=" + member.directory(),
+                            "--initial-cluster=" + member.initialCluster(),
+                            "--initial-advertise-peer-urls=" + peerUrl(member))
+                    .orFail();
+            etcd.start();
+            etcd.awaitReady();
+            Content content = new Content(etcd);
+            long revision = source.revision();
+            assertThat(content.revision()).isEqualTo(revision);
+            assertThat(content.keys()).isEqualTo(source.keys());
+            assertThat(content.keysAt(revision - 3)).isEqualTo(source.keysAt(revision - 3));
+            assertThat(content.leases()).isEqualTo(source.leases());
+            assertThat(content.hash()).isEqualTo(source.hash());
         }
     }
 

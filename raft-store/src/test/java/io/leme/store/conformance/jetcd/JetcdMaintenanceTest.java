@@ -20,6 +20,7 @@ import java.net.URI;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -59,7 +60,7 @@ class JetcdMaintenanceTest {
     }
 
     @Test
-    void aSnapshotIsAnArchiveWithItsDigestBehindIt() throws Exception {
+    void aSnapshotIsADatabaseWithItsDigestBehindIt() throws Exception {
         put("snapshot", "x".repeat(100_000));
         var target = new ByteArrayOutputStream();
 
@@ -67,11 +68,12 @@ class JetcdMaintenanceTest {
 
         byte[] all = target.toByteArray();
         assertThat(all.length % 512).isEqualTo(DIGEST);
-        byte[] archive = Arrays.copyOf(all, all.length - DIGEST);
-        assertThat(Arrays.copyOfRange(all, archive.length, all.length))
-                .isEqualTo(MessageDigest.getInstance("SHA-256").digest(archive));
-        assertThat(new String(archive, 257, 5, java.nio.charset.StandardCharsets.US_ASCII))
-                .isEqualTo("ustar");
+        byte[] database = Arrays.copyOf(all, all.length - DIGEST);
+        assertThat(Arrays.copyOfRange(all, database.length, all.length))
+                .isEqualTo(MessageDigest.getInstance("SHA-256").digest(database));
+        assertThat(HexFormat.of().formatHex(database, 16, 20))
+                .as("bbolt's magic")
+                .isEqualTo("edda0ced");
     }
 
     @Test
