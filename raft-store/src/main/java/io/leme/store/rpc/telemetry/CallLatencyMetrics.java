@@ -44,6 +44,10 @@ public final class CallLatencyMetrics implements ServerInterceptor {
         }
 
         long started = ticker.nanos();
+        if (call.getMethodDescriptor().getType() != MethodDescriptor.MethodType.UNARY) {
+            return CallEnd.observe(
+                    call, metadata, next, status -> latency.accept(ticker.nanos() - started));
+        }
         return next.startCall(
                 new SimpleForwardingServerCall<>(call) {
                     @Override

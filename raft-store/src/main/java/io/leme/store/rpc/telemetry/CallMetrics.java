@@ -10,15 +10,17 @@ import io.grpc.ServerInterceptor;
 import io.grpc.ServiceDescriptor;
 import io.grpc.Status;
 import io.leme.store.telemetry.CallCounter;
+import io.leme.store.telemetry.Labels;
 import io.leme.store.telemetry.Metrics;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 /// Counts calls by method and status code. Each method has its series from the start.
 public final class CallMetrics implements ServerInterceptor {
     private final Map<String, CallCounter> counters = new HashMap<>();
-
+    private final Map<String, HandledCalls> handled = new LinkedHashMap<>();
     private final SlowCallLog slowCalls;
     private final ClientVersions versions = new ClientVersions();
 
@@ -32,12 +34,26 @@ public final class CallMetrics implements ServerInterceptor {
                 versions::totals);
         for (ServiceDescriptor service : services) {
             for (MethodDescriptor<?, ?> method : service.getMethods()) {
+                String type = type(method.getType());
                 String name = String.valueOf(method.getBareMethodName());
                 counters.put(
+                        method.getFullMethodName(), metrics.calls(type, service.getName(), name));
+                handled.put(
                         method.getFullMethodName(),
-                        metrics.calls(type(method.getType()), service.getName(), name));
+                        new HandledCalls(type, service.getName(), name));
             }
         }
+        metrics.values(
+                "grpc_server_handled_total",
+                "RPCs completed on the server, by code.",
+                "counter",
+                this::handledSeries);
+    }
+
+    private Map<Labels, Double> handledSeries() {
+        Map<Labels, Double> series = new LinkedHashMap<>();
+        handled.values().forEach(method -> method.addTo(series));
+        return series;
     }
 
     /// Creates the counters of the messages of the same calls.
@@ -48,25 +64,27 @@ public final class CallMetrics implements ServerInterceptor {
     @Override
     public <ReqT, RespT> ServerCall.Listener<ReqT> interceptCall(
             ServerCall<ReqT, RespT> call, Metadata metadata, ServerCallHandler<ReqT, RespT> next) {
-        CallCounter counter = counters.get(call.getMethodDescriptor().getFullMethodName());
-        if (counter == null) {
+        String method = call.getMethodDescriptor().getFullMethodName();
+        CallCounter counter = counters.get(method);
+        HandledCalls ended = handled.get(method);
+        if (counter == null || ended == null) {
             return next.startCall(call, metadata);
         }
 
         counter.started();
         boolean unary = call.getMethodDescriptor().getType() == MethodType.UNARY;
         versions.count(unary, metadata);
-        long started = unary ? slowCalls.started() : 0;
+        if (!unary) {
+            return CallEnd.observe(call, metadata, next, ended::count);
+        }
+        long started = slowCalls.started();
         return next.startCall(
                 new SimpleForwardingServerCall<>(call) {
                     @Override
                     public void close(Status status, Metadata trailers) {
-                        counter.handled(name(status.getCode()));
+                        ended.count(status);
                         super.close(status, trailers);
-                        if (unary) {
-                            slowCalls.ended(
-                                    getMethodDescriptor().getFullMethodName(), status, started);
-                        }
+                        slowCalls.ended(method, status, started);
                     }
                 },
                 metadata);

@@ -1,7 +1,5 @@
 package io.leme.store.rpc.telemetry;
 
-import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
-import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
@@ -12,7 +10,6 @@ import io.leme.store.telemetry.CallTracer;
 import io.leme.store.telemetry.CallTracer.Trace;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Reports calls to a trace collector, with their stages if they record them. Installed only if
 /// tracing is enabled.
@@ -38,47 +35,15 @@ public final class TracingInterceptor implements ServerInterceptor {
         if (trace.isEmpty()) {
             return next.startCall(call, metadata);
         }
-        CallEnd end = new CallEnd(trace.get(), current, Ticker.SYSTEM.nanos());
-        return new SimpleForwardingServerCallListener<>(
-                next.startCall(
-                        new SimpleForwardingServerCall<>(call) {
-                            @Override
-                            public void close(Status status, Metadata trailers) {
-                                super.close(status, trailers);
-                                end.report(status);
-                            }
-                        },
-                        metadata)) {
-            @Override
-            public void onCancel() {
-                end.report(Status.CANCELLED);
-                super.onCancel();
-            }
-        };
+        long beganNanos = Ticker.SYSTEM.nanos();
+        return CallEnd.observe(
+                call, metadata, next, status -> end(trace.get(), status, beganNanos));
     }
 
-    /// Reports the end of a call, once.
-    private static final class CallEnd {
-        private final Trace trace;
-        private final CurrentStages current;
-        private final long beganNanos;
-        private final AtomicBoolean reported = new AtomicBoolean();
-
-        CallEnd(Trace trace, CurrentStages current, long beganNanos) {
-            this.trace = trace;
-            this.current = current;
-            this.beganNanos = beganNanos;
-        }
-
-        void report(Status status) {
-            if (reported.compareAndSet(false, true)) {
-                long now = Ticker.SYSTEM.nanos();
-                trace.end(
-                        status.getCode().value(),
-                        current.staged()
-                                .map(result -> result.stages(beganNanos, now))
-                                .orElse(List.of()));
-            }
-        }
+    private void end(Trace trace, Status status, long beganNanos) {
+        long now = Ticker.SYSTEM.nanos();
+        trace.end(
+                status.getCode().value(),
+                current.staged().map(result -> result.stages(beganNanos, now)).orElse(List.of()));
     }
 }
