@@ -33,11 +33,11 @@ groups:
         annotations:
           summary: "Syncs of the log on {{ $labels.instance }} take {{ $value }} s at p99"
       - alert: LemeStoreSpaceQuota
-        expr: etcd_mvcc_db_total_size_in_bytes{job="leme-store"} / (etcd_server_quota_backend_bytes{job="leme-store"} > 0) > 0.9
+        expr: etcd_mvcc_db_total_size_in_bytes{job="leme-store"} / etcd_server_quota_backend_bytes{job="leme-store"} > 0.9
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its space quota"
+          summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its space quota, or of its disk if it has none"
       - alert: LemeStoreAlarm
         expr: etcd_debugging_server_alarms{job="leme-store"} > 0
         labels: {severity: critical}

@@ -189,8 +189,8 @@ public final class StoreServer implements AutoCloseable {
                 new ServiceFactory(settings, node, state, proposals, threads, random)
                         .create(tokens, clock, hub, tasks);
         followMembership(node, services.members(), state);
-        storeMetrics.members(
-                services.members()::isLearner, settings.member().maintenance().quotaBytes());
+        storeMetrics.members(services.members()::isLearner);
+        storeMetrics.quota(settings.member().maintenance().quotaBytes(), root);
         storeMetrics.services(services, events.counts());
         new OperationMetrics(metrics).of(state, events.counts(), services);
         new PeerMetrics(metrics, node.leadership().self(), node.peerStats())

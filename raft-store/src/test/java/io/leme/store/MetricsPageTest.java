@@ -1,9 +1,11 @@
 package io.leme.store;
 
+import static io.leme.testing.Eventually.assertEventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
+import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.LeaseGrantRequest;
@@ -12,6 +14,10 @@ import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RequestOp;
 import io.leme.wire.rpc.TxnRequest;
+import io.leme.wire.rpc.WatchCreateRequest;
+import io.leme.wire.rpc.WatchGrpc;
+import io.leme.wire.rpc.WatchRequest;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -21,6 +27,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The page of metrics of a store, name by name and after a few requests.
 @Tag("server")
@@ -80,6 +88,66 @@ class MetricsPageTest {
                         "grpc_server_msg_received_total" + OF_PUT + "1.0",
                         "grpc_server_msg_sent_total" + OF_PUT + "1.0",
                         "grpc_server_handling_seconds_count" + OF_PUT + "1");
+    }
+
+    /// etcd's dashboard shows started minus handled calls as the number of open streams.
+    @Test
+    void aStreamThatItsClientCancelsIsHandled() throws Exception {
+        String watch =
+                "grpc_method=\"Watch\",grpc_service=\"etcdserverpb.Watch\","
+                        + "grpc_type=\"bidi_stream\"} ";
+        ManagedChannel channel =
+                NettyChannelBuilder.forAddress("127.0.0.1", store.clientPort)
+                        .usePlaintext()
+                        .build();
+        try {
+            var call = WatchGrpc.newBlockingV2Stub(channel).watch();
+            var create = WatchCreateRequest.newBuilder().setKey(KEY);
+            assertThat(call.write(WatchRequest.newBuilder().setCreateRequest(create).build()))
+                    .isTrue();
+            assertThat(call.read()).isNotNull();
+
+            call.cancel("no longer needed", null);
+
+            assertEventually(() ->
+                    assertThat(page().lines())
+                            .contains(
+                                    "grpc_server_handled_total{grpc_code=\"Canceled\","
+                                            + watch
+                                            + "1.0",
+                                    "grpc_server_handling_seconds_count{" + watch + "1"));
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
+    @Test
+    void everyStatusCodeHasItsSeriesBeforeItOccurs() throws Exception {
+        assertThat(page().lines())
+                .filteredOn(line -> line.matches("grpc_server_handled_total.*\"Compact\".* 0.0"))
+                .hasSize(Status.Code.values().length);
+    }
+
+    @Test
+    void withoutAQuotaTheSizeOfTheFileSystemIsTheLimit() throws Exception {
+        double diskBytes = (double) Files.getFileStore(directory).getTotalSpace();
+
+        assertThat(page().lines()).contains("etcd_server_quota_backend_bytes " + diskBytes);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"prometheus/leme.rules.yml", "grafana/leme.json"})
+    void theFilesOfAReleaseNameOnlyMetricsThatExist(String file) throws Exception {
+        Path share = Path.of(System.getProperty("leme.root"), "config/release/share");
+        String queries = Files.readString(share.resolve(file));
+
+        assertThat(
+                        Pattern.compile("((?:etcd|grpc|process)_\\w+?)(_bucket)?\\{")
+                                .matcher(queries)
+                                .results())
+                .map(found -> found.group(1))
+                .isNotEmpty()
+                .isSubsetOf(MetricNames.on(page()));
     }
 
     private static void work(ManagedChannel channel) {

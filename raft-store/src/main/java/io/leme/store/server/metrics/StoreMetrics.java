@@ -14,6 +14,7 @@ import io.leme.store.service.KeyValueOperations;
 import io.leme.store.storage.rocksdb.RocksLatencyMetrics;
 import io.leme.store.telemetry.Metrics;
 import io.leme.store.watch.WatchHub;
+import java.nio.file.Path;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
@@ -91,16 +92,28 @@ public final class StoreMetrics {
                 Release.ETCD_VERSION.substring(0, Release.ETCD_VERSION.lastIndexOf('.')));
     }
 
-    /// @param quotaBytes negative without a quota
-    public void members(BooleanSupplier learner, long quotaBytes) {
+    public void members(BooleanSupplier learner) {
         gauge(
                 "etcd_server_is_learner",
                 "Whether this member is a learner. 1 is yes, 0 is no.",
                 () -> learner.getAsBoolean() ? 1 : 0);
+    }
+
+    /// Exports the size of the file system if there is no quota. With 0, etcd's stock alert
+    /// `etcdDatabaseQuotaLowSpace` would always fire, and with -1 `etcdExcessiveDatabaseGrowth`.
+    ///
+    /// @param quotaBytes negative without a quota
+    public void quota(long quotaBytes, Path dataDirectory) {
         gauge(
                 "etcd_server_quota_backend_bytes",
-                "Most bytes of state; 0 is no limit.",
-                () -> Math.max(0, quotaBytes));
+                "Most bytes of state: the quota, or else the size of the file system.",
+                () -> quotaBytes > 0 ? quotaBytes : fileSystemBytes(dataDirectory));
+    }
+
+    /// Infinite if the file system reports no size, as ramfs does.
+    private static double fileSystemBytes(Path directory) {
+        long bytes = directory.toFile().getTotalSpace();
+        return bytes > 0 ? bytes : Double.POSITIVE_INFINITY;
     }
 
     public void log(LogMetrics log) {
