@@ -80,12 +80,22 @@ is_built() {
   [[ -z $(find "${paths[@]}" -newer "$stamp" | head -n 1) ]]
 }
 
+# on_signal COMMAND: runs the command on SIGINT and SIGTERM, and then ends by that signal, because
+# service managers take an exit code other than 0 for a failure.
+on_signal() {
+  local signal
+  for signal in INT TERM; do
+    # shellcheck disable=SC2064 # the command's own variables are expanded when it runs
+    trap "set +e; $1; trap - $signal; kill -$signal \$\$; exit 130" "$signal"
+  done
+}
+
 # Runs the build with its output in the log; after two seconds it says so.
 build_quietly() {
   local started=$SECONDS said= pid rc=0
   (cd "$home" && exec ./mvnw -q -Pquick -DskipTests package) >"$log" 2>&1 </dev/null &
   pid=$!
-  trap 'kill "$pid" 2>/dev/null; exit 130' INT TERM
+  on_signal 'kill "$pid" 2>/dev/null'
   while kill -0 "$pid" 2>/dev/null; do
     if [[ -z $said ]] && ((SECONDS - started >= 2)); then
       said=yes
@@ -178,11 +188,18 @@ ensure_trained() {
   exec 9>&-
 }
 
-# Makes a module ready to start.
+# Makes a module ready to start. The servers that run for that must neither take the settings of the
+# real one, nor tell its service manager that they are ready.
 prepare() {
+  local name hidden=()
+  for name in ${!ETCD_@} ${!NOTIFY_SOCKET@} ${!WATCHDOG_@}; do
+    hidden+=("$name")
+  done
+  ((${#hidden[@]} == 0)) || export -n "${hidden[@]}"
   find_jdk
   ensure_built
   case $1 in
     raft-store | api-gateway) ensure_trained "$1" ;;
   esac
+  ((${#hidden[@]} == 0)) || export "${hidden[@]}"
 }

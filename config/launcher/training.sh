@@ -21,7 +21,7 @@ train() {
   else
     use_prepared_files "$module"
   fi
-  trap 'kill ${pids[@]+"${pids[@]}"} 2>/dev/null; rm -rf "$directory"; exit 130' INT TERM
+  on_signal 'kill ${pids[@]+"${pids[@]}"} 2>/dev/null; rm -rf "$directory"'
   case $module in
     raft-store) start_members_in_training "$cache.new" ;;
     api-gateway) start_gateway_in_training "$cache.new" ;;

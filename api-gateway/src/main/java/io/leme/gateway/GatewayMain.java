@@ -6,17 +6,17 @@ import io.leme.gateway.cli.CommandRunner;
 import io.leme.gateway.cli.StandaloneGateway;
 import io.leme.gateway.config.GatewaySettings;
 import io.leme.store.cli.MemoryWatchdog;
+import io.leme.store.cli.StopSignals;
 import java.io.IOException;
 import java.util.List;
 import org.slf4j.LoggerFactory;
 
 /// `leme gateway`: the gateway alone, with a store that runs elsewhere.
 public final class GatewayMain {
-    private static final org.slf4j.Logger LOG = LoggerFactory.getLogger(GatewayMain.class);
-
     private GatewayMain() {}
 
     public static void main(String[] arguments) {
+        StopSignals.exitWithZero();
         int code =
                 new CommandRunner("leme gateway", System.err)
                         .run(GatewayMain::run, List.of(arguments));
@@ -32,7 +32,7 @@ public final class GatewayMain {
                 if (settings.debug()) {
                     logMore();
                 }
-                settings.notices().forEach(LOG::warn);
+                settings.notices().forEach(LoggerFactory.getLogger(GatewayMain.class)::warn);
                 MemoryWatchdog.start();
                 new StandaloneGateway(System.out, System.err).start(settings);
             }

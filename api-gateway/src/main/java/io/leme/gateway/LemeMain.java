@@ -5,6 +5,7 @@ import io.leme.gateway.cli.EnvCommand;
 import io.leme.gateway.cli.UpCommand;
 import io.leme.store.base.StoreBudget;
 import io.leme.store.cli.MemoryWatchdog;
+import io.leme.store.cli.StopSignals;
 import java.util.List;
 
 /// `leme up` and `leme env`.
@@ -12,6 +13,7 @@ public final class LemeMain {
     private LemeMain() {}
 
     public static void main(String[] arguments) {
+        StopSignals.exitWithZero();
         System.setProperty(StoreBudget.SHARED_HEAP, "true");
         MemoryWatchdog.start();
         List<String> words = List.of(arguments);

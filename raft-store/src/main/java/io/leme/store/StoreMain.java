@@ -7,6 +7,7 @@ import io.leme.store.cli.ProcessOptions;
 import io.leme.store.cli.ShutdownTimeout;
 import io.leme.store.cli.StandardInput;
 import io.leme.store.cli.StopSignals;
+import io.leme.store.cli.SystemdNotifier;
 import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.config.Release;
 import io.leme.store.config.StoreSettings;
@@ -25,13 +26,13 @@ public final class StoreMain {
     private static final int WRONG_SETTINGS = 2;
     private static final int CANNOT_START = 1;
     private static final int BROKEN = 3;
-    private static final Logger LOG = LoggerFactory.getLogger(StoreMain.class);
 
     private StoreMain() {}
 
     /// Exits with 2 on invalid settings, 1 when the member cannot start, 3 after a fatal error, and
     /// 4 when it did not stop in time.
     public static void main(String[] arguments) {
+        StopSignals.exitWithZero();
         LogSetup.redirectLibraries();
         ResourceStack resources = new ResourceStack();
         int status = run(ProcessOptions.parse(List.of(arguments)), resources);
@@ -71,7 +72,7 @@ public final class StoreMain {
             System.err.println("leme store: cannot start: " + failure.getMessage());
             return CANNOT_START;
         } catch (RuntimeException unexpected) {
-            LOG.error("cannot start", unexpected);
+            log().error("cannot start", unexpected);
             return CANNOT_START;
         }
     }
@@ -79,8 +80,22 @@ public final class StoreMain {
     private static void start(StoreSettings settings, ResourceStack resources) throws IOException {
         LogSetup.apply(settings.member().telemetry());
         MemoryWatchdog.start();
-        settings.warnings().forEach(LOG::warn);
-        LOG.info(
+        SystemdNotifier systemd = SystemdNotifier.ofProcess();
+        systemd.status("opening the data directory");
+        settings.warnings().forEach(log()::warn);
+        logStart(settings);
+        StoreServer server = StoreServer.start(settings, processHalt());
+        resources.add("member", server);
+        StopSignals.onExit("stop", () -> stop(resources));
+        // As in etcd, a member is ready when its cluster has a quorum and has applied its URLs.
+        systemd.status("waiting for a leader");
+        var _ = server.ready().thenRun(() -> systemd.ready("serving client requests"));
+        var _ = server.removed().thenRunAsync(() -> System.exit(0));
+    }
+
+    private static void logStart(StoreSettings settings) {
+        Logger log = log();
+        log.info(
                 "starting member {} ({}) of cluster {}, {} member(s), etcd API {}, settings {}",
                 settings.member().name(),
                 hex(settings.member().id()),
@@ -88,18 +103,13 @@ public final class StoreMain {
                 settings.cluster().members().size(),
                 Release.ETCD_VERSION,
                 settings.cluster().fingerprint());
-        StoreServer server = StoreServer.start(settings, processHalt());
-        resources.add("member", server);
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(resources), "stop"));
-        StopSignals.exitWithZero();
-        var _ = server.removed().thenRunAsync(() -> System.exit(0));
     }
 
     private static void stop(ResourceStack resources) {
         ShutdownTimeout.start();
-        LOG.info("stopping");
+        log().info("stopping");
         resources.close();
-        LOG.info("stopped");
+        log().info("stopped");
     }
 
     /// Ends the process without shutdown hooks or an orderly close, because after a fatal error
@@ -107,11 +117,16 @@ public final class StoreMain {
     static FatalErrorHandler processHalt() {
         return (reason, cause) -> {
             try {
-                LOG.error("member halts: {}: {}", reason, String.valueOf(cause), cause);
+                log().error("member halts: {}: {}", reason, String.valueOf(cause), cause);
             } finally {
                 Runtime.getRuntime().halt(BROKEN);
             }
         };
+    }
+
+    /// Not a constant, because the log would then be set up before the signals are handled.
+    private static Logger log() {
+        return LoggerFactory.getLogger(StoreMain.class);
     }
 
     private static String hex(long id) {

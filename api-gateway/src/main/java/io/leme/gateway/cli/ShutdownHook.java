@@ -13,9 +13,7 @@ final class ShutdownHook {
     private ShutdownHook() {}
 
     static void register(Closer closer) {
-        Runtime.getRuntime()
-                .addShutdownHook(Thread.ofPlatform().name("stop").unstarted(() -> close(closer)));
-        StopSignals.exitWithZero();
+        StopSignals.onExit("stop", () -> close(closer));
     }
 
     private static void close(Closer closer) {

@@ -5,6 +5,7 @@ import io.leme.gateway.server.AdvertisedAddress;
 import io.leme.gateway.server.Closer;
 import io.leme.gateway.server.GatewayServer;
 import io.leme.gateway.server.PeriodicTask;
+import io.leme.store.cli.SystemdNotifier;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
@@ -23,17 +24,19 @@ public final class StandaloneGateway {
     }
 
     public void start(GatewaySettings settings) throws IOException, InterruptedException {
+        SystemdNotifier systemd = SystemdNotifier.ofProcess();
         var closer = new Closer();
         ShutdownHook.register(closer);
         try {
             var schemas = CompletableFuture.supplyAsync(GatewayServer::schemas);
-            GatewayCredentials credentials = credentials(settings, closer);
+            GatewayCredentials credentials = credentials(settings, closer, systemd);
             GatewayServer server =
                     GatewayServer.open(settings(settings, credentials), schemas.join());
             closer.add(server);
             String address = AdvertisedAddress.url(settings.host(), server.address().getPort());
             PeriodicTask.Task renewal = () -> credentials.renew(address);
             closer.add(PeriodicTask.start("key-renewal", UpCertificates.RENEWAL, renewal));
+            systemd.status("reading from the store");
             server.serve();
             // Scripts take a new kubeconfig as the sign that requests are served.
             renewal.run();
@@ -45,6 +48,7 @@ public final class StandaloneGateway {
                             out.println(
                                     "  export KUBECONFIG=" + EnvCommand.quoted(file.toString())));
             out.flush();
+            systemd.ready("serving at " + address);
         } catch (IOException | InterruptedException | RuntimeException e) {
             closer.close();
             throw e;
@@ -52,9 +56,9 @@ public final class StandaloneGateway {
     }
 
     /// Checks the port before any file is created.
-    private GatewayCredentials credentials(GatewaySettings settings, Closer closer)
-            throws IOException {
-        try (var _ = new StartupProgress(progressTo, "making keys")) {
+    private GatewayCredentials credentials(
+            GatewaySettings settings, Closer closer, SystemdNotifier systemd) throws IOException {
+        try (var _ = new StartupProgress(progressTo, systemd, "making keys")) {
             PortCheck.require(settings.host(), Map.of("--secure-port", settings.port()));
             return GatewayCredentials.prepare(settings, closer);
         }

@@ -1,5 +1,6 @@
 package io.leme.gateway.cli;
 
+import io.leme.store.cli.SystemdNotifier;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.concurrent.Executors;
@@ -7,20 +8,23 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /// Reports the current stage of a slow start to the operator, every two seconds. A quick start
-/// prints nothing.
+/// prints nothing. The service manager gets each stage at once.
 ///
 /// Threads: the starting thread sets the stage, a timer thread prints it.
 final class StartupProgress implements AutoCloseable {
     private static final long PERIOD_SECONDS = 2;
 
     private final PrintStream out;
+    private final SystemdNotifier systemd;
     private final long startNanos;
     private final ScheduledExecutorService timer;
     private volatile String stage;
 
-    StartupProgress(PrintStream out, String stage) {
+    StartupProgress(PrintStream out, SystemdNotifier systemd, String stage) {
         this.out = out;
+        this.systemd = systemd;
         this.stage = stage;
+        systemd.status(stage);
         this.startNanos = System.nanoTime();
         this.timer =
                 Executors.newSingleThreadScheduledExecutor(
@@ -33,6 +37,7 @@ final class StartupProgress implements AutoCloseable {
     /// Sets the current stage.
     void stage(String next) {
         stage = next;
+        systemd.status(next);
     }
 
     /// Time since the start.

@@ -15,6 +15,7 @@ import io.leme.gateway.server.PeriodicTask;
 import io.leme.store.StoreServer;
 import io.leme.store.cli.MemoryDirectory;
 import io.leme.store.cli.StandardInput;
+import io.leme.store.cli.SystemdNotifier;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
@@ -42,7 +43,7 @@ public final class UpCommand implements CommandRunner.Command {
         switch (UpSettings.parse(arguments)) {
             case UpSettings.Request.Print(String text) -> out.print(text);
             case UpSettings.Request.Start(UpSettings settings) -> {
-                start(settings);
+                start(settings, SystemdNotifier.ofProcess());
                 if (settings.exitsWithInput()) {
                     StandardInput.exitAtItsEnd();
                 }
@@ -50,9 +51,10 @@ public final class UpCommand implements CommandRunner.Command {
         }
     }
 
-    private void start(UpSettings given) throws IOException, InterruptedException {
+    private void start(UpSettings given, SystemdNotifier systemd)
+            throws IOException, InterruptedException {
         var closer = new Closer();
-        try (var progress = new StartupProgress(progressTo, "making keys")) {
+        try (var progress = new StartupProgress(progressTo, systemd, "making keys")) {
             // The schemas load in parallel with key generation and the start of the store.
             var schemas = CompletableFuture.supplyAsync(GatewayServer::schemas);
             Optional<AdminToken> token =
@@ -98,6 +100,7 @@ public final class UpCommand implements CommandRunner.Command {
             kubeconfig.writeTo(settings.data().kubeconfig());
             out.print(UpBanner.text(settings, endpoints, progress.elapsed()));
             out.flush();
+            systemd.ready("serving at " + endpoints.gateway());
         } catch (IOException | InterruptedException | RuntimeException e) {
             closer.close();
             throw e;

@@ -74,6 +74,33 @@ class LauncherTest {
     }
 
     @Test
+    void onlyTheServerGetsItsSettingsAndTheSocketOfSystemd() throws Exception {
+        String print = "echo \"${NOTIFY_SOCKET-}/${WATCHDOG_USEC-}/${ETCD_WAL_DIR-}\"";
+        Files.writeString(tree.resolve("mvnw"), "#!/bin/sh\n" + print + "\n");
+        String script =
+                """
+                say() { :; }
+                home=$0 && . "$home/config/launcher/checkout.sh"
+                prepare bench && sh -c "$1"
+                """;
+        List<String> settings = List.of("NOTIFY_SOCKET=@n", "WATCHDOG_USEC=5", "ETCD_WAL_DIR=w");
+
+        assertThat(run(folder, settings, "bash", "-euc", script, tree.toString(), print))
+                .isEqualTo("@n/5/w\n");
+        assertThat(tree.resolve("target/leme-build.log")).hasContent("//");
+    }
+
+    /// Bash names the signal only if the process was ended by it, and not by exit code 143.
+    @Test
+    void aStopDuringTheBuildEndsByTheSignal() throws Exception {
+        Files.writeString(tree.resolve("mvnw"), "#!/bin/sh\nkill $PPID\nexec tail -f /dev/null\n");
+
+        assertThat(run(folder, List.of(), "bash", "-c", "\"$0\" build; echo $?", tree + "/leme"))
+                .contains("Terminated")
+                .endsWith("143\n");
+    }
+
+    @Test
     void theTreeIsFoundThroughLinksAndFromAnyFolder() throws Exception {
         Path bin = Files.createDirectory(folder.resolve("bin"));
         Files.createSymbolicLink(bin.resolve("leme"), Path.of("../link"));

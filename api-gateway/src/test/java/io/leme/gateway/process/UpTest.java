@@ -6,6 +6,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import io.leme.gateway.LemeMain;
 import io.leme.testing.FreePorts;
+import io.leme.testing.NotifySocket;
 import io.leme.testing.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,14 +35,20 @@ class UpTest {
                     "--client-port=" + FreePorts.take(),
                     "--peer-port=" + FreePorts.take());
 
+    private NotifySocket systemd;
+
     @BeforeEach
-    void require() {
+    void require() throws IOException {
         Programs.require("kubectl", "etcdctl");
+        systemd = NotifySocket.open();
     }
 
     @AfterEach
     void stop() {
         started.forEach(Process::destroyForcibly);
+        if (systemd != null) {
+            systemd.close();
+        }
     }
 
     @Test
@@ -50,6 +57,10 @@ class UpTest {
         assertThat(Files.readString(folder.resolve("first.out")))
                 .contains("Leme is ready", "Kubernetes API  https://localhost:", "etcd API")
                 .contains("eval \"$(./leme env --data-dir '" + data() + "')\"");
+        assertThat(systemd.through("READY=1"))
+                .startsWith("STATUS=making keys", "STATUS=starting the store")
+                .last(STRING)
+                .startsWith("READY=1|STATUS=serving at https://localhost:");
         Map<String, String> settings = env();
         assertThat(shell("kubectl create configmap kept --from-literal=a=1", settings))
                 .isEqualTo("configmap/kept created\n");
@@ -70,6 +81,7 @@ class UpTest {
 
         first.destroy();
         assertThat(first.waitFor(LONGEST_SECONDS, TimeUnit.SECONDS)).isTrue();
+        assertThat(first.exitValue()).isZero();
         assertThat(logButForSlowness("first"))
                 .noneMatch(line -> line.matches(".*(WARN|ERROR|\tat |Exception).*"))
                 .last(STRING)
@@ -145,6 +157,7 @@ class UpTest {
         // RocksDB unpacks its library there, and a killed process leaves it.
         Path libraries = Files.createDirectories(folder.resolve(name + "-libraries"));
         builder.environment().put("ROCKSDB_SHAREDLIB_DIR", libraries.toString());
+        builder.environment().put("NOTIFY_SOCKET", systemd.name());
         Process process = builder.start();
         started.add(process);
         return process;

@@ -7,6 +7,9 @@ import java.lang.reflect.Proxy;
 public final class StopSignals {
     private StopSignals() {}
 
+    /// Has to be called first by the main class of a server, so that it also covers the start. A
+    /// server that has no shutdown hook yet ends at once, which its data survives like a crash.
+    ///
     /// Uses `sun.misc.Signal` by reflection, because the compiler warns of each mention and nothing
     /// else handles signals.
     public static void exitWithZero() {
@@ -27,6 +30,16 @@ public final class StopSignals {
             }
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("every JDK has sun.misc.Signal", e);
+        }
+    }
+
+    /// Runs a task as a shutdown hook. If a signal has begun the exit already, the task is left
+    /// out.
+    public static void onExit(String threadName, Runnable task) {
+        try {
+            Runtime.getRuntime().addShutdownHook(new Thread(task, threadName));
+        } catch (IllegalStateException exiting) {
+            // The process ends without waiting for the start.
         }
     }
 }
