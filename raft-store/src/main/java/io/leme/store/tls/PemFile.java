@@ -2,99 +2,134 @@ package io.leme.store.tls;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.Reader;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.PublicKey;
-import java.security.cert.CRLException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
-import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
-import org.bouncycastle.cert.X509CertificateHolder;
-import org.bouncycastle.openssl.PEMException;
-import org.bouncycastle.openssl.PEMKeyPair;
-import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
-import org.jspecify.annotations.Nullable;
 
-/// Reads a PEM file. Keys may have any format that OpenSSL writes, without a password.
+/// Reads a PEM file, which may have certificates, keys and other text in any order. Keys may have
+/// any format that OpenSSL writes, without a password. Every error names the file.
 public record PemFile(Path path) {
-    /// Returns all certificates, at least one, in the order of the file.
+    private interface Decoding<T> {
+        T run() throws IOException, GeneralSecurityException;
+    }
+
+    /// Returns all certificates, at least one, in the order of the file. The file may also be in
+    /// DER format.
     public List<X509Certificate> certificates() throws IOException {
-        try (InputStream file = new ByteArrayInputStream(Files.readAllBytes(path))) {
-            List<X509Certificate> found = new ArrayList<>();
-            for (var each : x509().generateCertificates(file)) {
-                if (each instanceof X509Certificate certificate) {
-                    found.add(certificate);
-                }
-            }
-            if (found.isEmpty()) {
-                throw new UnusablePemException(path + " holds no certificate");
-            }
-            return found;
-        } catch (CertificateException malformed) {
-            throw new UnusablePemException(
-                    path + " holds no usable certificate: " + malformed.getMessage(), malformed);
+        List<X509Certificate> found = new ArrayList<>();
+        for (byte[] der : encodings("(X509 )?CERTIFICATE|PKCS7", "certificate")) {
+            decode("certificate", () -> x509().generateCertificates(new ByteArrayInputStream(der)))
+                    .forEach(certificate -> found.add((X509Certificate) certificate));
         }
+        if (found.isEmpty()) {
+            throw new UnusablePemException(path + " holds no certificate");
+        }
+        return found;
     }
 
+    /// Returns the first private key.
     public PrivateKey privateKey() throws IOException {
-        for (Object content : contents()) {
-            switch (content) {
-                case PEMKeyPair pair -> {
-                    return converter().getPrivateKey(pair.getPrivateKeyInfo());
-                }
-                case PrivateKeyInfo alone -> {
-                    return converter().getPrivateKey(alone);
-                }
-                default -> {
-                    // Parameters of a curve may precede the key.
-                }
-            }
-        }
-        throw new UnusablePemException(path + " holds no private key");
+        PrivateKeyInfo key = privateKeyInfo("private key");
+        return decode("private key", () -> converter().getPrivateKey(key));
     }
 
-    /// Returns a public key, which may be that of a certificate or part of a private key.
+    /// Returns the first public key, or else that of the first certificate, or else that of the
+    /// private key.
     public PublicKey publicKey() throws IOException {
-        for (Object content : contents()) {
-            switch (content) {
-                case SubjectPublicKeyInfo alone -> {
-                    return converter().getPublicKey(alone);
-                }
-                case PEMKeyPair pair when pair.getPublicKeyInfo() != null -> {
-                    return converter().getPublicKey(pair.getPublicKeyInfo());
-                }
-                case X509CertificateHolder certificate -> {
-                    return converter().getPublicKey(certificate.getSubjectPublicKeyInfo());
-                }
-                default -> {
-                    // Not all formats of private keys have the public one.
-                }
-            }
+        Optional<PemBlock> alone = first("(RSA )?PUBLIC KEY");
+        if (alone.isPresent()) {
+            return decode(
+                    "public key",
+                    () -> converter().getPublicKey(KeyEncodings.publicKey(alone.get().der())));
         }
-        throw new UnusablePemException(path + " holds no public key");
+        if (first("(X509 )?CERTIFICATE").isPresent()) {
+            return certificates().getFirst().getPublicKey();
+        }
+        PrivateKeyInfo key = privateKeyInfo("public key");
+        return decode("public key", () -> converter().getPublicKey(KeyEncodings.publicKeyOf(key)));
     }
 
     /// Returns the list of revoked certificates. The file may also be in DER format.
     public X509CRL revocations() throws IOException {
-        try (InputStream file = new ByteArrayInputStream(Files.readAllBytes(path))) {
-            if (x509().generateCRL(file) instanceof X509CRL list) {
+        String what = "list of revoked certificates";
+        for (byte[] der : encodings("X509 CRL", what)) {
+            if (decode(what, () -> x509().generateCRL(new ByteArrayInputStream(der)))
+                    instanceof X509CRL list) {
                 return list;
             }
-            throw new UnusablePemException(path + " holds no list of revoked certificates");
-        } catch (CRLException | CertificateException malformed) {
+        }
+        throw new UnusablePemException(path + " holds no " + what);
+    }
+
+    private PrivateKeyInfo privateKeyInfo(String wanted) throws IOException {
+        PemBlock block =
+                first(".*PRIVATE KEY")
+                        .orElseThrow(() -> new UnusablePemException(path + " holds no " + wanted));
+        if (block.isEncrypted()) {
             throw new UnusablePemException(
-                    path + " holds no list of revoked certificates: " + malformed.getMessage(),
-                    malformed);
+                    "%s holds an encrypted private key (%s): decrypt it with `openssl pkey`"
+                            .formatted(path, block.label()));
+        }
+        if (block.label().startsWith("OPENSSH")) {
+            throw new UnusablePemException(
+                    path + " holds a key of OpenSSH: convert it with `ssh-keygen -p -m PKCS8`");
+        }
+        return decode("private key", () -> KeyEncodings.privateKey(block.der()));
+    }
+
+    private Optional<PemBlock> first(String labels) throws IOException {
+        return PemBlock.all(content()).stream()
+                .filter(block -> block.label().matches(labels))
+                .findFirst();
+    }
+
+    /// The content of the blocks with these labels, or the whole file if it has no blocks.
+    private List<byte[]> encodings(String labels, String what) throws IOException {
+        byte[] content = content();
+        List<PemBlock> blocks = PemBlock.all(content);
+        if (blocks.isEmpty()) {
+            return List.of(content);
+        }
+        return decode(
+                what,
+                () ->
+                        blocks.stream()
+                                .filter(block -> block.label().matches(labels))
+                                .map(PemBlock::der)
+                                .toList());
+    }
+
+    private byte[] content() throws IOException {
+        try {
+            return Files.readAllBytes(path);
+        } catch (NoSuchFileException missing) {
+            throw new UnusablePemException(path + " does not exist", missing);
+        } catch (IOException unreadable) {
+            throw new UnusablePemException(path + " cannot be read: " + unreadable, unreadable);
+        }
+    }
+
+    // BouncyCastle reports malformed input by many unchecked exceptions.
+    @SuppressWarnings("IllegalCatch")
+    private <T> T decode(String what, Decoding<T> decoding) throws UnusablePemException {
+        try {
+            return decoding.run();
+        } catch (IOException | GeneralSecurityException | RuntimeException malformed) {
+            throw new UnusablePemException(
+                    path + " holds no usable " + what + ": " + malformed.getMessage(), malformed);
         }
     }
 
@@ -104,22 +139,6 @@ public record PemFile(Path path) {
     private static JcaPEMKeyConverter converter() {
         return new JcaPEMKeyConverter()
                 .setAlgorithmMapping(X9ObjectIdentifiers.id_ecPublicKey, "EC");
-    }
-
-    private List<Object> contents() throws IOException {
-        List<Object> contents = new ArrayList<>();
-        try (Reader file = Files.newBufferedReader(path);
-                PEMParser parser = new PEMParser(file)) {
-            @Nullable Object content = parser.readObject();
-            while (content != null) {
-                contents.add(content);
-                content = parser.readObject();
-            }
-            return contents;
-        } catch (PEMException malformed) {
-            throw new UnusablePemException(
-                    path + " is not PEM: " + malformed.getMessage(), malformed);
-        }
     }
 
     private static CertificateFactory x509() throws CertificateException {
