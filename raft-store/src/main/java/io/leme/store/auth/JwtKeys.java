@@ -9,6 +9,7 @@ import java.security.Key;
 import java.security.MessageDigest;
 import java.security.PrivateKey;
 import java.security.PublicKey;
+import java.security.SecureRandom;
 import java.security.Signature;
 import java.security.SignatureException;
 import java.util.Optional;
@@ -20,6 +21,16 @@ import javax.crypto.spec.SecretKeySpec;
 /// @param signing empty if tokens are only verified
 /// @param verifying the public key, or the shared secret
 public record JwtKeys(JwtMethod method, Optional<Key> signing, Key verifying) {
+    private static final int SECRET_BYTES = 32;
+
+    /// Keys that cannot sign, and verify with a secret that nobody knows.
+    public static JwtKeys none() {
+        byte[] secret = new byte[SECRET_BYTES];
+        new SecureRandom().nextBytes(secret);
+        JwtMethod method = JwtMethod.HS256;
+        return new JwtKeys(
+                method, Optional.empty(), new SecretKeySpec(secret, method.macAlgorithm()));
+    }
 
     /// Reads the keys. A shared secret is the whole content of the private file.
     ///

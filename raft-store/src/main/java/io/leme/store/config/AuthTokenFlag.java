@@ -1,5 +1,8 @@
 package io.leme.store.config;
 
+import io.leme.store.config.flag.Flag;
+import io.leme.store.config.flag.FlagValues;
+import io.leme.store.config.flag.GoSyntax;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -7,38 +10,44 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Parses `--auth-token`: `simple`, or `jwt` with options.
+/// Parses `--auth-token`: `simple`, `jwt` with options, or nothing.
 final class AuthTokenFlag {
-    private static final Duration USUAL_TTL = Duration.ofMinutes(5);
+    private static final String USUAL_TTL = "5m";
 
-    private final List<String> problems;
+    private final FlagValues values;
 
-    AuthTokenFlag(List<String> problems) {
-        this.problems = problems;
+    AuthTokenFlag(FlagValues values) {
+        this.values = values;
     }
 
-    AuthTokenSettings tokens(String text) {
-        String[] words = text.split(",", -1);
-        return switch (words[0]) {
+    AuthTokenSettings tokens() {
+        List<String> words = FlagValues.words(values.exact(Flag.AUTH_TOKEN));
+        if (words.isEmpty()) {
+            values.warn("--auth-token is empty: nobody can log in with a password");
+            return new AuthTokenSettings.None();
+        }
+        return switch (words.getFirst()) {
             case "simple" -> new AuthTokenSettings.Simple();
-            case "jwt" -> signed(options(words));
+            case "jwt" -> signed(options(words.subList(1, words.size())));
             default -> {
-                problems.add("--auth-token: '" + words[0] + "' is neither simple nor jwt");
+                values.problem(
+                        "--auth-token: '" + words.getFirst() + "' is neither simple nor jwt");
                 yield new AuthTokenSettings.Simple();
             }
         };
     }
 
-    private Map<String, String> options(String[] words) {
+    /// Unknown options and empty ones have no effect, as in etcd.
+    private Map<String, String> options(List<String> words) {
         Map<String, String> options = new HashMap<>();
-        for (int i = 1; i < words.length; i++) {
-            int equals = words[i].indexOf('=');
-            String name = equals < 0 ? words[i] : words[i].substring(0, equals);
-            if (equals < 0
-                    || !List.of("pub-key", "priv-key", "sign-method", "ttl").contains(name)) {
-                problems.add("--auth-token: '" + words[i] + "' is no option of jwt");
-            } else {
-                options.put(name, words[i].substring(equals + 1));
+        for (String word : words) {
+            String[] parts = word.split("=", 2);
+            if (parts.length == 1) {
+                values.problem("--auth-token: '" + word + "' is not name=value");
+            } else if (!List.of("pub-key", "priv-key", "sign-method", "ttl").contains(parts[0])) {
+                values.warn("--auth-token: '" + parts[0] + "' is no option of jwt");
+            } else if (!parts[1].isEmpty()) {
+                options.put(parts[0], parts[1]);
             }
         }
         return options;
@@ -47,19 +56,18 @@ final class AuthTokenFlag {
     private AuthTokenSettings signed(Map<String, String> options) {
         String method = options.getOrDefault("sign-method", "");
         if (method.isEmpty()) {
-            problems.add("--auth-token: jwt needs a sign-method");
+            values.problem("--auth-token: jwt needs a sign-method");
         }
-        Duration ttl =
-                Optional.ofNullable(options.get("ttl"))
-                        .map(text -> FlagValues.duration(text).orElse(Duration.ZERO))
-                        .orElse(USUAL_TTL);
-        if (!ttl.isPositive()) {
-            problems.add("--auth-token: the ttl of jwt is not a duration such as 5m");
+        Optional<Duration> ttl = GoSyntax.duration(options.getOrDefault("ttl", USUAL_TTL));
+        if (ttl.isEmpty()) {
+            values.problem("--auth-token: the ttl of jwt is not a duration such as 5m");
+        } else if (!ttl.get().isPositive()) {
+            values.warn("--auth-token: with this ttl, tokens have expired when they are issued");
         }
         return new AuthTokenSettings.Signed(
                 Optional.ofNullable(options.get("pub-key")).map(Path::of),
                 Optional.ofNullable(options.get("priv-key")).map(Path::of),
                 method,
-                ttl);
+                ttl.orElse(Duration.ZERO));
     }
 }

@@ -6,6 +6,9 @@ import java.util.Optional;
 
 /// The kind of token that a login returns (etcd: `--auth-token`).
 public sealed interface AuthTokenSettings {
+    /// No tokens: users are known by their certificates only.
+    record None() implements AuthTokenSettings {}
+
     /// A random text that every member keeps.
     record Simple() implements AuthTokenSettings {}
 

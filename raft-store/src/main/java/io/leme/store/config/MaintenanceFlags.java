@@ -2,21 +2,27 @@ package io.leme.store.config;
 
 import io.leme.store.config.MemberSettings.Authentication;
 import io.leme.store.config.MemberSettings.Maintenance;
+import io.leme.store.config.flag.Flag;
+import io.leme.store.config.flag.FlagValues;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /// Parses the flags for the quota, automatic compaction and authentication.
 final class MaintenanceFlags {
     private static final long NO_QUOTA = -1;
 
-    private final FlagSet line;
-    private final FlagValues values;
-    private final List<String> problems;
+    /// A hundred years, which still fit a long as nanoseconds.
+    private static final long MOST_HOURS = 100 * 365 * 24;
 
-    MaintenanceFlags(FlagSet line, FlagValues values, List<String> problems) {
-        this.line = line;
+    /// A shorter one would keep a processor busy with compactions.
+    private static final Duration SHORTEST_RETENTION = Duration.ofMillis(100);
+
+    private final FlagValues values;
+
+    MaintenanceFlags(FlagValues values) {
         this.values = values;
-        this.problems = problems;
     }
 
     /// etcd's default quota is 2 GiB, because its database is one memory-mapped file. This store
@@ -29,42 +35,49 @@ final class MaintenanceFlags {
 
     /// Costs outside of bcrypt's range are replaced by the default, as in etcd.
     Authentication authentication() {
-        long cost = values.natural(Flag.BCRYPT_COST);
+        int cost = values.natural(Flag.BCRYPT_COST);
         boolean fits = cost >= 4 && cost <= 31;
         return new Authentication(
-                fits ? (int) cost : Integer.parseInt(Flag.BCRYPT_COST.defaultValue()),
-                Duration.ofSeconds(values.positive(Flag.AUTH_TOKEN_TTL)),
-                new AuthTokenFlag(problems).tokens(values.text(Flag.AUTH_TOKEN)));
+                fits ? cost : Integer.parseInt(Flag.BCRYPT_COST.defaultValue()),
+                Duration.ofSeconds(values.naturalOrDefault(Flag.AUTH_TOKEN_TTL)),
+                new AuthTokenFlag(values).tokens());
     }
 
     private AutoCompaction compaction() {
-        return switch (values.text(Flag.AUTO_COMPACTION_MODE)) {
-            case "periodic" -> periodic();
-            case "revision" -> {
-                long revisions = values.natural(Flag.AUTO_COMPACTION_RETENTION);
-                yield revisions == 0
-                        ? new AutoCompaction.Off()
-                        : new AutoCompaction.ByRevision(revisions);
-            }
-            default -> {
-                problems.add(
-                        "--auto-compaction-mode: '"
-                                + values.text(Flag.AUTO_COMPACTION_MODE)
-                                + "' is neither 'periodic' nor 'revision'");
-                yield new AutoCompaction.Off();
-            }
-        };
+        String mode = values.text(Flag.AUTO_COMPACTION_MODE);
+        if (mode.equals("revision")) {
+            long revisions = count().orElseGet(this::durationAsRevisions);
+            return revisions == 0
+                    ? new AutoCompaction.Off()
+                    : new AutoCompaction.ByRevision(revisions);
+        }
+        if (!mode.equals("periodic")) {
+            values.problem(Flag.AUTO_COMPACTION_MODE, "is neither 'periodic' nor 'revision'");
+        }
+        Duration retention =
+                count().map(hours -> Duration.ofHours(Math.min(hours, MOST_HOURS)))
+                        .orElseGet(() -> values.duration(Flag.AUTO_COMPACTION_RETENTION));
+        return retention.isZero()
+                ? new AutoCompaction.Off()
+                : new AutoCompaction.Periodic(
+                        Collections.max(List.of(retention, SHORTEST_RETENTION)));
     }
 
-    /// A number without a unit means hours.
-    private AutoCompaction periodic() {
-        String text = line.value(Flag.AUTO_COMPACTION_RETENTION);
-        Duration retention =
-                text.chars().allMatch(Character::isDigit)
-                        ? Duration.ofHours(values.natural(Flag.AUTO_COMPACTION_RETENTION))
-                        : values.duration(Flag.AUTO_COMPACTION_RETENTION);
-        return retention.isPositive()
-                ? new AutoCompaction.Periodic(retention)
-                : new AutoCompaction.Off();
+    /// The retention if it has no unit. Unlike other numbers of flags, it is always decimal.
+    private Optional<Long> count() {
+        return Optional.of(values.text(Flag.AUTO_COMPACTION_RETENTION))
+                .filter(text -> text.matches("\\+?\\d{1,18}"))
+                .map(Long::parseLong);
+    }
+
+    /// etcd takes the nanoseconds of a duration for a number of revisions.
+    private long durationAsRevisions() {
+        long revisions = values.duration(Flag.AUTO_COMPACTION_RETENTION).toNanos();
+        if (revisions > 0) {
+            values.warn(
+                    Flag.AUTO_COMPACTION_RETENTION,
+                    "keeps " + revisions + " revisions, because the mode is 'revision'");
+        }
+        return revisions;
     }
 }

@@ -143,6 +143,7 @@ public record MemberSettings(
     public record Telemetry(
             LogLevel logLevel,
             LogFormat logFormat,
+            LogOutputs logOutputs,
             boolean measuresCalls,
             Optional<Tracing> tracing) {}
 

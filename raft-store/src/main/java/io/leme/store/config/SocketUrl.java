@@ -1,7 +1,11 @@
 package io.leme.store.config;
 
+import java.net.InetAddress;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
@@ -43,6 +47,33 @@ public record SocketUrl(URI url) {
         int colon = authority.lastIndexOf(':');
         String digits = authority.substring(colon + 1);
         return colon >= 0 && digits.matches("\\d{1,5}") ? Integer.parseInt(digits) : -1;
+    }
+
+    /// Whether both URLs have the same scheme and port, and hosts with an address in common. Looks
+    /// up host names that differ.
+    public boolean isSameSocket(SocketUrl other) {
+        if (isUnix() || !scheme().equals(other.scheme()) || port() != other.port()) {
+            return equals(other);
+        }
+        return host().equalsIgnoreCase(other.host())
+                || !Collections.disjoint(addresses(), other.addresses());
+    }
+
+    /// Whether both lists name the same sockets, in any order.
+    public static boolean areSameSockets(List<URI> these, List<URI> those) {
+        return these.size() == those.size()
+                && these.stream()
+                        .map(SocketUrl::new)
+                        .allMatch(url ->
+                                those.stream().map(SocketUrl::new).anyMatch(url::isSameSocket));
+    }
+
+    private List<InetAddress> addresses() {
+        try {
+            return List.of(InetAddress.getAllByName(host()));
+        } catch (UnknownHostException unknown) {
+            return List.of();
+        }
     }
 
     boolean isUnix() {

@@ -1,20 +1,25 @@
 package io.leme.store.config;
 
 import io.leme.store.config.ClusterSettings.MemberAddress;
+import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// All settings of a member, which are consistent with each other.
 ///
 /// @param existing whether the member joins a running cluster (etcd: `--initial-cluster-state
 ///   existing`)
 /// @param added whether the member was added later, and is not a founder
+/// @param discovery how to find the other founders, which `cluster` lacks until then
 /// @param warnings lines for the log
 public record StoreSettings(
         ClusterSettings cluster,
         MemberSettings member,
         boolean existing,
         boolean added,
+        Optional<DiscoverySettings> discovery,
         List<String> warnings) {
     public StoreSettings {
         warnings = List.copyOf(warnings);
@@ -32,6 +37,30 @@ public record StoreSettings(
         return withIdentity(memberId, clusterId, founders, false);
     }
 
+    /// These settings with the initial members that discovery has found.
+    ///
+    /// @param initialCluster in the syntax of `--initial-cluster`
+    /// @throws InvalidSettingsException when it is malformed, or lacks this member
+    public StoreSettings discovered(String initialCluster) {
+        List<String> problems = new ArrayList<>();
+        Map<String, List<URI>> found =
+                UrlFlags.members(initialCluster, what -> problems.add("discovery: " + what));
+        List<URI> own = found.getOrDefault(member.name(), List.of());
+        if (own.isEmpty()) {
+            problems.add(
+                    "discovery: cannot find local member \"%s\" in %s"
+                            .formatted(member.name(), initialCluster));
+        }
+        if (!problems.isEmpty()) {
+            throw new InvalidSettingsException(problems);
+        }
+        List<MemberAddress> founders = BootstrapIds.members(found, cluster.token());
+        return asFounder(
+                BootstrapIds.memberId(own, cluster.token()),
+                BootstrapIds.clusterId(founders.stream().map(MemberAddress::id).toList()),
+                founders);
+    }
+
     private StoreSettings withIdentity(
             long memberId, long clusterId, List<MemberAddress> members, boolean wasAdded) {
         return new StoreSettings(
@@ -39,6 +68,7 @@ public record StoreSettings(
                 member.withId(memberId),
                 existing,
                 wasAdded,
+                discovery,
                 warnings);
     }
 

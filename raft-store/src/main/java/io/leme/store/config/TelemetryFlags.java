@@ -4,7 +4,8 @@ import io.leme.store.config.MemberSettings.LogFormat;
 import io.leme.store.config.MemberSettings.LogLevel;
 import io.leme.store.config.MemberSettings.Telemetry;
 import io.leme.store.config.MemberSettings.Tracing;
-import java.util.List;
+import io.leme.store.config.flag.Flag;
+import io.leme.store.config.flag.FlagValues;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -15,74 +16,67 @@ final class TelemetryFlags {
     private static final Pattern ADDRESS = Pattern.compile("[^\\s/]+:\\d{1,5}");
 
     private final FlagValues values;
-    private final List<String> problems;
 
-    TelemetryFlags(FlagValues values, List<String> problems) {
+    TelemetryFlags(FlagValues values) {
         this.values = values;
-        this.problems = problems;
     }
 
     Telemetry telemetry() {
-        return new Telemetry(logLevel(), logFormat(), measuresCalls(), tracing());
+        return new Telemetry(
+                logLevel(), logFormat(), LogOutputs.of(values), measuresCalls(), tracing());
     }
 
     private Optional<Tracing> tracing() {
-        long rate = values.natural(Flag.DISTRIBUTED_TRACING_SAMPLING_RATE);
-        if (rate > MILLION) {
-            problems.add("--distributed-tracing-sampling-rate: " + rate + " is above " + MILLION);
+        long rate = values.number(Flag.DISTRIBUTED_TRACING_SAMPLING_RATE);
+        if (!values.isOn(Flag.ENABLE_DISTRIBUTED_TRACING)) {
+            return Optional.empty();
+        }
+        if (rate < 0 || rate > MILLION) {
+            values.problem(Flag.DISTRIBUTED_TRACING_SAMPLING_RATE, "is not from 0 to " + MILLION);
         }
         String address = values.text(Flag.DISTRIBUTED_TRACING_ADDRESS);
         if (!ADDRESS.matcher(address).matches()) {
-            problems.add("--distributed-tracing-address: '" + address + "' is not host:port");
+            values.warn(Flag.DISTRIBUTED_TRACING_ADDRESS, "is not host:port: no traces are sent");
+            return Optional.empty();
         }
-        return values.isOn(Flag.ENABLE_DISTRIBUTED_TRACING)
-                ? Optional.of(
-                        new Tracing(
-                                address,
-                                values.text(Flag.DISTRIBUTED_TRACING_SERVICE_NAME),
-                                values.given(Flag.DISTRIBUTED_TRACING_INSTANCE_ID),
-                                (int) rate))
-                : Optional.empty();
+        return Optional.of(
+                new Tracing(
+                        address,
+                        values.text(Flag.DISTRIBUTED_TRACING_SERVICE_NAME),
+                        values.given(Flag.DISTRIBUTED_TRACING_INSTANCE_ID),
+                        (int) rate));
     }
 
+    /// The reason why a member halts is an error, so the levels above that show errors too.
     private LogLevel logLevel() {
-        for (LogLevel level : LogLevel.values()) {
-            if (level.name().toLowerCase(Locale.ROOT).equals(values.text(Flag.LOG_LEVEL))) {
-                return level;
-            }
-        }
-        problems.add(
-                "--log-level: '"
-                        + values.text(Flag.LOG_LEVEL)
-                        + "' is not one of debug, info, warn, error");
-        return LogLevel.INFO;
-    }
-
-    private boolean measuresCalls() {
-        return switch (values.text(Flag.METRICS)) {
-            case "extensive" -> true;
-            case "basic" -> false;
+        return switch (values.text(Flag.LOG_LEVEL).toLowerCase(Locale.ROOT)) {
+            case "debug" -> LogLevel.DEBUG;
+            case "info" -> LogLevel.INFO;
+            case "warn", "warning" -> LogLevel.WARN;
+            case "error", "dpanic", "panic", "fatal" -> LogLevel.ERROR;
             default -> {
-                problems.add(
-                        "--metrics: '"
-                                + values.text(Flag.METRICS)
-                                + "' is neither 'basic' nor 'extensive'");
-                yield false;
+                values.problem(
+                        Flag.LOG_LEVEL,
+                        "is not one of debug, info, warn, error, dpanic, panic, fatal");
+                yield LogLevel.INFO;
             }
         };
+    }
+
+    /// As in etcd, every other value is `basic`.
+    private boolean measuresCalls() {
+        String level = values.text(Flag.METRICS);
+        if (!level.equals("basic") && !level.equals("extensive")) {
+            values.warn(Flag.METRICS, "is neither 'basic' nor 'extensive': 'basic' is used");
+        }
+        return level.equals("extensive");
     }
 
     private LogFormat logFormat() {
-        return switch (values.text(Flag.LOG_FORMAT)) {
-            case "json" -> LogFormat.JSON;
-            case "console" -> LogFormat.TEXT;
-            default -> {
-                problems.add(
-                        "--log-format: '"
-                                + values.text(Flag.LOG_FORMAT)
-                                + "' is neither 'json' nor 'console'");
-                yield LogFormat.TEXT;
-            }
-        };
+        String format = values.text(Flag.LOG_FORMAT);
+        if (!format.equals("json") && !format.equals("console")) {
+            values.problem(Flag.LOG_FORMAT, "is neither 'json' nor 'console'");
+        }
+        return format.equals("json") ? LogFormat.JSON : LogFormat.TEXT;
     }
 }

@@ -2,143 +2,177 @@ package io.leme.store.config;
 
 import io.leme.store.config.PortTlsSettings.KeyFiles;
 import io.leme.store.config.PortTlsSettings.Parameters;
+import io.leme.store.config.PortTlsSettings.Trust;
+import io.leme.store.config.flag.Flag;
+import io.leme.store.config.flag.FlagValues;
 import io.leme.store.tls.ClientCertificateRules;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/// Parses the TLS flags of one port. Those of the peer port have a prefix.
+/// Parses the TLS flags of one port. Flags that protect nothing in their combination cause a
+/// warning and no error, as in etcd.
 final class TlsFlags {
-    private final FlagValues values;
-    private final List<String> problems;
-    private final String prefix;
-    private final Parameters parameters;
+    static final Port CLIENT =
+            new Port(
+                    Flag.CERT_FILE,
+                    Flag.KEY_FILE,
+                    Flag.AUTO_TLS,
+                    Flag.TRUSTED_CA_FILE,
+                    Flag.CLIENT_CERT_AUTH,
+                    Flag.CLIENT_CRL_FILE,
+                    Flag.CLIENT_CERT_ALLOWED_CN,
+                    Flag.CLIENT_CERT_ALLOWED_HOSTNAME);
+    static final Port PEER =
+            new Port(
+                    Flag.PEER_CERT_FILE,
+                    Flag.PEER_KEY_FILE,
+                    Flag.PEER_AUTO_TLS,
+                    Flag.PEER_TRUSTED_CA_FILE,
+                    Flag.PEER_CLIENT_CERT_AUTH,
+                    Flag.PEER_CRL_FILE,
+                    Flag.PEER_CERT_ALLOWED_CN,
+                    Flag.PEER_CERT_ALLOWED_HOSTNAME);
 
-    TlsFlags(FlagValues values, List<String> problems, String prefix, Parameters parameters) {
+    private final FlagValues values;
+    private final Port port;
+    private final Parameters parameters;
+    private final Path generated;
+
+    /// The flags of a port.
+    record Port(
+            Flag certificate,
+            Flag key,
+            Flag auto,
+            Flag authority,
+            Flag required,
+            Flag revocations,
+            Flag commonNames,
+            Flag hostnames) {}
+
+    /// @param generated the directory of a self-signed certificate
+    TlsFlags(FlagValues values, Port port, Parameters parameters, Path generated) {
         this.values = values;
-        this.problems = problems;
-        this.prefix = prefix;
+        this.port = port;
         this.parameters = parameters;
+        this.generated = generated;
     }
 
-    /// Returns empty if none of `urls` is https. Certificates without an https URL are an error.
-    /// etcd only logs a warning, which can leave a port open that was meant to be secure.
-    Optional<PortTlsSettings> settings(List<URI> urls) {
-        Optional<Path> certificate = file("cert-file");
-        Optional<Path> key = file("key-file");
-        Optional<Path> authority = file("trusted-ca-file");
-        boolean required = values.isOn(flag("client-cert-auth"));
-        boolean secure = isSecure(urls);
-        if (required && authority.isEmpty()) {
-            problems.add("--" + prefix + "client-cert-auth needs --" + prefix + "trusted-ca-file");
-        }
-        if (!secure) {
-            if (certificate.isPresent() || key.isPresent() || authority.isPresent()) {
-                problems.add(
-                        "--"
-                                + prefix
-                                + "cert-file, --"
-                                + prefix
-                                + "key-file or --"
-                                + prefix
-                                + "trusted-ca-file is given, but the URL is http: "
-                                + urls);
-            }
-            warnUnusedRules(urls);
+    /// Returns empty if none of the URLs that the member listens on has TLS.
+    Optional<PortTlsSettings> settings(List<URI> listen, List<URI> advertised) {
+        if (listen.stream().noneMatch(url -> new SocketUrl(url).isSecure())) {
+            String why = "the URL is http: " + listen;
+            ignore(why, port.certificate, port.key, port.auto, port.authority, port.required);
+            ignoreRules(why);
             return Optional.empty();
+        }
+        Optional<Path> certificate = file(port.certificate);
+        Optional<Path> key = file(port.key);
+        if (certificate.isEmpty() && key.isEmpty() && values.isOn(port.auto)) {
+            return Optional.of(selfSigned(Stream.concat(listen.stream(), advertised.stream())));
         }
         if (certificate.isEmpty() || key.isEmpty()) {
-            problems.add(
-                    "https URLs need --"
-                            + prefix
-                            + "cert-file and --"
-                            + prefix
-                            + "key-file: "
-                            + urls);
+            values.problem(
+                    "https URLs need --%s and --%s, or --%s: %s"
+                            .formatted(
+                                    port.certificate.spelling(),
+                                    port.key.spelling(),
+                                    port.auto.spelling(),
+                                    listen));
             return Optional.empty();
         }
-        if (!prefix.isEmpty() && authority.isEmpty()) {
-            problems.add("https peer URLs need --peer-trusted-ca-file: peers show certificates");
-        }
+        ignore("a certificate is given", port.auto);
+        Trust trust = trust();
         return Optional.of(
                 new PortTlsSettings(
-                        certificate.get(),
-                        key.get(),
-                        authority,
-                        clientRules(authority),
-                        parameters,
-                        outgoing()));
+                        certificate.get(), key.get(), trust, rules(trust), parameters, outgoing()));
     }
 
-    private Optional<KeyFiles> outgoing() {
-        if (prefix.isEmpty()) {
-            return Optional.empty();
-        }
-        Optional<Path> certificate = file("client-cert-file");
-        Optional<Path> key = file("client-key-file");
-        if (certificate.isPresent() != key.isPresent()) {
-            problems.add("--peer-client-cert-file and --peer-client-key-file need each other");
-        }
-        return certificate.flatMap(first -> key.map(second -> new KeyFiles(first, second)));
+    private PortTlsSettings selfSigned(Stream<URI> urls) {
+        String why = "--" + port.auto.spelling() + " verifies no certificates";
+        ignore(why, port.authority, port.required);
+        ignoreRules(why);
+        List<String> hosts =
+                urls.map(url -> new SocketUrl(url).host())
+                        .filter(host -> !host.isEmpty())
+                        .distinct()
+                        .toList();
+        return new PortTlsSettings(
+                generated.resolve("cert.pem"),
+                generated.resolve("key.pem"),
+                new Trust.SelfSigned(
+                        hosts, values.naturalOrDefault(Flag.SELF_SIGNED_CERT_VALIDITY)),
+                ClientCertificateRules.NONE,
+                parameters,
+                Optional.empty());
     }
 
-    /// Without TLS there are no client certificates, so rules for them have no effect.
-    private void warnUnusedRules(List<URI> urls) {
-        String port = prefix.isEmpty() ? "client-" : prefix;
-        for (String rule : List.of("crl-file", "cert-allowed-cn", "cert-allowed-hostname")) {
-            Flag.of(port + rule)
-                    .ifPresent(flag -> values.warnNoEffect(flag, "the URL is http: " + urls));
+    private Trust trust() {
+        boolean required = values.isOn(port.required);
+        Optional<Path> authority = file(port.authority);
+        if (authority.isPresent()) {
+            return new Trust.Authority(authority.get());
         }
+        String without = "without --" + port.authority.spelling();
+        if (required) {
+            values.warn(port.required, without + " admits certificates of the system's CAs");
+        } else if (port.equals(PEER)) {
+            values.warn(
+                    without
+                            + " everybody may connect as a peer, and peers need certificates of"
+                            + " the system's CAs");
+        }
+        return new Trust.SystemAuthorities(required);
     }
 
-    private ClientCertificateRules clientRules(Optional<Path> authority) {
-        String port = prefix.isEmpty() ? "client-" : prefix;
+    private ClientCertificateRules rules(Trust trust) {
+        if (!trust.verifiesClients()) {
+            ignoreRules("there is no --" + port.authority.spelling());
+            return ClientCertificateRules.NONE;
+        }
         ClientCertificateRules rules =
                 new ClientCertificateRules(
-                        file(port + "crl-file", flag(port, "crl-file")),
-                        prefix.isEmpty()
-                                ? Optional.empty()
-                                : values.given(Flag.PEER_CERT_ALLOWED_CN),
-                        values.given(flag(port, "cert-allowed-hostname")));
-        if (!rules.equals(ClientCertificateRules.NONE) && authority.isEmpty()) {
-            problems.add(
-                    "--"
-                            + port
-                            + "crl-file and --"
-                            + port
-                            + "cert-allowed-hostname need --"
-                            + prefix
-                            + "trusted-ca-file");
-        }
-        if (rules.commonName().isPresent() && rules.hostname().isPresent()) {
-            problems.add(
-                    "--peer-cert-allowed-cn and --peer-cert-allowed-hostname exclude each other");
+                        values.path(port.revocations),
+                        values.list(port.commonNames),
+                        values.list(port.hostnames));
+        if (!rules.commonNames().isEmpty() && !rules.hostnames().isEmpty()) {
+            values.problem(
+                    "--%s and --%s exclude each other"
+                            .formatted(port.commonNames.spelling(), port.hostnames.spelling()));
         }
         return rules;
     }
 
-    boolean isSecure(List<URI> urls) {
-        return urls.stream().anyMatch(url -> new SocketUrl(url).isSecure());
+    private Optional<KeyFiles> outgoing() {
+        if (!port.equals(PEER)) {
+            return Optional.empty();
+        }
+        Optional<Path> certificate = file(Flag.PEER_CLIENT_CERT_FILE);
+        Optional<Path> key = file(Flag.PEER_CLIENT_KEY_FILE);
+        if (certificate.isPresent() != key.isPresent()) {
+            values.problem("--peer-client-cert-file and --peer-client-key-file need each other");
+        }
+        return KeyFiles.of(certificate, key);
     }
 
-    private Optional<Path> file(String name) {
-        return file(prefix + name, flag(name));
+    private void ignoreRules(String why) {
+        ignore(why, port.revocations, port.commonNames, port.hostnames);
     }
 
-    private Optional<Path> file(String spelling, Flag flag) {
+    private void ignore(String why, Flag... flags) {
+        for (Flag flag : flags) {
+            values.warnNoEffect(flag, why);
+        }
+    }
+
+    private Optional<Path> file(Flag flag) {
         Optional<Path> path = values.path(flag);
-        path.filter(file -> !Files.isReadable(file))
-                .ifPresent(file -> problems.add("--" + spelling + ": cannot read file " + file));
+        if (path.isPresent() && !Files.isReadable(path.get())) {
+            values.problem("--" + flag.spelling() + ": cannot read file " + path.get());
+        }
         return path;
-    }
-
-    private Flag flag(String name) {
-        return flag(prefix, name);
-    }
-
-    private static Flag flag(String port, String name) {
-        return Flag.of(port + name).orElseThrow();
     }
 }

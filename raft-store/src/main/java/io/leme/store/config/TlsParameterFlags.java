@@ -1,13 +1,13 @@
 package io.leme.store.config;
 
 import io.leme.store.config.PortTlsSettings.Parameters;
+import io.leme.store.config.flag.Flag;
+import io.leme.store.config.flag.FlagValues;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 
 /// Parses the flags for TLS versions and cipher suites, which apply to both ports.
@@ -15,19 +15,35 @@ final class TlsParameterFlags {
     private static final String NEW = "TLS1.3";
     private static final String OLD = "TLS1.2";
 
-    private final FlagSet line;
-    private final List<String> problems;
+    /// The suites that Go has and Java has switched off.
+    private static final Pattern INSECURE =
+            Pattern.compile(
+                    "TLS_RSA_WITH_AES_(128_(CBC_SHA(256)?|GCM_SHA256)|256_(CBC_SHA|GCM_SHA384))"
+                            + "|TLS_(ECDHE_)?RSA_WITH_3DES_EDE_CBC_SHA"
+                            + "|TLS_(RSA|ECDHE_RSA|ECDHE_ECDSA)_WITH_RC4_128_SHA");
 
-    TlsParameterFlags(FlagSet line, List<String> problems) {
-        this.line = line;
-        this.problems = problems;
+    private final FlagValues values;
+
+    TlsParameterFlags(FlagValues values) {
+        this.values = values;
     }
 
     Parameters parameters() {
-        String lowest = version(Flag.TLS_MIN_VERSION).orElse(OLD);
-        String highest = version(Flag.TLS_MAX_VERSION).orElse(NEW);
+        String lowest = version(Flag.TLS_MIN_VERSION, OLD);
+        String highest = version(Flag.TLS_MAX_VERSION, NEW);
         if (lowest.compareTo(highest) > 0) {
-            problems.add("--tls-min-version is above --tls-max-version");
+            values.problem("--tls-min-version is above --tls-max-version");
+        }
+        List<String> names = values.list(Flag.CIPHER_SUITES);
+        if (!names.isEmpty() && lowest.equals(NEW)) {
+            values.problem("cipher suites cannot be configured when only TLS1.3 is enabled");
+        }
+        List<String> suites = names.isEmpty() ? List.of() : suites(names);
+        if (!names.isEmpty() && suites.isEmpty()) {
+            lowest = highest;
+            values.warn(
+                    "--cipher-suites has no usable suite of TLS 1.2: %s is used with its defaults"
+                            .formatted(highest));
         }
         List<String> protocols = new ArrayList<>();
         if (highest.equals(NEW)) {
@@ -36,40 +52,38 @@ final class TlsParameterFlags {
         if (lowest.equals(OLD)) {
             protocols.add("TLSv1.2");
         }
-        return new Parameters(protocols, suites(lowest));
+        return new Parameters(protocols, suites);
     }
 
-    private Optional<String> version(Flag flag) {
-        Optional<String> given = line.given(flag).or(() -> Optional.of(flag.defaultValue()));
-        given.filter(text -> !Set.of("", OLD, NEW).contains(text))
-                .ifPresent(text ->
-                        problems.add(
-                                "--"
-                                        + flag.spelling()
-                                        + ": '"
-                                        + text
-                                        + "' is not TLS1.2 or"
-                                        + " TLS1.3"));
-        return given.filter(Set.of(OLD, NEW)::contains);
-    }
-
-    private List<String> suites(String lowest) {
-        Optional<String> given = line.given(Flag.CIPHER_SUITES);
-        if (given.isEmpty()) {
-            return List.of();
+    private String version(Flag flag, String otherwise) {
+        String text = values.text(flag);
+        if (text.equals(OLD) || text.equals(NEW)) {
+            return text;
         }
-        if (lowest.equals(NEW)) {
-            problems.add("cipher suites cannot be configured when only TLS1.3 is enabled");
+        if (!text.isEmpty()) {
+            values.problem(flag, "is not TLS1.2 or TLS1.3");
         }
-        List<String> suites = Arrays.stream(given.get().split(",")).map(String::strip).toList();
-        Set<String> unknown = new TreeSet<>(suites);
-        unknown.removeAll(known());
-        unknown.forEach(
-                suite -> problems.add("--cipher-suites: unexpected TLS cipher suite " + suite));
-        return suites;
+        return otherwise;
     }
 
-    private static Set<String> known() {
+    /// The suites of TLS 1.2 among `names`. Those of TLS 1.3 are always on, as in etcd.
+    private List<String> suites(List<String> names) {
+        Set<String> supported = supported();
+        List<String> suites = new ArrayList<>();
+        for (String name : names) {
+            String suite = name.replaceFirst("_POLY1305$", "_POLY1305_SHA256");
+            if (supported.contains(suite)) {
+                suites.add(suite);
+            } else if (INSECURE.matcher(suite).matches()) {
+                values.warn("--cipher-suites: " + name + " is not offered, because it is insecure");
+            } else {
+                values.problem("--cipher-suites: unexpected TLS cipher suite " + name);
+            }
+        }
+        return suites.stream().filter(suite -> suite.contains("_WITH_")).distinct().toList();
+    }
+
+    private static Set<String> supported() {
         try {
             return Set.of(SSLContext.getDefault().getSupportedSSLParameters().getCipherSuites());
         } catch (NoSuchAlgorithmException missing) {

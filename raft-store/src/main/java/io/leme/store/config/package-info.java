@@ -5,8 +5,7 @@
 /// together, so that a user can fix them at once. A flag overrides its environment variable, and
 /// both override the default, which is etcd's.
 ///
-/// Flags are parsed here and not by a library, because etcd has Go's syntax (`-name x`, `--name=x`,
-/// switches without a value), and because all problems have to be found in one pass.
+/// A value that etcd takes is no problem: it has its effect, or a warning says that it has none.
 ///
 /// Called by the main classes. An instance of [io.leme.store.config.StoreSettings] is always
 /// consistent.

@@ -6,6 +6,7 @@ import io.leme.store.auth.JwtTokenProvider;
 import io.leme.store.config.AuthTokenSettings;
 import io.leme.store.config.InvalidSettingsException;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,10 @@ final class JwtTokenProviderFactory {
     static Optional<JwtTokenProvider> signed(AuthTokenSettings settings) {
         return switch (settings) {
             case AuthTokenSettings.Simple() -> Optional.empty();
+            case AuthTokenSettings.None() ->
+                    Optional.of(
+                            new JwtTokenProvider(
+                                    JwtKeys.none(), Duration.ZERO, InstantSource.system()));
             case AuthTokenSettings.Signed signed -> Optional.of(open(signed));
         };
     }

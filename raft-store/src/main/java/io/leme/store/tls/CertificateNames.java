@@ -30,10 +30,6 @@ public final class CertificateNames {
         }
     }
 
-    static boolean hasCommonName(X509Certificate certificate, String expected) {
-        return commonName(certificate).filter(expected::equals).isPresent();
-    }
-
     /// Whether one of the subject alternative names matches `host`. A `*` stands for the first
     /// label.
     static boolean isFor(X509Certificate certificate, String host) {

@@ -1,15 +1,21 @@
 package io.leme.store.tls;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /// Additional requirements for the certificates of TLS clients.
 ///
 /// @param revocations the file with a list of revoked certificates
-/// @param commonName the common name that a certificate must have
-/// @param hostname a host name for which a certificate must be valid
+/// @param commonNames if there are any, a certificate must have one of them
+/// @param hostnames if there are any, a certificate must be valid for one of them
 public record ClientCertificateRules(
-        Optional<Path> revocations, Optional<String> commonName, Optional<String> hostname) {
+        Optional<Path> revocations, List<String> commonNames, List<String> hostnames) {
     public static final ClientCertificateRules NONE =
-            new ClientCertificateRules(Optional.empty(), Optional.empty(), Optional.empty());
+            new ClientCertificateRules(Optional.empty(), List.of(), List.of());
+
+    public ClientCertificateRules {
+        commonNames = List.copyOf(commonNames);
+        hostnames = List.copyOf(hostnames);
+    }
 }

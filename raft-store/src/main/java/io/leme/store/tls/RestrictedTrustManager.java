@@ -8,32 +8,42 @@ import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Trusts certificates of an authority. Those of clients also have to satisfy
-/// [ClientCertificateRules]; those of servers that this process connects to do not.
+/// [ClientCertificateRules]; those of servers that this process connects to do not. Where etcd
+/// verifies no certificates of clients or of servers, all of them are trusted.
 ///
 /// The list of revoked certificates is read at each handshake, as in etcd. Java does not check a
 /// client that resumes a session, so with such a list no session can be resumed.
 public final class RestrictedTrustManager extends X509ExtendedTrustManager {
-    private final X509ExtendedTrustManager certified;
+    private static final Logger LOG = LoggerFactory.getLogger(RestrictedTrustManager.class);
+
+    /// Null where every certificate is trusted.
+    private final @Nullable X509ExtendedTrustManager clients;
+
+    private final @Nullable X509ExtendedTrustManager servers;
     private final ClientCertificateRules rules;
 
     private RestrictedTrustManager(
-            X509ExtendedTrustManager certified, ClientCertificateRules rules) {
-        this.certified = certified;
+            @Nullable X509ExtendedTrustManager clients,
+            @Nullable X509ExtendedTrustManager servers,
+            ClientCertificateRules rules) {
+        this.clients = clients;
+        this.servers = servers;
         this.rules = rules;
     }
 
-    /// @throws IOException when a file cannot be used
+    /// @throws IOException when the file of the authority cannot be used
     public static RestrictedTrustManager of(Path authority, ClientCertificateRules rules)
             throws IOException {
-        if (rules.revocations().isPresent()) {
-            new PemFile(rules.revocations().get()).revocations();
-        }
         try {
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);
@@ -41,18 +51,54 @@ public final class RestrictedTrustManager extends X509ExtendedTrustManager {
             for (X509Certificate certificate : new PemFile(authority).certificates()) {
                 store.setCertificateEntry("authority-" + number++, certificate);
             }
-            TrustManagerFactory factory =
-                    TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            factory.init(store);
-            for (TrustManager manager : factory.getTrustManagers()) {
-                if (manager instanceof X509ExtendedTrustManager certified) {
-                    return new RestrictedTrustManager(certified, rules);
-                }
-            }
-            throw new IllegalStateException("every Java has a trust manager for X.509");
+            X509ExtendedTrustManager certified = certifiedBy(store);
+            checkRevocations(rules);
+            return new RestrictedTrustManager(certified, certified, rules);
         } catch (GeneralSecurityException unusable) {
             throw new UnusablePemException(
                     authority + " cannot be used: " + unusable.getMessage(), unusable);
+        }
+    }
+
+    /// Trusts the authorities of the Java runtime.
+    public static RestrictedTrustManager ofSystem(
+            boolean verifiesClients, ClientCertificateRules rules) throws IOException {
+        try {
+            X509ExtendedTrustManager certified = certifiedBy(null);
+            checkRevocations(rules);
+            return new RestrictedTrustManager(verifiesClients ? certified : null, certified, rules);
+        } catch (GeneralSecurityException unusable) {
+            throw new UnusablePemException(
+                    "the system's CAs cannot be used: " + unusable.getMessage(), unusable);
+        }
+    }
+
+    /// Verifies nothing, as etcd with `--peer-auto-tls`.
+    public static RestrictedTrustManager ofEverybody() {
+        return new RestrictedTrustManager(null, null, ClientCertificateRules.NONE);
+    }
+
+    private static X509ExtendedTrustManager certifiedBy(@Nullable KeyStore authorities)
+            throws GeneralSecurityException {
+        TrustManagerFactory factory =
+                TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        factory.init(authorities);
+        for (TrustManager manager : factory.getTrustManagers()) {
+            if (manager instanceof X509ExtendedTrustManager certified) {
+                return certified;
+            }
+        }
+        throw new IllegalStateException("every Java has a trust manager for X.509");
+    }
+
+    /// An unusable list does not stop the start, as in etcd, because it may be written later.
+    private static void checkRevocations(ClientCertificateRules rules) {
+        try {
+            if (rules.revocations().isPresent()) {
+                new PemFile(rules.revocations().get()).revocations();
+            }
+        } catch (IOException unusable) {
+            LOG.warn("all certificates are refused as long as {}", unusable.getMessage());
         }
     }
 
@@ -60,14 +106,17 @@ public final class RestrictedTrustManager extends X509ExtendedTrustManager {
         if (rules.revocations().isPresent()) {
             requireNotRevoked(chain, rules.revocations().get());
         }
-        if (rules.commonName().isPresent()
-                && !CertificateNames.hasCommonName(chain[0], rules.commonName().get())) {
+        List<String> names = rules.commonNames();
+        if (!names.isEmpty()
+                && CertificateNames.commonName(chain[0]).filter(names::contains).isEmpty()) {
             throw new CertificateException(
-                    "the certificate's common name is not " + rules.commonName().get());
+                    "the certificate's common name is not " + String.join(" or ", names));
         }
-        if (rules.hostname().isPresent()
-                && !CertificateNames.isFor(chain[0], rules.hostname().get())) {
-            throw new CertificateException("the certificate is not for " + rules.hostname().get());
+        List<String> hosts = rules.hostnames();
+        if (!hosts.isEmpty()
+                && hosts.stream().noneMatch(host -> CertificateNames.isFor(chain[0], host))) {
+            throw new CertificateException(
+                    "the certificate is not for " + String.join(" or ", hosts));
         }
     }
 
@@ -90,7 +139,9 @@ public final class RestrictedTrustManager extends X509ExtendedTrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
-        certified.checkClientTrusted(chain, authType, engine);
+        if (clients != null) {
+            clients.checkClientTrusted(chain, authType, engine);
+        }
         checkRules(chain);
         if (rules.revocations().isPresent()) {
             engine.getHandshakeSession().invalidate();
@@ -100,37 +151,47 @@ public final class RestrictedTrustManager extends X509ExtendedTrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket)
             throws CertificateException {
-        certified.checkClientTrusted(chain, authType, socket);
+        if (clients != null) {
+            clients.checkClientTrusted(chain, authType, socket);
+        }
         checkRules(chain);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType)
             throws CertificateException {
-        certified.checkClientTrusted(chain, authType);
+        if (clients != null) {
+            clients.checkClientTrusted(chain, authType);
+        }
         checkRules(chain);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
-        certified.checkServerTrusted(chain, authType, engine);
+        if (servers != null) {
+            servers.checkServerTrusted(chain, authType, engine);
+        }
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket)
             throws CertificateException {
-        certified.checkServerTrusted(chain, authType, socket);
+        if (servers != null) {
+            servers.checkServerTrusted(chain, authType, socket);
+        }
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType)
             throws CertificateException {
-        certified.checkServerTrusted(chain, authType);
+        if (servers != null) {
+            servers.checkServerTrusted(chain, authType);
+        }
     }
 
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return certified.getAcceptedIssuers();
+        return clients == null ? new X509Certificate[0] : clients.getAcceptedIssuers();
     }
 }

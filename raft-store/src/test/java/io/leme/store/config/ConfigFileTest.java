@@ -8,6 +8,7 @@ import io.leme.store.config.StoreSettings.Request;
 import io.leme.store.tls.ClientCertificateRules;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,13 +44,13 @@ class ConfigFileTest {
               key-file: PEM
               trusted-ca-file: PEM
               client-cert-auth: true
-              allowed-hostname: client.local
+              allowed-cn: [client]
             peer-transport-security:
               cert-file: PEM
               key-file: PEM
               trusted-ca-file: PEM
               client-cert-auth: true
-              allowed-cn: peer
+              allowed-hostname: [a, b]
             """;
 
     @TempDir Path directory;
@@ -79,11 +80,9 @@ class ConfigFileTest {
                         new PortTlsSettings(
                                 pem,
                                 pem,
-                                Optional.of(pem),
+                                new PortTlsSettings.Trust.Authority(pem),
                                 new ClientCertificateRules(
-                                        Optional.empty(),
-                                        Optional.empty(),
-                                        Optional.of("client.local")),
+                                        Optional.empty(), List.of("client"), List.of()),
                                 parameters,
                                 Optional.empty()));
         assertThat(member.security().peer())
@@ -91,9 +90,9 @@ class ConfigFileTest {
                         new PortTlsSettings(
                                 pem,
                                 pem,
-                                Optional.of(pem),
+                                new PortTlsSettings.Trust.Authority(pem),
                                 new ClientCertificateRules(
-                                        Optional.empty(), Optional.of("peer"), Optional.empty()),
+                                        Optional.empty(), List.of(), List.of("a", "b")),
                                 parameters,
                                 Optional.empty()));
         assertThat(settings.warnings())
@@ -101,12 +100,77 @@ class ConfigFileTest {
     }
 
     @Test
+    void unknownNamesAreListedInOneWarning() throws IOException {
+        StoreSettings settings =
+                start(
+                        """
+                        proxy: 'off'
+                        proxy-failure-wait: 5000
+                        nmae:
+                        rancher: {a: b}
+                        peer-transport-security: {ca-file: x, cert-file: null, auto-tls: no}
+                        """);
+
+        assertThat(settings.member()).isEqualTo(SettingsFixture.parse().member());
+        assertThat(settings.warnings())
+                .last()
+                .asString()
+                .endsWith("proxy-failure-wait, nmae, rancher, peer-transport-security.ca-file");
+    }
+
+    @Test
+    void aFileMayBeSavedInOtherWays() throws IOException {
+        MemberSettings expected = start("name: é\nsnapshot-count: 20000\n").member();
+
+        for (String text :
+                List.of(
+                        "\uFEFFname: é\r\nsnapshot-count: 20_000\r\n",
+                        "---\nName:\té\t# a tab\nsnapshot-count: 2e+04\n---\nname: other\n",
+                        "{\n\t\"name\": \"é\",\n\t\"snapshot-count\": \"20000\"\n}",
+                        "name: a\nname: é\nsnapshot-count: 0x4e20\ndata-dir: ''\nwal-dir: ~")) {
+            assertThat(start(text).member()).as(text).isEqualTo(expected);
+        }
+        byte[] wide = "name: é\nsnapshot-count: 20000\n".getBytes(StandardCharsets.UTF_16);
+        assertThat(start(wide).member()).isEqualTo(expected);
+        assertThat(start("name: 2024-01-31").member().name()).isEqualTo("2024-01-31");
+    }
+
+    @Test
+    void sectionsForSocketsAndDiscoveryAreRead() throws IOException {
+        StoreSettings settings =
+                start(
+                        """
+                        socket-options: {reuse-port: true}
+                        experimental-snapshot-catch-up-entries: 7
+                        discovery-config:
+                          token: t
+                          client:
+                            endpoints: ['a:1', 'http://b:2']
+                            dial-timeout: 1000000000
+                            secure: {insecure-transport: false}
+                            auth: {username: u, password: p}
+                        """);
+
+        assertThat(settings.member().listeners().reusePort()).isTrue();
+        assertThat(settings.member().retention().catchUpEntries()).isEqualTo(7);
+        assertThat(settings.discovery())
+                .contains(
+                        new DiscoverySettings.V3(
+                                List.of(URI.create("https://a:1"), URI.create("http://b:2")),
+                                "t",
+                                new DiscoverySettings.Tls(Optional.empty(), Optional.empty(), true),
+                                Optional.of(new DiscoverySettings.Login("u", "p")),
+                                Duration.ofSeconds(6)));
+    }
+
+    @Test
     void everyProblemOfAFileIsNamed() {
         assertThatExceptionOfType(InvalidSettingsException.class)
-                .isThrownBy(() -> start("nmae: a\nheartbeat-interval: fast\nenable-v2: true\n"))
-                .withMessageContaining("unknown setting 'nmae'")
+                .isThrownBy(
+                        () -> start("name: {a: b}\nheartbeat-interval: fast\nsocket-options: 1"))
+                .withMessageContaining("a section in place of the value of name")
                 .withMessageContaining("heartbeat-interval")
-                .withMessageContaining("enable-v2");
+                .withMessageContaining("holds no settings in socket-options");
     }
 
     @Test
@@ -125,7 +189,11 @@ class ConfigFileTest {
     }
 
     private StoreSettings start(String yaml) throws IOException {
-        Path file = Files.writeString(directory.resolve("leme.yaml"), yaml);
+        return start(yaml.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private StoreSettings start(byte[] yaml) throws IOException {
+        Path file = Files.write(directory.resolve("leme.yaml"), yaml);
         Request request =
                 StoreSettings.parse(List.of("--name=other", "--config-file=" + file), Map.of());
         return ((Request.Start) request).settings();

@@ -8,6 +8,8 @@ import io.leme.store.config.MemberSettings.LogLevel;
 import io.leme.store.config.MemberSettings.Telemetry;
 import io.leme.store.config.MemberSettings.Tracing;
 import io.leme.store.config.StoreSettings.Request;
+import io.leme.store.config.flag.Flag;
+import io.leme.store.tls.ClientCertificateRules;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,6 +102,7 @@ class StoreSettingsTest {
                         new Telemetry(
                                 LogLevel.DEBUG,
                                 LogFormat.JSON,
+                                LogOutputs.DEFAULT,
                                 true,
                                 Optional.of(
                                         new Tracing(
@@ -181,18 +184,10 @@ class StoreSettingsTest {
     }
 
     @Test
-    void aFlagThatPromisesWhatIsNotThereIsRefusedUnlessItSaysOff() {
-        assertThat(start("--force-new-cluster=false", "--cors=*").warnings()).isEmpty();
-
-        assertThatExceptionOfType(InvalidSettingsException.class)
-                .isThrownBy(() -> start(Map.of("ETCD_AUTO_TLS", "true"), "--enable-v2"))
-                .satisfies(refused ->
-                        assertThat(refused.problems())
-                                .containsExactlyInAnyOrder(
-                                        "--auto-tls=true is not supported: certificates are"
-                                                + " not generated",
-                                        "--enable-v2=true is not supported: there is no v2"
-                                                + " API"));
+    void theV2ApiOfOldEnvironmentFilesIsWarnedOf() {
+        assertThat(start(Map.of("ETCD_ENABLE_V2", "True")).warnings())
+                .containsExactly(
+                        "--enable-v2=True has no effect: there is no v2 API, as in etcd 3.6");
     }
 
     @Test
@@ -231,18 +226,16 @@ class StoreSettingsTest {
                         "unknown flag --no-such-flag",
                         "unknown flag --another",
                         "'stray' is not a valid flag",
-                        "--max-txn-ops: 'none' is not a positive number",
+                        "--max-txn-ops: 'none' is not a number from 0 up",
                         "--election-timeout[200ms] should be at least as 5 times as"
                                 + " --heartbeat-interval[100ms]",
-                        "--advertise-client-urls is required when --listen-client-urls is"
-                                + " set explicitly",
                         "--listen-client-urls: URL scheme must be http, https, unix, or unixs:"
                                 + " ftp://x:1",
                         "--initial-cluster-state: 'old' is neither 'new' nor 'existing'",
                         "--watch-progress-notify-interval: 'often' is not a duration such"
                                 + " as 10m, 5s or 250ms",
-                        "--log-level: 'loud' is not one of debug, info, warn, error",
-                        "--metrics: 'all' is neither 'basic' nor 'extensive'");
+                        "--log-level: 'loud' is not one of debug, info, warn, error, dpanic,"
+                                + " panic, fatal");
 
         assertThatExceptionOfType(InvalidSettingsException.class)
                 .isThrownBy(() ->
@@ -256,7 +249,6 @@ class StoreSettingsTest {
                                 "--initial-cluster-state=old",
                                 "--watch-progress-notify-interval=often",
                                 "--log-level=loud",
-                                "--metrics=all",
                                 "stray"))
                 .satisfies(refused -> assertThat(refused.problems()).containsAll(expected))
                 .withMessageStartingWith("cannot start, ")
@@ -289,24 +281,16 @@ class StoreSettingsTest {
     }
 
     @Test
-    void certificatesWithoutHttpsAreRefused() throws Exception {
-        Path file = Files.createFile(directory.resolve("cert.pem"));
+    void tracesAreOffByDefaultAndWithoutACollector() {
+        String on = "--enable-distributed-tracing";
+        StoreSettings nowhere = start(on, "--distributed-tracing-address=http://collector");
 
-        assertThatExceptionOfType(InvalidSettingsException.class)
-                .isThrownBy(() -> start("--cert-file=" + file, "--key-file=" + file))
-                .withMessageContaining("but the URL is http");
-    }
-
-    @Test
-    void tracesAreOffByDefaultAndTheirFlagsAreCheckedAllTheSame() {
         assertThat(start().member().telemetry().tracing()).isEmpty();
+        assertThat(nowhere.member().telemetry().tracing()).isEmpty();
+        assertThat(nowhere.warnings()).singleElement().asString().contains("is not host:port");
         assertThatExceptionOfType(InvalidSettingsException.class)
-                .isThrownBy(() ->
-                        start(
-                                "--distributed-tracing-sampling-rate=1000001",
-                                "--distributed-tracing-address=http://collector"))
-                .withMessageContaining("1000001 is above 1000000")
-                .withMessageContaining("'http://collector' is not host:port");
+                .isThrownBy(() -> start(on, "--distributed-tracing-sampling-rate=1000001"))
+                .withMessageContaining("'1000001' is not from 0 to 1000000");
     }
 
     @Test
@@ -343,7 +327,14 @@ class StoreSettingsTest {
                         .member()
                         .security();
 
-        PortTlsSettings expected = new PortTlsSettings(file, file, java.util.Optional.of(file));
+        PortTlsSettings expected =
+                new PortTlsSettings(
+                        file,
+                        file,
+                        new PortTlsSettings.Trust.Authority(file),
+                        ClientCertificateRules.NONE,
+                        PortTlsSettings.Parameters.USUAL,
+                        Optional.empty());
         assertThat(security.client()).contains(expected);
         assertThat(security.peer()).contains(expected);
         assertThat(security.writerIdentity()).contains("gateway");
@@ -381,8 +372,8 @@ class StoreSettingsTest {
                                 "ES256",
                                 Duration.ofHours(1)));
         assertThatExceptionOfType(InvalidSettingsException.class)
-                .isThrownBy(() -> start("--auth-token=jwt,secret=a,ttl=soon"))
-                .withMessageContaining("'secret=a' is no option of jwt")
+                .isThrownBy(() -> start("--auth-token=jwt,secret,ttl=soon"))
+                .withMessageContaining("'secret' is not name=value")
                 .withMessageContaining("jwt needs a sign-method")
                 .withMessageContaining("the ttl of jwt");
         assertThatExceptionOfType(InvalidSettingsException.class)

@@ -1,10 +1,10 @@
-package io.leme.store.config;
+package io.leme.store.config.flag;
 
 /// The output of `--help`.
-final class HelpText {
+public final class HelpText {
     private HelpText() {}
 
-    static String of(Flag[] flags) {
+    public static String text() {
         StringBuilder text =
                 new StringBuilder(
                         """
@@ -23,7 +23,7 @@ final class HelpText {
                         flag in capitals: --data-dir is ETCD_DATA_DIR. Flags beat the environment.
 
                         """);
-        for (Flag flag : flags) {
+        for (Flag flag : Flag.values()) {
             text.append("  --").append(flag.spelling());
             if (!flag.defaultValue().isEmpty()) {
                 text.append(" '").append(flag.defaultValue()).append('\'');

@@ -1,11 +1,11 @@
-package io.leme.store.config;
+package io.leme.store.config.flag;
 
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
 /// All flags of the store, with etcd's names and defaults.
-enum Flag {
+public enum Flag {
     CONFIG_FILE("config-file", "", "YAML file with all settings; other flags are ignored then."),
     NAME("name", "default", "Human-readable name of this member."),
     DATA_DIR("data-dir", "", "Data directory of this member (default: '${name}.etcd')."),
@@ -32,6 +32,29 @@ enum Flag {
             "false",
             "Make this member, with its data, the only one of its cluster.",
             Shape.SWITCH),
+    DISCOVERY_SRV("discovery-srv", "", "Domain whose SRV records name the initial members."),
+    DISCOVERY_SRV_NAME("discovery-srv-name", "", "Suffix of the service in these records."),
+    DISCOVERY_ENDPOINTS("discovery-endpoints", "", "Endpoints of a v3 discovery service."),
+    DISCOVERY_TOKEN("discovery-token", "", "Token of the cluster in that service."),
+    DISCOVERY_CACERT("discovery-cacert", "", "CA of that service."),
+    DISCOVERY_CERT("discovery-cert", "", "Client certificate for that service."),
+    DISCOVERY_KEY("discovery-key", "", "Private key for that service."),
+    DISCOVERY_USER("discovery-user", "", "User of that service, as name or name:password."),
+    DISCOVERY_PASSWORD("discovery-password", "", "Password of that user."),
+    DISCOVERY_INSECURE_TRANSPORT(
+            "discovery-insecure-transport",
+            "true",
+            "Use no TLS for endpoints without a scheme.",
+            Shape.SWITCH),
+    DISCOVERY_INSECURE_SKIP_TLS_VERIFY(
+            "discovery-insecure-skip-tls-verify",
+            "false",
+            "Accept every certificate of that service.",
+            Shape.SWITCH),
+    DISCOVERY_DIAL_TIMEOUT("discovery-dial-timeout", "2s", "Time to wait for a connection."),
+    DISCOVERY_REQUEST_TIMEOUT("discovery-request-timeout", "5s", "Time to wait for a response."),
+    DISCOVERY("discovery", "", "URL of the cluster in a v2 discovery service."),
+    DISCOVERY_PROXY("discovery-proxy", "", "HTTP proxy for that service."),
     HEARTBEAT_INTERVAL("heartbeat-interval", "100", "Milliseconds between heartbeats."),
     ELECTION_TIMEOUT("election-timeout", "1000", "Milliseconds until an election starts."),
     MAX_TXN_OPS("max-txn-ops", "128", "Maximum number of operations in a transaction."),
@@ -40,6 +63,7 @@ enum Flag {
     KEY_FILE("key-file", "", "Private key of the client port."),
     TRUSTED_CA_FILE("trusted-ca-file", "", "CA of client certificates."),
     CLIENT_CERT_AUTH("client-cert-auth", "false", "Require client certificates.", Shape.SWITCH),
+    AUTO_TLS("auto-tls", "false", "Generate a certificate for the client port.", Shape.SWITCH),
     PEER_CERT_FILE("peer-cert-file", "", "Certificate of the peer port."),
     PEER_KEY_FILE("peer-key-file", "", "Private key of the peer port."),
     PEER_CLIENT_CERT_FILE(
@@ -50,14 +74,25 @@ enum Flag {
     PEER_TRUSTED_CA_FILE("peer-trusted-ca-file", "", "CA of peer certificates."),
     PEER_CLIENT_CERT_AUTH(
             "peer-client-cert-auth", "false", "Require peer certificates.", Shape.SWITCH),
+    PEER_AUTO_TLS(
+            "peer-auto-tls",
+            "false",
+            "Generate a certificate for the peer port, and verify none.",
+            Shape.SWITCH),
+    SELF_SIGNED_CERT_VALIDITY(
+            "self-signed-cert-validity", "1", "Years for which a generated certificate is valid."),
     CLIENT_CRL_FILE("client-crl-file", "", "Revocation list for client certificates."),
+    CLIENT_CERT_ALLOWED_CN(
+            "client-cert-allowed-cn", "", "Common names, of which client certificates need one."),
     CLIENT_CERT_ALLOWED_HOSTNAME(
-            "client-cert-allowed-hostname", "", "Host name that client certificates must have."),
+            "client-cert-allowed-hostname",
+            "",
+            "Host names, of which client certificates need one."),
     PEER_CRL_FILE("peer-crl-file", "", "Revocation list for peer certificates."),
     PEER_CERT_ALLOWED_CN(
-            "peer-cert-allowed-cn", "", "Common name that peer certificates must have."),
+            "peer-cert-allowed-cn", "", "Common names, of which peer certificates need one."),
     PEER_CERT_ALLOWED_HOSTNAME(
-            "peer-cert-allowed-hostname", "", "Host name that peer certificates must have."),
+            "peer-cert-allowed-hostname", "", "Host names, of which peer certificates need one."),
     CIPHER_SUITES("cipher-suites", "", "Cipher suites of TLS 1.2, separated by commas."),
     TLS_MIN_VERSION("tls-min-version", "TLS1.2", "Minimum version of TLS: TLS1.2 or TLS1.3."),
     TLS_MAX_VERSION("tls-max-version", "", "Maximum version of TLS: TLS1.2 or TLS1.3."),
@@ -120,8 +155,17 @@ enum Flag {
     WARNING_UNARY_REQUEST_DURATION(
             "warning-unary-request-duration", "300ms", "Log calls that take longer."),
     METRICS("metrics", "basic", "'basic', or 'extensive' with latency histograms of calls."),
-    LOG_LEVEL("log-level", "info", "debug, info, warn or error."),
+    LOG_LEVEL(
+            "log-level", "info", "debug, info, warn or error; dpanic, panic and fatal are error."),
     LOG_FORMAT("log-format", "console", "'console' (text) or 'json'."),
+    LOG_OUTPUTS("log-outputs", "default", "stderr, stdout, systemd/journal, or files."),
+    ENABLE_LOG_ROTATION(
+            "enable-log-rotation", "false", "Rotate the files of the log.", Shape.SWITCH),
+    LOG_ROTATION_CONFIG_JSON(
+            "log-rotation-config-json",
+            "{\"maxsize\": 100, \"maxage\": 0, \"maxbackups\": 0, \"localtime\": false,"
+                    + " \"compress\": false}",
+            "Megabytes of a file, and days and number of backups; 0 keeps all."),
     ENABLE_DISTRIBUTED_TRACING(
             "enable-distributed-tracing",
             "false",
@@ -165,12 +209,12 @@ enum Flag {
         this.shape = shape;
     }
 
-    String spelling() {
+    public String spelling() {
         return spelling;
     }
 
     /// The value when the flag is not set.
-    String defaultValue() {
+    public String defaultValue() {
         return defaultValue;
     }
 
@@ -182,30 +226,21 @@ enum Flag {
         return shape == Shape.SWITCH;
     }
 
-    /// The environment variable of this flag: `ETCD_` and the name in upper case.
-    String variable() {
-        return variableOf(spelling);
-    }
-
     /// Finds a flag by its name without leading dashes, also with etcd's prefix `experimental-`.
     static Optional<Flag> of(String name) {
-        String known = name.startsWith(EXPERIMENTAL) ? name.substring(EXPERIMENTAL.length()) : name;
+        String known = withoutPrefix(name);
         return Arrays.stream(values()).filter(flag -> flag.spelling.equals(known)).findFirst();
     }
 
-    /// Finds a flag by its environment variable.
-    static Optional<Flag> ofVariable(String variable) {
-        return of(nameOf(variable));
+    static String withoutPrefix(String name) {
+        return name.startsWith(EXPERIMENTAL) ? name.substring(EXPERIMENTAL.length()) : name;
     }
 
-    /// The name of the flag for an environment variable.
-    static String nameOf(String variable) {
-        return variable.substring(VARIABLE_PREFIX.length())
-                .toLowerCase(Locale.ROOT)
-                .replace('_', '-');
-    }
-
-    private static String variableOf(String name) {
-        return VARIABLE_PREFIX + name.toUpperCase(Locale.ROOT).replace('-', '_');
+    /// The name of the flag for an environment variable; empty unless that begins with `ETCD_`.
+    static Optional<String> nameOf(String variable) {
+        return Optional.of(variable)
+                .filter(text -> text.startsWith(VARIABLE_PREFIX))
+                .map(text -> text.substring(VARIABLE_PREFIX.length()))
+                .map(text -> text.toLowerCase(Locale.ROOT).replace('_', '-'));
     }
 }

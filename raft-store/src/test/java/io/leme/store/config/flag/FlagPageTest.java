@@ -1,14 +1,12 @@
-package io.leme.store.config;
+package io.leme.store.config.flag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.DocsPage;
-import io.leme.store.config.UnsupportedFlag.Treatment;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class FlagPageTest {
@@ -19,29 +17,22 @@ class FlagPageTest {
                 Arrays.stream(Flag.values())
                         .map(flag -> row(flag.spelling(), code(flag.defaultValue()), flag.help()))
                         .toList());
-        DocsPage.FLAGS.hasTable("| ignored flag | reason |", unsupported(Treatment.WARN));
-        DocsPage.FLAGS.hasTable("| refused flag | reason |", unsupported(Treatment.REFUSE));
+        DocsPage.FLAGS.hasTable(
+                "| ignored flag | reason |",
+                Arrays.stream(IgnoredFlag.values())
+                        .map(flag -> row(flag.spelling(), flag.reason()))
+                        .toList());
     }
 
     /// The names are those of etcd 3.6.
     @Test
-    void everyFlagOfEtcdsIsHonouredNoticedOrRefusedWithAReason() throws IOException {
+    void everyFlagOfEtcdsIsHonouredOrIgnored() throws IOException {
         try (InputStream names = DocsPage.class.getResourceAsStream("etcd-flags.txt")) {
             assertThat(new String(names.readAllBytes(), StandardCharsets.UTF_8).lines())
                     .hasSizeGreaterThan(100)
-                    .allMatch(name ->
-                            Flag.of(name).isPresent() || UnsupportedFlag.of(name).isPresent());
+                    .allMatch(
+                            name -> Flag.of(name).isPresent() || IgnoredFlag.of(name).isPresent());
         }
-        assertThat(UnsupportedFlag.values())
-                .filteredOn(flag -> flag.treatment() == Treatment.REFUSE)
-                .noneMatch(flag -> flag.reason().isEmpty());
-    }
-
-    private static List<String> unsupported(Treatment treatment) {
-        return Arrays.stream(UnsupportedFlag.values())
-                .filter(flag -> flag.treatment() == treatment)
-                .map(flag -> row(flag.spelling(), flag.reason()))
-                .toList();
     }
 
     private static String row(String spelling, String... cells) {

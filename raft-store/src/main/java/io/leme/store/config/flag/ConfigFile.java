@@ -1,0 +1,197 @@
+package io.leme.store.config.flag;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.Reader;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.reader.UnicodeReader;
+
+/// Reads settings from a YAML or JSON file (etcd: `--config-file`). Their names are those of the
+/// flags, in any case, except in a few sections. Durations may be integers in nanoseconds, and only
+/// the first document counts, as in etcd.
+final class ConfigFile {
+    private static final int MOST_BYTES = 1 << 20;
+    private static final String CLIENT = "client-transport-security.";
+    private static final String PEER = "peer-transport-security.";
+    private static final String DISCOVERY = "discovery-config.";
+
+    /// Flags whose integers are nanoseconds.
+    private static final Set<Flag> DURATIONS =
+            Set.of(
+                    Flag.GRPC_KEEPALIVE_MIN_TIME,
+                    Flag.GRPC_KEEPALIVE_INTERVAL,
+                    Flag.GRPC_KEEPALIVE_TIMEOUT,
+                    Flag.WATCH_PROGRESS_NOTIFY_INTERVAL,
+                    Flag.WARNING_UNARY_REQUEST_DURATION,
+                    Flag.DISCOVERY_DIAL_TIMEOUT,
+                    Flag.DISCOVERY_REQUEST_TIMEOUT);
+
+    /// Settings whose flags do not follow from their section and their name.
+    private static final Map<String, String> RENAMED =
+            Map.of(
+                    CLIENT + "allowed-cn",
+                    "client-cert-allowed-cn",
+                    CLIENT + "allowed-hostname",
+                    "client-cert-allowed-hostname",
+                    PEER + "allowed-cn",
+                    "peer-cert-allowed-cn",
+                    PEER + "allowed-hostname",
+                    "peer-cert-allowed-hostname",
+                    DISCOVERY + "client.auth.username",
+                    "discovery-user",
+                    "experimental-snapshot-catch-up-entries",
+                    "snapshot-catchup-entries");
+
+    /// The prefix of the flags of each section.
+    private static final Map<String, String> SECTIONS =
+            Map.of(
+                    "",
+                    "",
+                    CLIENT,
+                    "",
+                    PEER,
+                    "peer-",
+                    "socket-options.",
+                    "socket-",
+                    DISCOVERY,
+                    "discovery-",
+                    DISCOVERY + "client.",
+                    "discovery-",
+                    DISCOVERY + "client.secure.",
+                    "discovery-",
+                    DISCOVERY + "client.auth.",
+                    "discovery-");
+
+    private final Path path;
+    private final Consumer<String> problems;
+    private final List<Setting> settings = new ArrayList<>();
+
+    /// @param name the name in the file, after those of its sections
+    /// @param flag the name of its flag, which may not exist
+    /// @param value in the syntax of the flag; empty for null
+    record Setting(String name, String flag, Optional<String> value) {}
+
+    private ConfigFile(Path path, Consumer<String> problems) {
+        this.path = path;
+        this.problems = problems;
+    }
+
+    static List<Setting> read(Path path, Consumer<String> problems) {
+        ConfigFile file = new ConfigFile(path, problems);
+        file.read();
+        return file.settings;
+    }
+
+    private void read() {
+        try {
+            section("", firstDocument(text()));
+        } catch (IOException unreadable) {
+            problem("cannot be read: " + unreadable);
+        } catch (MarkedYAMLException malformed) {
+            problem(
+                    "is no YAML: line %d: %s"
+                            .formatted(
+                                    malformed.getProblemMark().getLine() + 1,
+                                    malformed.getProblem()));
+        } catch (YAMLException malformed) {
+            problem("is no YAML: " + malformed.getMessage());
+        }
+    }
+
+    /// A byte order mark selects UTF-8 or UTF-16.
+    private String text() throws IOException {
+        try (InputStream file = Files.newInputStream(path)) {
+            byte[] content = file.readNBytes(MOST_BYTES + 1);
+            if (content.length > MOST_BYTES) {
+                throw new IOException("it has more than " + MOST_BYTES + " bytes");
+            }
+            try (Reader text = new UnicodeReader(new ByteArrayInputStream(content))) {
+                return text.readAllAsString();
+            }
+        }
+    }
+
+    /// Tabs become spaces, because Go's parser takes them between tokens, and SnakeYAML does not.
+    private static @Nullable Object firstDocument(String text) {
+        Iterator<Object> documents =
+                new Yaml(new DatesAsText()).loadAll(text.replace('\t', ' ')).iterator();
+        return documents.hasNext() ? documents.next() : null;
+    }
+
+    private void section(String section, @Nullable Object content) {
+        switch (content) {
+            case null -> {}
+            case Map<?, ?> entries ->
+                    entries.forEach((name, value) ->
+                            entry(section, ("" + name).toLowerCase(Locale.ROOT), value));
+            default ->
+                    problem(
+                            section.isEmpty()
+                                    ? "holds no settings"
+                                    : "holds no settings in " + section.replaceFirst(".$", ""));
+        }
+    }
+
+    private void entry(String section, String name, @Nullable Object value) {
+        if (SECTIONS.containsKey(section + name + ".")) {
+            section(section + name + ".", value);
+            return;
+        }
+        String flag = RENAMED.getOrDefault(section + name, SECTIONS.get(section) + name);
+        if (value instanceof Map<?, ?> && Flag.of(flag).isPresent()) {
+            problem("has a section in place of the value of " + section + name);
+            return;
+        }
+        boolean nanos =
+                value instanceof Number && Flag.of(flag).filter(DURATIONS::contains).isPresent();
+        Optional<String> text =
+                Optional.ofNullable(value).map(given -> text(given) + (nanos ? "ns" : ""));
+        settings.add(new Setting(section + name, flag, text));
+    }
+
+    /// Helm writes large integers with an exponent: `8.589934592e+09`.
+    private static String text(Object value) {
+        return switch (value) {
+            case List<?> all ->
+                    all.stream()
+                            .filter(Objects::nonNull)
+                            .map(String::valueOf)
+                            .collect(Collectors.joining(","));
+            case Double number when Double.isFinite(number) ->
+                    BigDecimal.valueOf(number).stripTrailingZeros().toPlainString();
+            default -> value.toString();
+        };
+    }
+
+    private void problem(String what) {
+        problems.accept("--config-file: " + path + " " + what);
+    }
+
+    /// Leaves a name or a token such as `2024-01-31` as it is.
+    private static final class DatesAsText extends SafeConstructor {
+        DatesAsText() {
+            super(new LoaderOptions());
+            yamlConstructors.put(Tag.TIMESTAMP, new ConstructYamlStr());
+        }
+    }
+}

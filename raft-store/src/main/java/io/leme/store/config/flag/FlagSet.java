@@ -1,0 +1,161 @@
+package io.leme.store.config.flag;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/// The values of flags from the command line, the environment and the configuration file, before
+/// they are parsed, and the problems and warnings that were found in them.
+public final class FlagSet {
+    private final Map<Flag, String> values = new EnumMap<>(Flag.class);
+    private final Map<IgnoredFlag, String> ignored = new EnumMap<>(IgnoredFlag.class);
+    private final Set<String> warnings = new LinkedHashSet<>();
+    private final Set<String> problems = new LinkedHashSet<>();
+    private boolean help;
+    private boolean version;
+
+    private FlagSet() {}
+
+    /// Reads all sources.
+    public static FlagSet read(List<String> arguments, Map<String, String> environment) {
+        FlagSet line = new FlagSet();
+        line.readEnvironment(environment);
+        line.readArguments(arguments);
+        line.given(Flag.CONFIG_FILE).ifPresent(file -> line.readFile(Path.of(file)));
+        line.ignored.forEach((flag, value) -> flag.warning(value).ifPresent(line::warn));
+        return line;
+    }
+
+    public boolean help() {
+        return help;
+    }
+
+    public boolean version() {
+        return version;
+    }
+
+    /// Lines for the log.
+    public List<String> warnings() {
+        return List.copyOf(warnings);
+    }
+
+    /// The reasons why the member cannot start.
+    public List<String> problems() {
+        return List.copyOf(problems);
+    }
+
+    void warn(String text) {
+        warnings.add(text);
+    }
+
+    void problem(String text) {
+        problems.add(text);
+    }
+
+    /// The value of a flag, or its default.
+    String value(Flag flag) {
+        return values.getOrDefault(flag, flag.defaultValue());
+    }
+
+    /// The value of a flag, if it was set and is not blank.
+    Optional<String> given(Flag flag) {
+        return Optional.ofNullable(values.get(flag)).filter(value -> !value.isBlank());
+    }
+
+    /// Returns false if there is no flag of this name.
+    private boolean set(String name, String value) {
+        Flag.of(name).ifPresent(flag -> values.put(flag, value));
+        IgnoredFlag.of(name).ifPresent(flag -> ignored.put(flag, value));
+        return isKnown(name);
+    }
+
+    private static boolean isKnown(String name) {
+        return Flag.of(name).isPresent() || IgnoredFlag.of(name).isPresent();
+    }
+
+    /// Reads the environment. Unknown variables cause a warning and no error, as in etcd, because
+    /// orchestrators set variables such as `ETCD_SERVICE_HOST` for every process. Empty variables
+    /// are ignored.
+    private void readEnvironment(Map<String, String> environment) {
+        new TreeMap<>(environment)
+                .forEach((variable, value) -> {
+                    Optional<String> name = Flag.nameOf(variable);
+                    if (name.isPresent() && !value.isEmpty() && !set(name.get(), value)) {
+                        warn("unrecognized environment variable " + variable);
+                    }
+                });
+    }
+
+    /// A configuration file replaces all other sources, and may have unknown names, as in etcd.
+    private void readFile(Path file) {
+        if (values.size() + ignored.size() > 1) {
+            warn("--config-file: settings come from " + file + ", not from other flags");
+        }
+        values.clear();
+        ignored.clear();
+        List<String> unknown = new ArrayList<>();
+        for (ConfigFile.Setting setting : ConfigFile.read(file, this::problem)) {
+            boolean known =
+                    setting.value()
+                            .map(value -> set(setting.flag(), value))
+                            .orElseGet(() -> isKnown(setting.flag()));
+            if (!known) {
+                unknown.add(setting.name());
+            }
+        }
+        if (!unknown.isEmpty()) {
+            warn(
+                    "--config-file: unknown settings in %s have no effect: %s"
+                            .formatted(file, String.join(", ", unknown)));
+        }
+    }
+
+    private void readArguments(List<String> arguments) {
+        int next = 0;
+        while (next < arguments.size()) {
+            String word = arguments.get(next);
+            next++;
+            if (!word.startsWith("-")) {
+                problem("'" + word + "' is not a valid flag");
+            } else if (!word.equals("--")) {
+                next += readFlag(word, arguments.subList(next, arguments.size()));
+            }
+        }
+    }
+
+    /// Returns the number of following words that belong to this flag.
+    private int readFlag(String word, List<String> following) {
+        String[] parts = word.substring(word.startsWith("--") ? 2 : 1).split("=", 2);
+        String name = parts[0];
+        boolean hasValue = parts.length == 2;
+        if (name.equals("h") || name.equals("help")) {
+            help = true;
+        } else if (name.equals("version")) {
+            version = !hasValue || GoSyntax.bool(parts[1]).orElse(true);
+        } else if (!isKnown(name)) {
+            problem("unknown flag --" + name);
+            return !hasValue && !following.isEmpty() && !following.getFirst().startsWith("-")
+                    ? 1
+                    : 0;
+        } else if (hasValue || isSwitch(name)) {
+            set(name, hasValue ? parts[1] : "true");
+        } else if (following.isEmpty()) {
+            problem("--" + name + " needs a value");
+        } else {
+            set(name, following.getFirst());
+            return 1;
+        }
+        return 0;
+    }
+
+    private static boolean isSwitch(String name) {
+        return Flag.of(name).filter(Flag::isSwitch).isPresent()
+                || IgnoredFlag.of(name).filter(IgnoredFlag::isSwitch).isPresent();
+    }
+}

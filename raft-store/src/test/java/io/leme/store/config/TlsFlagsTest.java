@@ -1,0 +1,161 @@
+package io.leme.store.config;
+
+import static io.leme.store.config.SettingsFixture.parse;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import io.leme.store.TestCertificates;
+import io.leme.store.TestCertificates.Identity;
+import io.leme.store.config.PortTlsSettings.Parameters;
+import io.leme.store.tls.PemFile;
+import io.leme.store.tls.SelfSignedCertificate;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import javax.net.ssl.X509ExtendedKeyManager;
+import javax.net.ssl.X509ExtendedTrustManager;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Which certificates a port shows and accepts, for combinations of flags that etcd takes.
+class TlsFlagsTest {
+    private static final String HTTPS = "--listen-peer-urls=https://127.0.0.1:1,http://a:2";
+    private static final String EXCHANGE = "ECDHE_ECDSA";
+
+    @TempDir static Path directory;
+    private static TestCertificates authority;
+    private static Identity own;
+    private static Identity other;
+
+    @BeforeAll
+    static void issue() {
+        authority = new TestCertificates(directory);
+        own = authority.issue("own");
+        other = authority.issue("other");
+    }
+
+    @Test
+    void withoutAnAuthorityEveryClientIsAcceptedAndServersNeedOneOfTheSystem() throws Exception {
+        PortTlsSettings peer = peer("--peer-cert-allowed-cn=nobody");
+
+        assertThat(peer.requiresClientCertificates()).isFalse();
+        peer.trustManager().checkClientTrusted(chain(other), EXCHANGE);
+        assertThatExceptionOfType(CertificateException.class)
+                .isThrownBy(() -> peer.trustManager().checkServerTrusted(chain(other), EXCHANGE));
+    }
+
+    @Test
+    void requiredCertificatesWithoutAnAuthorityNeedOneOfTheSystem() throws Exception {
+        PortTlsSettings peer = peer("--peer-client-cert-auth");
+
+        assertThat(peer.requiresClientCertificates()).isTrue();
+        assertRefused(peer.trustManager(), other);
+    }
+
+    @Test
+    void oneOfSeveralNamesIsEnough() throws Exception {
+        X509ExtendedTrustManager names = trusting("--peer-cert-allowed-cn=a,other,");
+
+        names.checkClientTrusted(chain(other), EXCHANGE);
+        assertRefused(names, own);
+        trusting("--peer-cert-allowed-hostname=a,localhost")
+                .checkClientTrusted(chain(own), EXCHANGE);
+        assertRefused(trusting("--peer-cert-allowed-hostname=a,b"), own);
+    }
+
+    @Test
+    void nobodyIsAcceptedUntilTheListOfRevocationsExists() throws Exception {
+        X509ExtendedTrustManager trust =
+                trusting("--peer-crl-file=" + directory.resolve("revoked.pem"));
+        assertRefused(trust, other);
+
+        authority.revoke(own);
+
+        trust.checkClientTrusted(chain(other), EXCHANGE);
+    }
+
+    @Test
+    void aPeerMayShowAnotherCertificateAsAClient() throws Exception {
+        X509ExtendedKeyManager keys =
+                peer(
+                                "--peer-client-cert-file=" + other.certificate(),
+                                "--peer-client-key-file=" + other.key())
+                        .keyManager();
+
+        String client = keys.getClientAliases("EC", null)[0];
+        assertThat(keys.getCertificateChain(client)).isEqualTo(chain(other));
+        assertThat(keys.getPrivateKey(client)).isEqualTo(new PemFile(other.key()).privateKey());
+        assertThat(keys.getCertificateChain(keys.getServerAliases("EC", null)[0]))
+                .isEqualTo(chain(own));
+    }
+
+    @Test
+    void aGeneratedCertificateIsKeptUntilItExpiresAndNoneIsVerified() throws Exception {
+        Path data = directory.resolve("data");
+        StoreSettings settings =
+                parse(HTTPS, "--peer-auto-tls", "--peer-client-cert-auth", "--data-dir=" + data);
+        PortTlsSettings peer = settings.member().security().peer().orElseThrow();
+        var files =
+                new Identity(
+                        data.resolve("fixtures/peer/cert.pem"),
+                        data.resolve("fixtures/peer/key.pem"));
+
+        var _ = peer.keyManager();
+        X509Certificate[] first = chain(files);
+        var _ = peer.keyManager();
+
+        assertThat(chain(files)).isEqualTo(first);
+        assertThat(first[0].getSubjectAlternativeNames())
+                .map(name -> "" + name.get(1))
+                .containsExactly("127.0.0.1", "a", "localhost");
+        assertThat(Files.getPosixFilePermissions(files.key()))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        peer.trustManager().checkServerTrusted(chain(other), EXCHANGE);
+        assertThat(settings.warnings()).singleElement().asString().contains("verifies no cert");
+
+        new SelfSignedCertificate(files.certificate(), files.key())
+                .ensure(List.of(), Instant.now().plus(Duration.ofDays(366)), 1);
+        assertThat(chain(files)).isNotEqualTo(first);
+    }
+
+    @Test
+    void suitesMayHaveGosNamesAndNeverWidenTheChoice() {
+        String suites =
+                "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305,TLS_AES_128_GCM_SHA256,"
+                        + "TLS_RSA_WITH_AES_256_GCM_SHA384,TLS_ECDHE_RSA_WITH_RC4_128_SHA";
+
+        assertThat(peer("--cipher-suites=" + suites).parameters().cipherSuites())
+                .containsExactly("TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256");
+        assertThat(peer("--cipher-suites=TLS_AES_128_GCM_SHA256").parameters())
+                .isEqualTo(new Parameters(List.of("TLSv1.3"), List.of()));
+    }
+
+    private static void assertRefused(X509ExtendedTrustManager trust, Identity client) {
+        assertThatExceptionOfType(CertificateException.class)
+                .isThrownBy(() -> trust.checkClientTrusted(chain(client), EXCHANGE));
+    }
+
+    private static X509ExtendedTrustManager trusting(String flag) throws IOException {
+        return peer("--peer-trusted-ca-file=" + authority.authority(), flag).trustManager();
+    }
+
+    private static PortTlsSettings peer(String... more) {
+        List<String> flags = new ArrayList<>(List.of(more));
+        flags.add(HTTPS);
+        flags.add("--peer-cert-file=" + own.certificate());
+        flags.add("--peer-key-file=" + own.key());
+        return parse(flags.toArray(String[]::new)).member().security().peer().orElseThrow();
+    }
+
+    private static X509Certificate[] chain(Identity identity) throws IOException {
+        return new PemFile(identity.certificate()).certificates().toArray(X509Certificate[]::new);
+    }
+}
