@@ -4,9 +4,11 @@ import io.leme.store.config.ClusterSettings.MemberAddress;
 import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.config.MemberDirectory;
 import io.leme.store.config.MemberDirectory.Owner;
+import io.leme.store.config.SocketUrl;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.consensus.ratis.config.RatisSettings.PeerTls;
 import io.leme.store.consensus.ratis.peer.DescribeClusterCall;
+import io.leme.store.server.discovery.Discovery;
 import io.leme.store.service.cluster.ClusterDescription;
 import java.io.IOException;
 import java.net.URI;
@@ -24,10 +26,10 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /// Determines the ids of this member and of its cluster (etcd: `bootstrap`). The ids of a founder
-/// follow from its flags. The id of a member that was added later, and starts with
-/// `--initial-cluster-state existing`, is known only to the cluster, which is asked for it by the
-/// peer URLs. From the second start on the data directory has the ids, and those flags have no
-/// effect, as in etcd.
+/// follow from its flags, or from the members that [Discovery] finds. The id of a member that was
+/// added later, and starts with `--initial-cluster-state existing`, is known only to the cluster,
+/// which is asked for it by the peer URLs. From the second start on the data directory has the ids,
+/// and those flags have no effect, as in etcd.
 ///
 /// Also ensures that a founder starts without data only once (etcd: `isMemberBootstrapped`).
 public final class ClusterBootstrap {
@@ -47,16 +49,16 @@ public final class ClusterBootstrap {
     /// @throws ConfigException when no member answers or none knows this one, or when this one
     ///   starts without data although others know it
     public static StoreSettings resolve(StoreSettings settings) {
-        ClusterBootstrap resolver = new ClusterBootstrap(settings);
         Optional<Owner> owner = MemberDirectory.owner(settings.member().dataDirectory());
         if (owner.isPresent()) {
-            return resolver.restart(owner.get());
+            return new ClusterBootstrap(settings).restart(owner.get());
         }
+        ClusterBootstrap resolver = new ClusterBootstrap(Discovery.complete(settings));
         if (settings.existing()) {
             return resolver.join();
         }
         resolver.requireFirstStart();
-        return settings;
+        return resolver.settings;
     }
 
     /// Refuses the start of a founder that has lost its data. It does not know its votes and what
@@ -177,12 +179,18 @@ public final class ClusterBootstrap {
         }
     }
 
+    /// Host names are looked up only if no member has the same URLs as text.
     private long ownId(ClusterDescription known) {
         List<String> own =
                 settings.member().urls().peer().stream().map(URI::toString).sorted().toList();
         for (Map.Entry<Long, List<String>> member : known.peerUrls().entrySet()) {
             if (member.getValue().stream().sorted().toList().equals(own)) {
                 return member.getKey();
+            }
+        }
+        for (MemberAddress member : addresses(known)) {
+            if (SocketUrl.areSameSockets(member.peerUrls(), settings.member().urls().peer())) {
+                return member.id();
             }
         }
         throw problem("the cluster knows no member with the peer URLs " + own + ": add it first");
