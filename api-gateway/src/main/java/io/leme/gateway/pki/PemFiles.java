@@ -1,11 +1,10 @@
 package io.leme.gateway.pki;
 
+import io.leme.gateway.pki.PemBlocks.Block;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.StringReader;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -16,19 +15,14 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
-import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
-import org.bouncycastle.openssl.PEMException;
-import org.bouncycastle.openssl.PEMKeyPair;
-import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.openssl.PKCS8Generator;
 import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
 
-/// Reads and writes keys and certificates in PEM format.
+/// Reads and writes keys and certificates in PEM format. A file may have both, and other text, in
+/// any order.
 public final class PemFiles {
     private PemFiles() {}
 
@@ -41,26 +35,32 @@ public final class PemFiles {
     ///
     /// @param file names the text in errors
     public static List<X509Certificate> certificates(String file, String pem) {
-        byte[] text = pem.getBytes(StandardCharsets.US_ASCII);
         List<X509Certificate> certificates = new ArrayList<>();
-
-        try {
-            var factory = CertificateFactory.getInstance("X.509");
-            for (var each : factory.generateCertificates(new ByteArrayInputStream(text))) {
-                certificates.add((X509Certificate) each);
+        for (Block block : PemBlocks.in(pem)) {
+            if (block.isCertificate()) {
+                certificates.addAll(certificates(file, block));
             }
-        } catch (CertificateException e) {
-            throw new PkiException(file + " does not hold PEM certificates", e);
         }
-
         if (certificates.isEmpty()) {
             throw new PkiException(file + " does not hold a certificate");
         }
         return List.copyOf(certificates);
     }
 
-    /// Reads the first unencrypted private key of a file: PKCS #8, or the older format of its
-    /// algorithm.
+    private static List<X509Certificate> certificates(String file, Block block) {
+        try {
+            return CertificateFactory.getInstance("X.509")
+                    .generateCertificates(new ByteArrayInputStream(block.der()))
+                    .stream()
+                    .map(X509Certificate.class::cast)
+                    .toList();
+        } catch (CertificateException | IllegalArgumentException e) {
+            throw new PkiException(file + " does not hold PEM certificates", e);
+        }
+    }
+
+    /// Reads the first private key of a file: PKCS #8, or the older format of its algorithm. It
+    /// must not be encrypted.
     public static PrivateKey privateKey(Path file) {
         return privateKey(file.toString(), read(file));
     }
@@ -69,40 +69,66 @@ public final class PemFiles {
     ///
     /// @param file names the text in errors
     public static PrivateKey privateKey(String file, String pem) {
-        try (PEMParser parser = new PEMParser(new StringReader(pem))) {
-            for (Object each = parser.readObject(); each != null; each = parser.readObject()) {
-                if (each instanceof PrivateKeyInfo info) {
-                    return converter().getPrivateKey(info);
-                }
-                if (each instanceof PEMKeyPair pair) {
-                    return converter().getPrivateKey(pair.getPrivateKeyInfo());
-                }
-            }
-        } catch (PEMException e) {
-            throw new PkiException(file + " does not hold a private key this program reads", e);
-        } catch (IOException e) {
-            throw new PkiException(file + " is not PEM", e);
-        }
-        throw new PkiException(file + " does not hold an unencrypted private key");
+        Block block =
+                PemBlocks.in(pem).stream()
+                        .filter(Block::isPrivateKey)
+                        .findFirst()
+                        .orElseThrow(() ->
+                                new PkiException(
+                                        file + " does not hold an unencrypted private key"));
+        return key(file, block, der -> converter().getPrivateKey(KeyInfos.privateKey(der)));
     }
 
-    /// Reads the public keys of a file; at least one. They may be in certificates or private keys.
-    public static List<PublicKey> publicKeys(Path file) {
+    /// Reads the public keys of a file; at least one. They may be in certificates, and those of
+    /// private keys are computed. Encrypted keys count only if the file has nothing else.
+    public static List<PublicKey> publicKeys(Path path) {
+        String file = path.toString();
+        List<Block> blocks = PemBlocks.in(read(path));
         List<PublicKey> keys = new ArrayList<>();
-        try (PEMParser parser = new PEMParser(new StringReader(read(file)))) {
-            for (Object each = parser.readObject(); each != null; each = parser.readObject()) {
-                Optional<SubjectPublicKeyInfo> found = PublicKeyInfos.of(each);
-                if (found.isPresent()) {
-                    keys.add(converter().getPublicKey(found.get()));
-                }
+        for (Block block : blocks) {
+            if (block.isCertificate()) {
+                certificates(file, block).forEach(each -> keys.add(each.getPublicKey()));
+            } else if (block.label().endsWith("PUBLIC KEY")) {
+                keys.add(
+                        key(file, block, der -> converter().getPublicKey(KeyInfos.publicKey(der))));
+            } else if (block.isPrivateKey() && !block.isEncrypted()) {
+                keys.add(key(file, block, PemFiles::publicKeyOf));
             }
-        } catch (IOException e) {
-            throw new PkiException(file + " does not hold keys this program reads", e);
         }
         if (keys.isEmpty()) {
+            blocks.forEach(block -> requirePlain(file, block));
             throw new PkiException(file + " does not hold a public key");
         }
         return List.copyOf(keys);
+    }
+
+    private static PublicKey publicKeyOf(byte[] privateKey) throws IOException {
+        return converter().getPublicKey(KeyInfos.publicKeyOf(KeyInfos.privateKey(privateKey)));
+    }
+
+    private interface KeyDecoding<K> {
+        K decode(byte[] der) throws IOException;
+    }
+
+    // BouncyCastle reports malformed input by many unchecked exceptions.
+    @SuppressWarnings("IllegalCatch")
+    private static <K> K key(String file, Block block, KeyDecoding<K> decoding) {
+        requirePlain(file, block);
+        try {
+            return decoding.decode(block.der());
+        } catch (IOException | RuntimeException e) {
+            throw new PkiException(
+                    "%s does not hold a key this program reads (%s)".formatted(file, block.label()),
+                    e);
+        }
+    }
+
+    private static void requirePlain(String file, Block block) {
+        if (block.isEncrypted()) {
+            throw new PkiException(
+                    "%s holds an encrypted private key (%s): decrypt it with `openssl pkey`"
+                            .formatted(file, block.label()));
+        }
     }
 
     /// Maps elliptic curve keys to the algorithm `EC`. By default they are looked up as `ECDSA`
@@ -147,7 +173,7 @@ public final class PemFiles {
 
     private static String read(Path file) {
         try {
-            return Files.readString(file, StandardCharsets.ISO_8859_1);
+            return PemBlocks.text(Files.readAllBytes(file));
         } catch (NoSuchFileException e) {
             throw new PkiException(file + " does not exist", e);
         } catch (IOException e) {

@@ -1,5 +1,7 @@
 package io.leme.gateway.pki;
 
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,7 +16,9 @@ import java.security.Security;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.List;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,6 +70,43 @@ class PemFilesTest {
 
         assertThat(PemFiles.publicKeys(file)).containsExactly(pair.getPublic());
         assertThat(PemFiles.privateKey(file)).isEqualTo(pair.getPrivate());
+    }
+
+    @Test
+    void aKeyAndItsCertificateMayShareAFile(@TempDir Path folder) throws IOException {
+        Identity identity = authority().self();
+        String certificate = PemFiles.text(identity.certificate());
+        String key = PemFiles.text(identity.key());
+        String curve = pem("EC PARAMETERS", X9ObjectIdentifiers.prime256v1.getEncoded());
+
+        for (byte[] both :
+                List.of(
+                        ("Bag Attributes\n" + curve + key + certificate).getBytes(UTF_8),
+                        ("\uFEFF" + certificate + key).replace("\n", "\r\n").getBytes(UTF_8),
+                        (certificate.strip() + key).indent(2).getBytes(UTF_16))) {
+            Path file = Files.write(folder.resolve("both.pem"), both);
+
+            assertThat(PemFiles.certificates(file)).containsExactly(identity.certificate());
+            assertThat(PemFiles.privateKey(file)).isEqualTo(identity.key());
+            assertThat(PemFiles.publicKeys(file))
+                    .hasSize(2)
+                    .containsOnly(identity.certificate().getPublicKey());
+        }
+    }
+
+    @Test
+    void anEncryptedKeyIsRefusedWithItsFileAndItsKind(@TempDir Path folder) throws IOException {
+        String legacy =
+                pem("RSA PRIVATE KEY", new byte[1])
+                        .replaceFirst("\n", "\nProc-Type: 4,ENCRYPTED\n\n");
+        Path file =
+                Files.writeString(
+                        folder.resolve("a.key"), pem("ENCRYPTED PRIVATE KEY", new byte[1]));
+
+        assertThatThrownBy(() -> PemFiles.privateKey("b.key", legacy))
+                .hasMessageStartingWith("b.key holds an encrypted private key (RSA PRIVATE KEY)");
+        assertThatThrownBy(() -> PemFiles.publicKeys(file))
+                .hasMessageStartingWith(file + " holds an encrypted private key (ENCRYPTED");
     }
 
     private static String pem(String kind, byte[] encoded) {
