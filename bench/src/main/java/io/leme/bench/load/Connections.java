@@ -5,6 +5,8 @@ import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
+import io.leme.store.tls.PemFile;
+import io.leme.store.tls.ReloadingKeyManager;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -19,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLException;
 
 /// A fixed number of gRPC connections, assigned to the endpoints in turn. Callbacks run on the
 /// event loop of the connection; there are as many event loops as processors.
@@ -77,18 +78,20 @@ public final class Connections implements AutoCloseable {
             return Optional.empty();
         }
         SslContextBuilder tls = GrpcSslContexts.forClient();
-        target.tls().ifPresent(files -> addFiles(tls, files));
         try {
+            if (target.tls().isPresent()) {
+                addFiles(tls, target.tls().get());
+            }
             return Optional.of(tls.build());
-        } catch (SSLException e) {
-            throw new UncheckedIOException("the TLS files cannot be used", new IOException(e));
+        } catch (IOException e) {
+            throw new UncheckedIOException("the TLS files cannot be used: " + e.getMessage(), e);
         }
     }
 
-    private static void addFiles(SslContextBuilder tls, Target.Tls files) {
-        tls.trustManager(files.trustedCa().toFile());
+    private static void addFiles(SslContextBuilder tls, Target.Tls files) throws IOException {
+        tls.trustManager(new PemFile(files.trustedCa()).certificates());
         if (files.certificate().isPresent() && files.key().isPresent()) {
-            tls.keyManager(files.certificate().get().toFile(), files.key().get().toFile());
+            tls.keyManager(new ReloadingKeyManager(files.certificate().get(), files.key().get()));
         }
     }
 

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 /// @param certificateAuthorities trusted authorities of server certificates; null for those of the
 ///   platform
 /// @param certificateChain the client's certificate, followed by its issuers; null for none
-/// @param privateKey the key of the client's certificate, PKCS 8, not encrypted; set if and only if
-///   `certificateChain` is
+/// @param privateKey the key of the client's certificate, which may be in the same file: PKCS #8,
+///   PKCS #1 or SEC 1, not encrypted; set if and only if `certificateChain` is
 public record TlsMaterial(
         @Nullable Path certificateAuthorities,
         @Nullable Path certificateChain,

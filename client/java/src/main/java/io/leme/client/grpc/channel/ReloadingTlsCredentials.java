@@ -5,24 +5,35 @@ import io.grpc.TlsChannelCredentials;
 import io.grpc.util.AdvancedTlsX509KeyManager;
 import io.grpc.util.AdvancedTlsX509TrustManager;
 import io.leme.client.config.TlsMaterial;
-import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/// TLS credentials that are read from PEM files, and read again after each change of the files.
+/// TLS credentials that are read from PEM files, and read again once a minute. While files are
+/// unusable, the previous credentials stay in use.
 final class ReloadingTlsCredentials implements AutoCloseable {
-    /// The shortest interval that gRPC allows.
+    private static final Logger LOG = LoggerFactory.getLogger(ReloadingTlsCredentials.class);
     private static final long RELOAD_INTERVAL_MINUTES = 1;
 
     private final ChannelCredentials credentials;
-    private final List<Closeable> reloadTasks;
+    private final List<Future<?>> reloadTasks;
 
-    private ReloadingTlsCredentials(ChannelCredentials credentials, List<Closeable> reloadTasks) {
+    private interface Loader {
+        void load() throws IOException, GeneralSecurityException;
+    }
+
+    private ReloadingTlsCredentials(ChannelCredentials credentials, List<Future<?>> reloadTasks) {
         this.credentials = credentials;
         this.reloadTasks = reloadTasks;
     }
@@ -30,32 +41,42 @@ final class ReloadingTlsCredentials implements AutoCloseable {
     static ReloadingTlsCredentials load(TlsMaterial material, ScheduledExecutorService timer)
             throws IOException, GeneralSecurityException {
         TlsChannelCredentials.Builder credentials = TlsChannelCredentials.newBuilder();
-        List<Closeable> reloadTasks = new ArrayList<>();
+        List<Loader> loaders = new ArrayList<>();
         Path authorities = material.certificateAuthorities();
         if (authorities != null) {
             AdvancedTlsX509TrustManager trust = AdvancedTlsX509TrustManager.newBuilder().build();
-            reloadTasks.add(
-                    trust.updateTrustCredentials(
-                            authorities.toFile(),
-                            RELOAD_INTERVAL_MINUTES,
-                            TimeUnit.MINUTES,
-                            timer));
+            loaders.add(
+                    () -> trust.updateTrustCredentials(new PemContent(authorities).certificates()));
             credentials.trustManager(trust);
         }
         Path chain = material.certificateChain();
         Path key = material.privateKey();
         if (chain != null && key != null) {
-            AdvancedTlsX509KeyManager keys = new AdvancedTlsX509KeyManager();
+            IdentityLoader identity = new IdentityLoader(chain, key);
+            loaders.add(identity);
+            credentials.keyManager(identity.keys);
+        }
+        for (Loader loader : loaders) {
+            loader.load();
+        }
+        List<Future<?>> reloadTasks = new ArrayList<>();
+        for (Loader loader : loaders) {
             reloadTasks.add(
-                    keys.updateIdentityCredentials(
-                            chain.toFile(),
-                            key.toFile(),
+                    timer.scheduleWithFixedDelay(
+                            () -> reload(loader),
                             RELOAD_INTERVAL_MINUTES,
-                            TimeUnit.MINUTES,
-                            timer));
-            credentials.keyManager(keys);
+                            RELOAD_INTERVAL_MINUTES,
+                            TimeUnit.MINUTES));
         }
         return new ReloadingTlsCredentials(credentials.build(), List.copyOf(reloadTasks));
+    }
+
+    private static void reload(Loader loader) {
+        try {
+            loader.load();
+        } catch (IOException | GeneralSecurityException unusable) {
+            LOG.warn("Keeping the previous TLS credentials: {}", unusable.toString());
+        }
     }
 
     ChannelCredentials credentials() {
@@ -64,11 +85,30 @@ final class ReloadingTlsCredentials implements AutoCloseable {
 
     @Override
     public void close() {
-        for (Closeable task : reloadTasks) {
-            try {
-                task.close();
-            } catch (IOException impossible) {
-                throw new IllegalStateException("a reload task can't be cancelled", impossible);
+        reloadTasks.forEach(task -> task.cancel(false));
+    }
+
+    /// Replaces the identity only when it has changed, because that can fail a running handshake.
+    private static final class IdentityLoader implements Loader {
+        private final AdvancedTlsX509KeyManager keys = new AdvancedTlsX509KeyManager();
+        private final Path chainFile;
+        private final Path keyFile;
+        private X509Certificate[] chain = {};
+        private @Nullable PrivateKey key;
+
+        IdentityLoader(Path chainFile, Path keyFile) {
+            this.chainFile = chainFile;
+            this.keyFile = keyFile;
+        }
+
+        @Override
+        public void load() throws IOException {
+            X509Certificate[] newChain = new PemContent(chainFile).certificates();
+            PrivateKey newKey = new PemContent(keyFile).privateKey();
+            if (!Arrays.equals(newChain, chain) || !newKey.equals(key)) {
+                keys.updateIdentityCredentials(newChain, newKey);
+                chain = newChain;
+                key = newKey;
             }
         }
     }
