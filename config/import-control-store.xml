@@ -48,6 +48,8 @@
     <allow pkg="picocli"/>
     <allow pkg="org.yaml.snakeyaml"/>
     <allow pkg="io.leme.store.tls"/>
+    <allow class="io.leme.store.storage.StorageException"/>
+    <allow class="io.leme.store.storage.files.DurableFiles"/>
     <allow pkg="io.leme.store.config"/>
   </subpackage>
 

@@ -3,6 +3,8 @@ package io.leme.store.config;
 import static java.util.stream.Collectors.joining;
 
 import io.leme.store.config.ClusterSettings.MemberAddress;
+import io.leme.store.storage.StorageException;
+import io.leme.store.storage.files.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -11,7 +13,6 @@ import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
@@ -19,14 +20,17 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The data directory of a member. It is locked by this process, and has a marker file with the
 /// identity of its member.
 ///
 /// The marker is written once, when the directory is created. From then on it determines the
-/// identity of the member, and flags for a first start have no effect, as in etcd. A directory of a
-/// member with another name is refused.
+/// identity of the member, and flags for a first start have no effect, as in etcd. The member may
+/// get a new name, but the directory is refused to another member of the same cluster.
 public final class MemberDirectory implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(MemberDirectory.class);
     private static final String MARK = "member.properties";
     private static final String FOUNDER = "founder-";
     private static final String LOCK = "lock";
@@ -47,7 +51,7 @@ public final class MemberDirectory implements AutoCloseable {
     public static MemberDirectory claim(StoreSettings settings) {
         Path path = settings.member().dataDirectory().toAbsolutePath().normalize();
         try {
-            Files.createDirectories(path);
+            DurableFiles.createDirectories(path);
             FileChannel channel = lock(path);
             boolean fresh = !Files.exists(path.resolve(MARK));
             if (fresh) {
@@ -56,6 +60,8 @@ public final class MemberDirectory implements AutoCloseable {
                 checkMark(path, settings);
             }
             return new MemberDirectory(path, channel, fresh);
+        } catch (StorageException failure) {
+            throw problem("--data-dir: cannot use " + path + ": " + failure.getCause());
         } catch (IOException failure) {
             throw problem("--data-dir: cannot use " + path + ": " + failure);
         }
@@ -138,15 +144,22 @@ public final class MemberDirectory implements AutoCloseable {
         try (var writer = Files.newBufferedWriter(temporary)) {
             mark.store(writer, null);
         }
-        try (FileChannel written = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
-            written.force(true);
-        }
-        Files.move(temporary, path.resolve(MARK), StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.sync(temporary);
+        DurableFiles.move(temporary, path.resolve(MARK));
     }
 
     private static void checkMark(Path path, StoreSettings settings) {
-        String name = read(path.resolve(MARK)).getProperty("name");
-        if (!settings.member().name().equals(name)) {
+        Properties mark = read(path.resolve(MARK));
+        String name = mark.getProperty("name");
+        if (settings.member().name().equals(name)) {
+            return;
+        }
+        // With the data of another member, this one would deny its votes and acknowledged writes.
+        long id = id(mark.getProperty("member-id"));
+        List<URI> own = settings.member().urls().peer();
+        if (settings.cluster().members().stream().anyMatch(each -> each.name().equals(name))
+                || founders(mark).stream()
+                        .anyMatch(each -> each.id() != id && each.peerUrls().equals(own))) {
             throw problem(
                     "--data-dir: "
                             + path
@@ -155,6 +168,7 @@ public final class MemberDirectory implements AutoCloseable {
                             + ", but --name is "
                             + settings.member().name());
         }
+        LOG.info("member {} goes on under the name {}", name, settings.member().name());
     }
 
     private static Properties read(Path mark) {

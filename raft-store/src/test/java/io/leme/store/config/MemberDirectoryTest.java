@@ -47,6 +47,17 @@ class MemberDirectoryTest {
     }
 
     @Test
+    void aMemberMayBeRenamed() {
+        StoreSettings first = settings("--name=old");
+        MemberDirectory.claim(first).close();
+
+        MemberDirectory.claim(settings("--name=new")).close();
+
+        assertThat(MemberDirectory.owner(directory).orElseThrow().memberId())
+                .isEqualTo(first.member().id());
+    }
+
+    @Test
     void theFlagsOfTheFirstStartAreRemembered() {
         StoreSettings first =
                 settings(

@@ -3,6 +3,7 @@ package io.leme.store.consensus.ratis;
 import io.leme.store.base.Ticker;
 import io.leme.store.consensus.FatalErrorHandler;
 import io.leme.store.consensus.LogPosition;
+import io.leme.store.consensus.LogSpace;
 import io.leme.store.consensus.ReplicatedState;
 import io.leme.store.consensus.ratis.append.EnvelopeBatcher;
 import io.leme.store.consensus.ratis.append.LocalAppend;
@@ -60,6 +61,7 @@ final class NodeAssembly {
     private final LeadershipConfirmation confirmation;
     private final FollowerObserver observer;
     private final AppliedIndex applied;
+    private final StateMachineBridge bridge;
     private final RatisServer server;
     private final LeadershipHandover handover;
     private final RatisLeadership leadership;
@@ -89,9 +91,10 @@ final class NodeAssembly {
         observer = newObserver(traffic, ticker, electionTimeout);
         applied = new AppliedIndex(state.applied(), threads.completions());
         var supervisor = new Supervisor("raft-" + Long.toHexString(settings.self()), halt);
-        StateMachineBridge bridge =
+        var directory = new DirectorySync(settings, supervisor);
+        bridge =
                 new StateMachineBridge(
-                        state, supervisor, new LogEvents(), threads.slow(), retention);
+                        state, supervisor, directory, new LogEvents(), threads.slow(), retention);
         Path home = settings.directory();
         var checkpoints = new CheckpointFetch(channels, sibling(home, "incoming"));
         service.serveCheckpoints(new CheckpointSender(state, sibling(home, "outgoing")));
@@ -104,6 +107,8 @@ final class NodeAssembly {
                         service,
                         supervisor);
         bridge.connect(server.division(), checkpoints);
+        RatisMetrics.ofThisProcess()
+                .syncDirectory(server.division().getMemberId().toString(), directory);
         handover = new LeadershipHandover(server.division(), observer, electionTimeout);
         leadership =
                 new RatisLeadership(
@@ -134,6 +139,10 @@ final class NodeAssembly {
 
     RatisServer server() {
         return server;
+    }
+
+    LogSpace space() {
+        return bridge;
     }
 
     RatisLeadership leadership() {

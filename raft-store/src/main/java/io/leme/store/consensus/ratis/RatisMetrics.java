@@ -3,6 +3,7 @@ package io.leme.store.consensus.ratis;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,16 +18,19 @@ import org.apache.ratis.metrics.Timekeeper;
 import org.apache.ratis.util.TimeDuration;
 
 /// Ratis' metrics. Of its dozens of timers for each entry only the one for syncs of the log is
-/// kept; the others are replaced by ones that cost nothing.
+/// kept; the others are replaced by ones that cost nothing. The timers of the tasks that change the
+/// files of the log call [DirectorySync], because nothing else runs between two such tasks.
 ///
 /// Public, with a constructor without parameters, because Ratis loads it with `ServiceLoader`, once
 /// for the process.
 public final class RatisMetrics extends MetricRegistries {
-    private static final String SYNC_TIMER = "syncTime";
     private static final Timekeeper NO_TIMER = () -> () -> 0;
 
     private final Map<MetricRegistryInfo, Registry> registries = new ConcurrentHashMap<>();
     private final Map<String, SyncTimes> syncs = new ConcurrentHashMap<>();
+
+    /// Of the latest start of each member.
+    private final Map<String, DirectorySync> directories = new ConcurrentHashMap<>();
 
     /// The instance that Ratis uses.
     static RatisMetrics ofThisProcess() {
@@ -39,6 +43,11 @@ public final class RatisMetrics extends MetricRegistries {
     /// @param member Ratis' name of the member
     SyncTimes syncs(String member) {
         return syncs.computeIfAbsent(member, name -> new SyncTimes());
+    }
+
+    /// Called before the log of `member` is opened.
+    void syncDirectory(String member, DirectorySync directory) {
+        directories.put(member, directory);
     }
 
     @Override
@@ -96,7 +105,31 @@ public final class RatisMetrics extends MetricRegistries {
 
         @Override
         public Timekeeper timer(String name) {
-            return name.equals(SYNC_TIMER) ? syncs(info.getPrefix()) : NO_TIMER;
+            return switch (name) {
+                case "syncTime" -> syncs(info.getPrefix());
+                case "startlogsegmentExecutionTime",
+                        "finalizelogsegmentExecutionTime",
+                        "purgelogExecutionTime" ->
+                        () -> atEnd(directory()::segmentsChanged);
+                case "truncatelogExecutionTime" ->
+                        () -> {
+                            DirectorySync directory = directory();
+                            directory.beforeTruncation();
+                            return atEnd(directory::afterTruncation);
+                        };
+                default -> NO_TIMER;
+            };
+        }
+
+        private DirectorySync directory() {
+            return Objects.requireNonNull(directories.get(info.getPrefix()));
+        }
+
+        private static Timekeeper.Context atEnd(Runnable step) {
+            return () -> {
+                step.run();
+                return 0;
+            };
         }
 
         @Override

@@ -5,6 +5,7 @@ import io.leme.store.consensus.FatalErrorHandler;
 import io.leme.store.consensus.Leadership;
 import io.leme.store.consensus.LogMetrics;
 import io.leme.store.consensus.LogPosition;
+import io.leme.store.consensus.LogSpace;
 import io.leme.store.consensus.Membership;
 import io.leme.store.consensus.PeerCalls;
 import io.leme.store.consensus.PeerStats;
@@ -94,6 +95,10 @@ public final class RatisNode implements AutoCloseable {
 
     public Membership membership() {
         return membership;
+    }
+
+    public LogSpace space() {
+        return assembly.space();
     }
 
     public LogMetrics metrics() {

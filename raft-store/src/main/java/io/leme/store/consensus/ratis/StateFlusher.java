@@ -4,6 +4,7 @@ import io.leme.store.consensus.ReplicatedState;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// Makes the state durable after a number of applied entries, so that a restart replays no more
 /// than these and the log can be purged.
@@ -25,7 +26,7 @@ final class StateFlusher {
     private final AtomicInteger replacements = new AtomicInteger();
 
     private long entriesSinceFlush;
-    private long bytesSinceFlush;
+    private final AtomicLong bytesSinceFlush = new AtomicLong();
 
     /// @param slow runs flushes, one after the other
     /// @param flushed runs after each
@@ -45,18 +46,30 @@ final class StateFlusher {
     /// Called on the apply thread for each entry.
     void applied(int bytes) {
         entriesSinceFlush++;
-        bytesSinceFlush += bytes;
-        boolean due =
-                entriesSinceFlush >= flushEveryEntries || bytesSinceFlush >= FLUSH_EVERY_BYTES;
-        if (due && flushing.compareAndSet(false, true)) {
+        long unflushed = bytesSinceFlush.addAndGet(bytes);
+        boolean due = entriesSinceFlush >= flushEveryEntries || unflushed >= FLUSH_EVERY_BYTES;
+        if (due && flushSoon()) {
             entriesSinceFlush = 0;
-            bytesSinceFlush = 0;
-            slow.execute(() -> {
-                flush();
-                flushing.set(false);
-                flushed.run();
-            });
         }
+    }
+
+    /// Of the entries since the last flush began.
+    long unflushedBytes() {
+        return bytesSinceFlush.get();
+    }
+
+    /// Begins a flush, and returns false if one is running already. Called on any thread.
+    boolean flushSoon() {
+        if (!flushing.compareAndSet(false, true)) {
+            return false;
+        }
+        bytesSinceFlush.set(0);
+        slow.execute(() -> {
+            flush();
+            flushing.set(false);
+            flushed.run();
+        });
+        return true;
     }
 
     /// Called when a checkpoint begins to replace the state.

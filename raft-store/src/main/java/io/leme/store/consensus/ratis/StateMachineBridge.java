@@ -1,6 +1,7 @@
 package io.leme.store.consensus.ratis;
 
 import io.leme.store.consensus.LogPosition;
+import io.leme.store.consensus.LogSpace;
 import io.leme.store.consensus.ReplicatedState;
 import io.leme.store.consensus.ratis.append.ProposedEntry;
 import io.leme.store.consensus.ratis.checkpoint.CheckpointFetch;
@@ -9,9 +10,12 @@ import io.leme.store.consensus.ratis.config.RatisSettings.Retention;
 import io.leme.store.consensus.ratis.log.LogRetention;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -36,7 +40,7 @@ import org.slf4j.LoggerFactory;
 /// member whose state is too old fetches a checkpoint ([CheckpointInstallation]).
 ///
 /// Threads: entries come on Ratis' apply thread, events also on its network threads.
-final class StateMachineBridge extends BaseStateMachine {
+final class StateMachineBridge extends BaseStateMachine implements LogSpace {
     private static final Logger LOG = LoggerFactory.getLogger(StateMachineBridge.class);
 
     private static final CompletableFuture<Message> DONE =
@@ -48,10 +52,14 @@ final class StateMachineBridge extends BaseStateMachine {
 
     private final ReplicatedState state;
     private final Supervisor supervisor;
+    private final DirectorySync directory;
     private final Events events;
     private final Executor slow;
     private final StateFlusher flusher;
     private final LogRetention retention;
+
+    /// Whether the next purge keeps no entries for other members.
+    private final AtomicBoolean purgesAll = new AtomicBoolean();
 
     /// The last entry that Ratis was told it may delete. It accepts no lower one after that.
     private long purgeable;
@@ -64,11 +72,13 @@ final class StateMachineBridge extends BaseStateMachine {
     StateMachineBridge(
             ReplicatedState state,
             Supervisor supervisor,
+            DirectorySync directory,
             Events events,
             Executor slow,
             Retention retention) {
         this.state = state;
         this.supervisor = supervisor;
+        this.directory = directory;
         this.events = events;
         this.slow = slow;
         this.flusher =
@@ -87,6 +97,7 @@ final class StateMachineBridge extends BaseStateMachine {
 
     @Override
     public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage) {
+        directory.opened(storage);
         getLifeCycle().startAndTransition(() -> opened(state.applied()));
     }
 
@@ -139,6 +150,11 @@ final class StateMachineBridge extends BaseStateMachine {
         applied(position, 0);
     }
 
+    @Override
+    public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto members) {
+        directory.configurationWritten(Objects.requireNonNull(division).getRaftStorage(), index);
+    }
+
     private void applied(LogPosition position, int bytes) {
         updateLastAppliedTermIndex(position.term(), position.index());
         events.applied(position);
@@ -153,9 +169,28 @@ final class StateMachineBridge extends BaseStateMachine {
     public long takeSnapshot() {
         LogPosition position = state.durable();
         durable = snapshot(position);
+        if (purgesAll.getAndSet(false)) {
+            purgeable = Math.max(purgeable, position.index());
+        }
         long applied = getLastAppliedTermIndex().getIndex();
         purgeable = Math.max(purgeable, retention.purgeable(position.index(), applied));
         return purgeable;
+    }
+
+    @Override
+    public void flushState() {
+        flusher.flushSoon();
+    }
+
+    @Override
+    public void purgeDurable() {
+        purgesAll.set(true);
+        events.purgeable();
+    }
+
+    @Override
+    public long unflushedEntryBytes() {
+        return flusher.unflushedBytes();
     }
 
     /// Called when a checkpoint is ready; the apply thread calls [#reinitialize] next.

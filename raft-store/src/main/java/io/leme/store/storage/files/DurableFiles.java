@@ -15,14 +15,20 @@ import java.util.stream.Stream;
 public final class DurableFiles {
     private DurableFiles() {}
 
+    /// Creates a directory and those above it. The entry of one that exists is synced too, because
+    /// a process that was killed may have created it.
     public static void createDirectories(Path directory) {
+        Path parent = directory.toAbsolutePath().getParent();
+        if (parent != null && !Files.exists(parent)) {
+            createDirectories(parent);
+        }
         try {
             Files.createDirectories(directory);
         } catch (IOException e) {
             throw new StorageException("cannot create " + directory, e);
         }
-        Path parent = directory.toAbsolutePath().getParent();
-        if (parent != null) {
+        // The parent of a data directory may belong to another user.
+        if (parent != null && Files.isReadable(parent)) {
             sync(parent);
         }
     }
@@ -79,7 +85,7 @@ public final class DurableFiles {
     }
 
     /// Synchronises a file or a directory, which all supported systems allow.
-    private static void sync(Path path) {
+    public static void sync(Path path) {
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
             channel.force(true);
         } catch (IOException e) {

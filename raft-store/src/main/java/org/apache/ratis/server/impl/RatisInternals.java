@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
+import org.apache.ratis.server.storage.RaftStorageImpl;
 import org.apache.ratis.thirdparty.io.grpc.internal.SharedResourceHolder.Resource;
 import org.apache.ratis.thirdparty.io.netty.channel.EventLoopGroup;
 import org.apache.ratis.util.VersionInfo;
@@ -49,6 +50,11 @@ public final class RatisInternals {
     static final PrivateField LEADER_EVENT_QUEUE = field(LEADER_EVENTS.type(), "queue");
 
     static final PrivateField CACHE_EVICTION = field(SegmentedRaftLog.class, "cacheEviction");
+
+    /// The holder of the file with the term and the vote, and its reference to that file.
+    static final PrivateField METADATA = field(RaftStorageImpl.class, "metaFile");
+
+    static final PrivateField METADATA_FILE = field(METADATA.type(), "ref");
 
     /// The event loops that all connections of gRPC share.
     private static final PrivateField EVENT_LOOPS =

@@ -16,6 +16,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,12 +48,19 @@ public final class Member implements AutoCloseable {
 
     /// Starts the process; does not wait for it to be ready.
     public void start() {
+        startUnder(List.of());
+    }
+
+    /// Starts it through a program that replaces itself by the command that follows its words.
+    public void startUnder(List<String> wrapper) {
         if (running()) {
             throw new IllegalStateException(settings.name() + " runs already");
         }
         try {
             Files.createDirectories(settings.log().getParent());
-            var builder = new ProcessBuilder(settings.command(program));
+            var words = new ArrayList<>(wrapper);
+            words.addAll(settings.command(program));
+            var builder = new ProcessBuilder(words);
             builder.redirectErrorStream(true);
             builder.redirectOutput(ProcessBuilder.Redirect.appendTo(settings.log().toFile()));
             builder.environment().keySet().removeIf(Member::isSetting);
@@ -210,14 +218,18 @@ public final class Member implements AutoCloseable {
         }
     }
 
+    /// Ends the process, which may be ending by itself.
+    public void killIfRunning() {
+        destroy();
+        if (process != null) {
+            awaitEnd(GONE);
+        }
+    }
+
     @Override
     public void close() {
         client.close();
-        Process running = process;
-        if (running != null) {
-            running.destroyForcibly();
-            awaitEnd(GONE);
-        }
+        killIfRunning();
         try {
             Runtime.getRuntime().removeShutdownHook(shutdownHook);
         } catch (IllegalStateException shutdown) {

@@ -58,6 +58,20 @@ public record MemberSettings(
                 flags);
     }
 
+    /// The same member with other options for its virtual machine.
+    public MemberSettings withVirtualMachine(List<String> options) {
+        return new MemberSettings(
+                name,
+                clientPort,
+                peerPort,
+                directory,
+                log,
+                initialCluster,
+                transport,
+                options,
+                flags);
+    }
+
     /// The same member with its output written elsewhere.
     public MemberSettings withLog(Path other) {
         return new MemberSettings(

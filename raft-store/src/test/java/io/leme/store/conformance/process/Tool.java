@@ -40,6 +40,11 @@ public record Tool(int exitCode, String output) {
         return run(builder(line));
     }
 
+    /// Any program with its arguments.
+    public static Tool run(String... words) {
+        return run(builder(List.of(words)));
+    }
+
     /// The output of a command that has done what it should.
     public String orFail() {
         if (exitCode != 0) {

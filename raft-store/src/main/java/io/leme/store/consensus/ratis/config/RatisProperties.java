@@ -21,7 +21,8 @@ public final class RatisProperties {
                     Map.entry("raft.server.sleep.deviation.threshold", "300ms"),
                     Map.entry("raft.server.rpc.slowness.timeout", "10s"),
                     Map.entry("raft.server.staging.timeout", "60s"),
-                    Map.entry("raft.server.storage.free-space.min", "64MB"),
+                    // A member on a full disk must start, because only it can free space.
+                    Map.entry("raft.server.storage.free-space.min", "0"),
                     // This cache holds one entry for each log entry and has no bound in size.
                     Map.entry("raft.server.retrycache.expirytime", "5s"),
                     Map.entry("raft.server.retrycache.statistics.expirytime", "1s"),

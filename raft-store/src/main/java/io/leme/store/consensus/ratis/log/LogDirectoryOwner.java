@@ -41,6 +41,7 @@ public final class LogDirectoryOwner {
             Directories.sync(draft);
             Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
             Directories.sync(directory);
+            Directories.sync(directory.resolve(".."));
             return;
         }
         if (!found.equals(expected)) {

@@ -6,13 +6,8 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,13 +21,15 @@ import org.slf4j.LoggerFactory;
 /// - A log that ends before the state, or has another term at the state's last entry, is deleted:
 ///   the state came from another member, or was on disk before the log's last entries. Ratis would
 ///   continue after the state, but in the log's last segment, which allows no gap.
+/// - A truncation or a purge that was interrupted leaves gaps. The segments after the gap of a
+///   truncation ([TruncationMarker]), and those before the gap of a purge, are deleted.
 ///
 /// Test: `LogInspectionTest`.
 public final class LogInspection {
     private static final Logger LOG = LoggerFactory.getLogger(LogInspection.class);
 
-    private static final Pattern SEGMENT =
-            Pattern.compile("log_(?:inprogress_(\\d+)|(\\d+)-(\\d+))");
+    private static final String ADVICE =
+            "remove this member from the cluster and add it again with an empty directory";
 
     private final Path directory;
     private final LogPosition durable;
@@ -48,8 +45,9 @@ public final class LogInspection {
 
     /// @throws UnusableLogException when this member must not start with this log
     public void run() throws IOException {
+        new TruncationMarker(directory).recover();
         long next = -1;
-        List<Segment> segments = segments();
+        List<Segment> segments = withoutPurged(Segment.in(directory));
         for (Segment segment : segments) {
             if (next < 0 && segment.first() > durable.index() + 1) {
                 throw new UnusableLogException(
@@ -74,21 +72,23 @@ public final class LogInspection {
         }
     }
 
-    private List<Segment> segments() throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return List.of();
-        }
-        List<Segment> segments = new ArrayList<>();
-        try (Stream<Path> files = Files.list(directory)) {
-            for (Path file : files.toList()) {
-                Matcher name = SEGMENT.matcher(file.getFileName().toString());
-                if (name.matches()) {
-                    segments.add(Segment.of(file, name));
-                }
+    /// Deletes the segments before a gap that the state covers.
+    ///
+    /// @return the others
+    private List<Segment> withoutPurged(List<Segment> segments) throws IOException {
+        int start = 0;
+        for (int i = 1; i < segments.size(); i++) {
+            long first = segments.get(i).first();
+            boolean follows = segments.get(i - 1).last().equals(OptionalLong.of(first - 1));
+            if (!follows && first <= durable.index() + 1) {
+                start = i;
             }
         }
-        segments.sort(Comparator.comparingLong(Segment::first));
-        return segments;
+        for (Segment purged : segments.subList(0, start)) {
+            LOG.info("deleting {}, which an interrupted purge has left", purged.file());
+            Files.delete(purged.file());
+        }
+        return segments.subList(start, segments.size());
     }
 
     private SegmentScan scan(Segment segment) throws IOException {
@@ -109,7 +109,7 @@ public final class LogInspection {
                                     scan.intactBytes(),
                                     scan.lastIndex(),
                                     last,
-                                    Segment.ADVICE));
+                                    ADVICE));
         }
         return last;
     }
@@ -125,10 +125,7 @@ public final class LogInspection {
             throw new UnusableLogException(
                     "%s is damaged at byte %d, after entry %d and before others; %s"
                             .formatted(
-                                    segment.file(),
-                                    scan.intactBytes(),
-                                    scan.lastIndex(),
-                                    Segment.ADVICE));
+                                    segment.file(), scan.intactBytes(), scan.lastIndex(), ADVICE));
         }
         if (scan.lastIndex() < durable.index()) {
             throw new UnusableLogException(
@@ -138,7 +135,7 @@ public final class LogInspection {
                                     scan.intactBytes(),
                                     scan.lastIndex(),
                                     durable.index(),
-                                    Segment.ADVICE));
+                                    ADVICE));
         }
         cut(segment.file(), scan.intactBytes());
         LOG.warn(
@@ -153,20 +150,6 @@ public final class LogInspection {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             channel.truncate(bytes);
             channel.force(true);
-        }
-    }
-
-    private record Segment(Path file, long first, OptionalLong last) {
-        private static final String ADVICE =
-                "remove this member from the cluster and add it again with an empty directory";
-
-        private static Segment of(Path file, Matcher name) {
-            return name.group(1) != null
-                    ? new Segment(file, Long.parseLong(name.group(1)), OptionalLong.empty())
-                    : new Segment(
-                            file,
-                            Long.parseLong(name.group(2)),
-                            OptionalLong.of(Long.parseLong(name.group(3))));
         }
     }
 }

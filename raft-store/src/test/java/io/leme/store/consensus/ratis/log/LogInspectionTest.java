@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Damages the log that a member left behind. It holds entry 0 (the configuration) and the lines
 /// "first", [#SECOND] and "third" as entries 1 to 3.
@@ -169,6 +171,46 @@ class LogInspectionTest {
         assertThatThrownBy(() -> inspect(segment.getParent(), new LogPosition(1, 3)))
                 .isInstanceOf(UnusableLogException.class)
                 .hasMessageContaining("begins with entry 9, but the state ends with entry 3");
+    }
+
+    /// Entries from 3 on were being removed from `log_0-3`, `log_4-5` and `log_inprogress_6`.
+    @ParameterizedTest(name = "shortened {0}, named {1}, with {2}")
+    @CsvSource({
+        "true, log_0-3, log_inprogress_6, log_0-2",
+        "true, log_0-3, log_4-5, log_0-2",
+        "true, log_0-2, log_4-5, log_0-2",
+        "false, log_0-2, log_inprogress_6, log_0-3",
+        "false, log_0-3, log_inprogress_6, log_0-3"
+    })
+    void anInterruptedTruncationIsRepaired(
+            boolean shortened, String name, String leftOver, String expected) throws IOException {
+        Path segments = segment.getParent();
+        Files.write(segment, shortened ? Arrays.copyOf(whole, startOfLastRecord()) : whole);
+        Files.move(segment, segments.resolve(name));
+        Files.write(segments.resolve(leftOver), whole);
+        assertThatThrownBy(() -> inspect(segments, LogPosition.NONE))
+                .as("without the marker")
+                .isInstanceOf(UnusableLogException.class);
+        new TruncationMarker(segments).set();
+
+        inspect(segments, LogPosition.NONE);
+
+        assertThat(segments.toFile().list())
+                .containsExactlyInAnyOrder(expected, "raft-meta", "raft-meta.conf");
+    }
+
+    @Test
+    void aSegmentThatAPurgeHasLeftIsDeletedIfTheStateCoversTheGap() throws IOException {
+        Files.write(segment, whole);
+        Path old = Files.move(segment, segment.resolveSibling("log_0-3"));
+        Path open = Files.write(old.resolveSibling("log_inprogress_9"), Arrays.copyOf(whole, 8));
+        assertThatThrownBy(() -> inspect(old.getParent(), new LogPosition(TERM, 7)))
+                .hasMessageContaining("misses the entries 4 to 8");
+
+        inspect(old.getParent(), new LogPosition(TERM, 8));
+
+        assertThat(old).doesNotExist();
+        assertThat(open).exists();
     }
 
     @Test
