@@ -26,6 +26,7 @@ import io.leme.store.rpc.convert.ProtobufEventEncoder;
 import io.leme.store.server.ApplyEventDispatcher;
 import io.leme.store.server.ClusterBootstrap;
 import io.leme.store.server.DeferredProposer;
+import io.leme.store.server.MemberDisks;
 import io.leme.store.server.MemberPublisher;
 import io.leme.store.server.PeriodicTasks;
 import io.leme.store.server.RatisSettingsFactory;
@@ -154,6 +155,7 @@ public final class StoreServer implements AutoCloseable {
         MemberDirectory directory =
                 resources.add("data directory", MemberDirectory.claim(settings));
         Path root = directory.path();
+        MemberDisks disks = MemberDisks.open(root, settings.member().walDirectory());
         resources.add("threads", threads);
         StoreMetrics storeMetrics = new StoreMetrics(metrics);
         Applier state = resources.add("state", state(root.resolve("state"), storeMetrics.disk()));
@@ -172,7 +174,7 @@ public final class StoreServer implements AutoCloseable {
                 resources.add(
                         "log",
                         RatisNode.open(
-                                RatisSettingsFactory.of(settings, root.resolve("raft")),
+                                RatisSettingsFactory.of(settings, disks.log()),
                                 state,
                                 halt,
                                 RatisSettingsFactory.retention(settings)));
@@ -188,6 +190,9 @@ public final class StoreServer implements AutoCloseable {
         ClientPort.Services services =
                 new ServiceFactory(settings, node, state, proposals, threads, random)
                         .create(tokens, clock, hub, tasks);
+        resources.add(
+                "disk monitor",
+                disks.monitor(state, node.space(), services.upkeep().quota(), threads));
         followMembership(node, services.members(), state);
         storeMetrics.members(services.members()::isLearner);
         storeMetrics.quota(settings.member().maintenance().quotaBytes(), root);

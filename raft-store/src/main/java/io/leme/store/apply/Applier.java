@@ -23,6 +23,7 @@ import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.BackendFactory;
 import io.leme.store.storage.Batch;
+import io.leme.store.storage.DiskDemand;
 import io.leme.store.storage.IndexedBatch;
 import io.leme.store.storage.StateFormat;
 import io.leme.store.storage.Table;
@@ -338,8 +339,14 @@ public final class Applier implements ReplicatedState, ReadViewSource, AutoClose
         return replacing ? replacedBytes : backend.liveBytes();
     }
 
-    /// Frees the disk space of deleted data, while all requests are served.
+    /// What the state still needs of its disk.
+    public DiskDemand diskDemand() {
+        return replacing ? DiskDemand.NONE : backend.diskDemand();
+    }
+
+    /// Frees the disk space of deleted and compacted data, while all requests are served.
     public void defragment() {
+        compactionCompleted().join();
         backend.flush();
         // The published snapshot pins rows that were removed since.
         refresh();

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 /// most `MOST_WAITING_READS` in its queue. `passwords` hashes passwords; it has few threads,
 /// because unauthenticated clients can request that, and a short queue, because each hash takes a
 /// tenth of a second. `history` reads past events for all unsynced watchers, one task at a time.
+/// `disks` measures free space and writes the reserve files, which may block.
 public final class StoreExecutors implements AutoCloseable {
     private static final int MOST_WAITING_READS = 20_000;
     private static final int MOST_WAITING_PASSWORDS = 100;
@@ -25,11 +26,13 @@ public final class StoreExecutors implements AutoCloseable {
     public final ExecutorService reads;
     final ExecutorService passwords;
     public final ExecutorService history;
+    public final ScheduledThreadPoolExecutor disks;
     private final ExecutorService others;
 
     public StoreExecutors() {
         this.timers = new ScheduledThreadPoolExecutor(1, daemon("timers"));
         this.timers.setRemoveOnCancelPolicy(true);
+        this.disks = new ScheduledThreadPoolExecutor(1, daemon("disks"));
         this.others = single("answers");
         this.answers = new CompletionExecutors(others);
         this.history = single("watch-history");
@@ -45,6 +48,9 @@ public final class StoreExecutors implements AutoCloseable {
         passwords.shutdownNow();
         history.shutdownNow();
         others.shutdown();
+        // Waits, because no file may be written when the data directory is unlocked.
+        disks.shutdownNow();
+        disks.close();
     }
 
     private static ExecutorService bounded(String name, int threads, int mostWaiting) {

@@ -47,8 +47,10 @@ public interface Backend extends Reader, AutoCloseable {
     /// Approximate part of [#sizeBytes] that would remain after [#compact].
     long liveBytes();
 
+    DiskDemand diskDemand();
+
     /// Frees the space of deleted and overwritten rows. May take long, but does not block other
-    /// calls.
+    /// calls. Fails with NO_SPACE if the disk has no room for the rewritten tables.
     void compact();
 
     /// Waits until all snapshots and cursors are closed, makes everything durable and closes the

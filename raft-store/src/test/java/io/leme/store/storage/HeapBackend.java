@@ -115,6 +115,11 @@ public final class HeapBackend implements Backend {
 
     /// Does nothing: maps hold no deleted rows.
     @Override
+    public DiskDemand diskDemand() {
+        return DiskDemand.NONE;
+    }
+
+    @Override
     public void compact() {}
 
     @Override

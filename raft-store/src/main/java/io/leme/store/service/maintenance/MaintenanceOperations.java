@@ -75,7 +75,7 @@ public final class MaintenanceOperations {
                 .start(() -> {
                     try {
                         times.defragmenting(state::defragment);
-                        quota.measure();
+                        quota.measureAfterDefragment();
                         done.complete(null);
                     } catch (RuntimeException failure) {
                         done.completeExceptionally(failure);

@@ -3,18 +3,33 @@ package io.leme.store.service.maintenance;
 import io.leme.store.command.Alarm;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
+import io.leme.store.storage.space.Volume.Room;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Enforces `--quota-backend-bytes`: a request that would exceed the quota is refused, and raises
-/// the NOSPACE alarm, which stops growth on all members until it is disarmed.
+/// Limits the state to `--quota-backend-bytes` and to its disk: a request that would exceed either
+/// is refused, and raises the NOSPACE alarm, which stops growth on all members until it is
+/// disarmed.
 ///
-/// The size is measured by a periodic task ([#measure]), so that a request only reads a number.
-/// What is written between two measurements may exceed the quota. Threads: any.
+/// Both are measured by periodic tasks ([#measure], [#limitToDisk]), so that a request only reads
+/// numbers. What is written between two measurements may exceed the quota. Threads: any.
 public final class SpaceQuota {
     private static final Logger LOG = LoggerFactory.getLogger(SpaceQuota.class);
+
+    /// A value is written to the log, to its key and to its event.
+    private static final int COPIES_ON_DISK = 3;
+
+    /// With more spare bytes, requests are not counted: those in flight cannot fill the disk.
+    private static final long PLENTY_BYTES = 2L << 30;
+
+    /// Of the requests that are admitted during an alarm, between two measurements.
+    private static final long MAX_BYTES_DURING_ALARM = 64 << 10;
 
     private final long quotaBytes;
     private final LongSupplier size;
@@ -22,6 +37,19 @@ public final class SpaceQuota {
     private final Alarms alarms;
     private final AtomicBoolean raising = new AtomicBoolean();
     private volatile long usedBytes;
+    private volatile @Nullable Room disk;
+    private volatile Runnable diskCheck = () -> {};
+    private volatile long spareDiskBytes = Long.MAX_VALUE;
+    private volatile boolean diskHasRoom = true;
+
+    /// Disk space for admitted requests that may not be written yet. Each measurement halves it.
+    private final AtomicLong admittedBytes = new AtomicLong();
+
+    /// Admitted during an alarm. Each measurement subtracts what it allows.
+    private final AtomicLong bytesDuringAlarm = new AtomicLong();
+
+    /// The size of the state when the disk was last not full, or the alarm last raised.
+    private long toleratedBytes;
 
     /// @param quotaBytes negative for no limit
     public SpaceQuota(long quotaBytes, LongSupplier size, long member, Alarms alarms) {
@@ -30,6 +58,7 @@ public final class SpaceQuota {
         this.alarm = new Alarm(member, Alarm.Kind.NO_SPACE);
         this.alarms = alarms;
         measure();
+        toleratedBytes = usedBytes;
     }
 
     /// The quota, or 0 without one.
@@ -40,22 +69,87 @@ public final class SpaceQuota {
     /// Measures the current size.
     public void measure() {
         usedBytes = size.getAsLong();
+        bytesDuringAlarm.updateAndGet(bytes -> Math.max(0, bytes - MAX_BYTES_DURING_ALARM));
     }
 
-    /// Whether a tenth of the quota is free.
+    /// Measures the size and the disk at once, because the next request may rely on freed space.
+    void measureAfterDefragment() {
+        measure();
+        diskCheck.run();
+    }
+
+    /// Sets what measures the disk and calls [#limitToDisk].
+    public void checkDiskWith(Runnable check) {
+        diskCheck = check;
+    }
+
+    /// Takes a measurement of the disk, one at a time. Raises the alarm if the state grows on a
+    /// full disk, as it does by the requests that other members admit.
+    ///
+    /// @param spareBytes what may still be filled; negative when the disk is full
+    void limitToDisk(Room room, long spareBytes) {
+        long marginBytes = room.margins().workingBytes();
+        disk = room;
+        spareDiskBytes = spareBytes;
+        diskHasRoom = spareBytes > marginBytes;
+        admittedBytes.updateAndGet(bytes -> bytes / 2);
+        long used = usedBytes;
+        if (spareBytes >= 0 || used < toleratedBytes || alarms.known().contains(alarm)) {
+            toleratedBytes = used;
+        } else if (used - toleratedBytes > marginBytes / 4) {
+            raise(room);
+        }
+    }
+
+    /// Whether a tenth of the quota is free, and the disk has its margin to spare.
     boolean hasRoom() {
-        return usedBytes < quotaBytes - quotaBytes / 10;
+        return usedBytes < quotaBytes - quotaBytes / 10 && diskHasRoom;
     }
 
-    /// @throws StoreException NO_SPACE when another `costBytes` would reach the quota
+    /// @throws StoreErrorException NO_SPACE when another `costBytes` would reach the quota, or do
+    ///   not fit on the disk
     public void require(long costBytes) {
-        if (usedBytes + costBytes < quotaBytes) {
+        if (usedBytes + costBytes >= quotaBytes) {
+            raise(usedBytes + " of " + quotaBytes + " bytes are used");
+        } else if (!fitsOnDisk(costBytes * COPIES_ON_DISK)) {
+            raise(Objects.requireNonNull(disk));
+        } else if (!floodsLog(costBytes)) {
             return;
         }
+        throw new StoreErrorException(StoreError.NO_SPACE);
+    }
+
+    /// During an alarm, a request is refused when it is applied, and by then it is in the log of
+    /// every member. So only few are admitted: they succeed if the alarm has ended meanwhile.
+    private boolean floodsLog(long costBytes) {
+        List<Alarm> raised = alarms.known();
+        if (raised.isEmpty() || raised.stream().noneMatch(each -> each.kind() == alarm.kind())) {
+            return false;
+        }
+        if (bytesDuringAlarm.get() > MAX_BYTES_DURING_ALARM) {
+            return true;
+        }
+        bytesDuringAlarm.addAndGet(costBytes);
+        return false;
+    }
+
+    private boolean fitsOnDisk(long bytes) {
+        long spare = spareDiskBytes;
+        if (spare > PLENTY_BYTES || admittedBytes.addAndGet(bytes) <= spare) {
+            return true;
+        }
+        admittedBytes.addAndGet(-bytes);
+        return false;
+    }
+
+    private void raise(Room room) {
+        raise(room + ", beside room for the writes in flight");
+    }
+
+    private void raise(String reason) {
         if (!alarms.known().contains(alarm) && raising.compareAndSet(false, true)) {
-            LOG.warn("no space: {} of {} bytes are used", usedBytes, quotaBytes);
+            LOG.warn("no space: {}", reason);
             var _ = alarms.change(alarm, true).whenComplete((done, failure) -> raising.set(false));
         }
-        throw new StoreErrorException(StoreError.NO_SPACE);
     }
 }

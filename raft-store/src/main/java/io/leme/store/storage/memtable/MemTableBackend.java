@@ -5,6 +5,7 @@ import io.leme.store.base.StoreBudget;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.Batch;
 import io.leme.store.storage.Cursor;
+import io.leme.store.storage.DiskDemand;
 import io.leme.store.storage.Snapshot;
 import io.leme.store.storage.StorageException;
 import io.leme.store.storage.Table;
@@ -329,6 +330,11 @@ public final class MemTableBackend implements Backend {
     @Override
     public long liveBytes() {
         return engine.liveBytes() + memTableBytes();
+    }
+
+    @Override
+    public DiskDemand diskDemand() {
+        return engine.diskDemand().plus(memTableBytes());
     }
 
     private long memTableBytes() {

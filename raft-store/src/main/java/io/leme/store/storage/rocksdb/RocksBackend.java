@@ -5,12 +5,12 @@ import io.leme.store.storage.Backend;
 import io.leme.store.storage.Batch;
 import io.leme.store.storage.CloseGuard;
 import io.leme.store.storage.Cursor;
+import io.leme.store.storage.DiskDemand;
 import io.leme.store.storage.NotInMemoryException;
 import io.leme.store.storage.Snapshot;
 import io.leme.store.storage.StorageException;
 import io.leme.store.storage.Table;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.leme.store.storage.files.DurableFiles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,7 +18,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyHandle;
-import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.ReadTier;
@@ -44,7 +43,8 @@ public final class RocksBackend implements Backend {
     private final ReadOptions latest = new ReadOptions();
     private final ReadOptions persistedOnly =
             new ReadOptions().setReadTier(ReadTier.PERSISTED_TIER);
-    private final CompactRangeOptions compaction = compaction();
+    private final CompactionGuard guard;
+    private final ManualCompaction compaction;
     private final RocksLatencyMetrics latencies;
     private final CloseGuard closeGuard = new CloseGuard("RocksDB");
 
@@ -52,11 +52,14 @@ public final class RocksBackend implements Backend {
             RocksOptions options,
             RocksDB database,
             ColumnFamilies families,
+            Path directory,
             RocksLatencyMetrics latencies) {
         this.options = options;
         this.database = database;
         this.families = families;
         this.latencies = latencies;
+        this.guard = new CompactionGuard(database, families, options.writeRate(), directory);
+        this.compaction = new ManualCompaction(database, families, directory, guard);
     }
 
     /// Opens the database in `directory`, and creates both if they do not exist.
@@ -67,29 +70,22 @@ public final class RocksBackend implements Backend {
     /// Opens the database in the same way, and reports latencies to `latencies`.
     public static RocksBackend open(
             Path directory, RocksSettings settings, RocksLatencyMetrics latencies) {
+        DurableFiles.createDirectories(directory);
         var options = new RocksOptions(settings);
         List<ColumnFamilyHandle> handles = new ArrayList<>();
         try {
-            Files.createDirectories(directory);
             RocksDB database =
                     RocksDB.open(
                             options.database(),
                             directory.toString(),
                             ColumnFamilies.descriptors(options),
                             handles);
-            return new RocksBackend(options, database, new ColumnFamilies(handles), latencies);
-        } catch (RocksDBException | IOException e) {
+            return new RocksBackend(
+                    options, database, new ColumnFamilies(handles), directory, latencies);
+        } catch (RocksDBException e) {
             options.close();
             throw new StorageException("cannot open the database in " + directory, e);
         }
-    }
-
-    /// Options that also rewrite the bottommost level, which holds most of the deleted rows.
-    private static CompactRangeOptions compaction() {
-        return new CompactRangeOptions()
-                .setExclusiveManualCompaction(false)
-                .setBottommostLevelCompaction(
-                        CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
     }
 
     @Override
@@ -254,15 +250,27 @@ public final class RocksBackend implements Backend {
         }
     }
 
+    @Override
+    public DiskDemand diskDemand() {
+        closeGuard.enter();
+        try {
+            return new DiskDemand(
+                    database.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables"),
+                    guard.isBlocked());
+        } catch (RocksDBException e) {
+            throw new StorageException("cannot measure", e);
+        } finally {
+            closeGuard.leave();
+        }
+    }
+
     /// Fails if the backend is closed meanwhile.
     @Override
     public void compact() {
         long startNanos = System.nanoTime();
         closeGuard.enter();
         try {
-            for (ColumnFamilyHandle family : families.all()) {
-                database.compactRange(family, null, null, compaction);
-            }
+            compaction.run();
             latencies.compact().accept(System.nanoTime() - startNanos);
         } catch (RocksDBException e) {
             throw new StorageException("cannot compact", e);
@@ -273,16 +281,17 @@ public final class RocksBackend implements Backend {
 
     @Override
     public void close() {
-        if (!compaction.isOwningHandle()) {
+        if (compaction.isClosed()) {
             return;
         }
-        compaction.setCanceled(true);
+        compaction.cancel();
         if (!closeGuard.close(CLOSE_TIMEOUT)) {
             return;
         }
         try {
             flushBeforeClose();
         } finally {
+            guard.close();
             families.close();
             compaction.close();
             latest.close();

@@ -10,6 +10,7 @@ import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
+import org.rocksdb.RateLimiter;
 import org.rocksdb.RocksDB;
 import org.rocksdb.WriteBufferManager;
 import org.rocksdb.WriteOptions;
@@ -49,6 +50,15 @@ final class RocksOptions implements AutoCloseable {
     private static final long TARGET_FILE_BYTES = 32 << 20;
     private static final long SYNC_STEP_BYTES = 1 << 20;
 
+    /// No limit, until [CompactionGuard] sets one.
+    private static final long INITIAL_BYTES_PER_SECOND = 64L << 30;
+
+    private static final long RATE_PERIOD_MICROS = 10_000;
+
+    /// RocksDB's default, which it would replace by the rate of the limiter.
+    private static final long DELAYED_BYTES_PER_SECOND = 16 << 20;
+
+    private final RateLimiter writeRate;
     private final LRUCache cache;
     private final WriteBufferManager memtables;
     private final BloomFilter bloom;
@@ -61,6 +71,7 @@ final class RocksOptions implements AutoCloseable {
 
     RocksOptions(RocksSettings settings) {
         RocksDB.loadLibrary();
+        writeRate = new RateLimiter(INITIAL_BYTES_PER_SECOND, RATE_PERIOD_MICROS);
         cache = new LRUCache(settings.cacheBytes(), DEFAULT_SHARDS, false, INDEX_CACHE_FRACTION);
         memtables = new WriteBufferManager(settings.memtableBytes(), cache);
         bloom = new BloomFilter(BLOOM_BITS_PER_KEY);
@@ -87,6 +98,10 @@ final class RocksOptions implements AutoCloseable {
                 .setParanoidChecks(true)
                 // A failed flush or compaction stops the member, and is not retried silently.
                 .setMaxBgErrorResumeCount(0)
+                // Space that is allocated in advance for a file may be the last that the log has.
+                .setAllowFAllocate(false)
+                .setRateLimiter(writeRate)
+                .setDelayedWriteRate(DELAYED_BYTES_PER_SECOND)
                 .setBytesPerSync(SYNC_STEP_BYTES)
                 .setMaxManifestFileSize(MANIFEST_BYTES)
                 .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
@@ -135,6 +150,11 @@ final class RocksOptions implements AutoCloseable {
         return leveled;
     }
 
+    /// Limits what flushes and compactions write.
+    RateLimiter writeRate() {
+        return writeRate;
+    }
+
     WriteOptions write() {
         return write;
     }
@@ -154,5 +174,6 @@ final class RocksOptions implements AutoCloseable {
         bloom.close();
         memtables.close();
         cache.close();
+        writeRate.close();
     }
 }

@@ -1,28 +1,20 @@
 package io.leme.store.conformance.fault;
 
+import static io.leme.store.conformance.process.Space.alarms;
+import static io.leme.store.conformance.process.Space.disarm;
+import static io.leme.store.conformance.process.Space.forgetAll;
+import static io.leme.store.conformance.process.Space.isFull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
-import io.grpc.Status;
 import io.leme.store.conformance.process.Answer;
 import io.leme.store.conformance.process.Cluster;
 import io.leme.store.conformance.process.ClusterPlan;
 import io.leme.store.conformance.process.Member;
 import io.leme.store.conformance.process.Program;
+import io.leme.store.conformance.process.Space;
 import io.leme.testing.Eventually;
-import io.leme.wire.rpc.AlarmRequest;
-import io.leme.wire.rpc.AlarmRequest.AlarmAction;
-import io.leme.wire.rpc.AlarmResponse;
-import io.leme.wire.rpc.AlarmType;
-import io.leme.wire.rpc.CompactionRequest;
-import io.leme.wire.rpc.DefragmentRequest;
-import io.leme.wire.rpc.DeleteRangeRequest;
-import io.leme.wire.rpc.KVGrpc;
-import io.leme.wire.rpc.MaintenanceGrpc;
-import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.PutResponse;
 import java.time.Duration;
-import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +22,6 @@ import org.junit.jupiter.api.Test;
 class QuotaTest {
     private static final Duration BOUND = Duration.ofMinutes(2);
     private static final long QUOTA = 64L << 20;
-    private static final ByteString KEY = ByteString.copyFromUtf8("large");
 
     @Test
     void aFullStoreRefusesGrowthAndTakesItAgainWhenThereIsSpace() {
@@ -76,54 +67,12 @@ class QuotaTest {
                 BOUND,
                 "the space is given back",
                 () -> {
-                    var nothing = DefragmentRequest.getDefaultInstance();
-                    member.client().call(MaintenanceGrpc.getDefragmentMethod(), nothing).orFail();
+                    Space.defragment(member).orFail();
                     return member.status().orFail().getDbSize() < QUOTA / 2;
                 });
     }
 
-    /// Leaves neither the key nor its history.
-    private static void forgetAll(Member member) {
-        var delete = DeleteRangeRequest.newBuilder().setKey(KEY).build();
-        long revision =
-                member.client()
-                        .call(KVGrpc.getDeleteRangeMethod(), delete)
-                        .orFail()
-                        .getHeader()
-                        .getRevision();
-        var compaction = CompactionRequest.newBuilder().setRevision(revision).build();
-        member.client().call(KVGrpc.getCompactMethod(), compaction).orFail();
-    }
-
-    private static void disarm(Member member) {
-        var request =
-                AlarmRequest.newBuilder()
-                        .setAction(AlarmAction.DEACTIVATE)
-                        .setMemberID(member.status().orFail().getHeader().getMemberId())
-                        .setAlarm(AlarmType.NOSPACE)
-                        .build();
-        member.client().call(MaintenanceGrpc.getAlarmMethod(), request).orFail();
-    }
-
-    private static AlarmResponse alarms(Member member) {
-        var all = AlarmRequest.getDefaultInstance();
-        return member.client().call(MaintenanceGrpc.getAlarmMethod(), all).orFail();
-    }
-
     private static Answer<PutResponse> putLarge(Member member) {
-        var put = PutRequest.newBuilder().setKey(KEY).setValue(incompressible()).build();
-        return member.client().call(KVGrpc.getPutMethod(), put);
-    }
-
-    private static ByteString incompressible() {
-        byte[] value = new byte[1 << 20];
-        new Random(7).nextBytes(value);
-        return ByteString.copyFrom(value);
-    }
-
-    private static boolean isFull(Answer<PutResponse> answer) {
-        return answer instanceof Answer.Refused<PutResponse>(Status.Code code, String text)
-                && code == Status.Code.RESOURCE_EXHAUSTED
-                && text.equals("etcdserver: mvcc: database space exceeded");
+        return Space.putLarge(member, "large");
     }
 }

@@ -1,0 +1,100 @@
+package io.leme.store.service.maintenance;
+
+import io.leme.store.base.Ticker;
+import io.leme.store.consensus.LogSpace;
+import io.leme.store.storage.DiskDemand;
+import io.leme.store.storage.space.DiskMargins;
+import io.leme.store.storage.space.Volume;
+import io.leme.store.storage.space.Volume.Room;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Watches the free space of a member's disks. It tells the [SpaceQuota] what may still be filled,
+/// reports a shortage, and frees the space of the log during one.
+///
+/// Called by a periodic task, and after a defragmentation.
+public final class DiskMonitor {
+    private static final Logger LOG = LoggerFactory.getLogger(DiskMonitor.class);
+
+    /// The log is purged when a shortage has lasted this long, or is there at the start. The other
+    /// members have its entries by then, and need no checkpoint, for which they may have no room
+    /// either.
+    private static final long PURGE_DELAY_NANOS = Duration.ofSeconds(2).toNanos();
+
+    /// During a shortage, the state is flushed after this much of the log, so that it can be
+    /// purged.
+    private static final long PURGE_STEP_BYTES = 1 << 20;
+
+    private final List<Volume> volumes;
+    private final Supplier<DiskDemand> demand;
+    private final LogSpace log;
+    private final SpaceQuota quota;
+    private final Ticker ticker;
+
+    private boolean full;
+    private long purgeNanos;
+
+    /// @param volumes that of the state first
+    public DiskMonitor(
+            List<Volume> volumes,
+            Supplier<DiskDemand> demand,
+            LogSpace log,
+            SpaceQuota quota,
+            Ticker ticker) {
+        this.volumes = List.copyOf(volumes);
+        this.demand = demand;
+        this.log = log;
+        this.quota = quota;
+        this.ticker = ticker;
+        this.purgeNanos = ticker.nanos();
+    }
+
+    public synchronized void run() {
+        DiskDemand state = demand.get();
+        List<Room> rooms =
+                volumes.stream()
+                        .map(each ->
+                                each.check(each == volumes.getFirst() ? state.unflushedBytes() : 0))
+                        .toList();
+        Room least = rooms.stream().min(Comparator.comparingLong(Room::spareBytes)).orElseThrow();
+        // Without compactions, RocksDB would soon stop all writes, also deletions.
+        long spare = state.compactionBlocked() ? -1 : least.spareBytes();
+        quota.limitToDisk(least, spare);
+        report(spare < 0, least);
+        flushIfDue(state.unflushedBytes(), rooms.getFirst());
+        if (full && ticker.nanos() - purgeNanos >= 0) {
+            log.purgeDurable();
+        }
+        if (!full) {
+            purgeNanos = ticker.nanos() + PURGE_DELAY_NANOS;
+        }
+    }
+
+    /// A flush that fails ends the member. Rows that do not fit stay in memory, where they can
+    /// still be deleted.
+    private void flushIfDue(long unflushedBytes, Room room) {
+        boolean due =
+                unflushedBytes > room.margins().unflushedBytes()
+                        || (full && log.unflushedEntryBytes() > PURGE_STEP_BYTES);
+        if (due && unflushedBytes + DiskMargins.START_BYTES < room.freeBytes()) {
+            log.flushState();
+        }
+    }
+
+    private void report(boolean fullNow, Room room) {
+        if (fullNow && !full) {
+            LOG.warn(
+                    "{}{}: writes that need space are refused. Delete keys, compact and defragment,"
+                            + " or enlarge the disk; then disarm the alarm NOSPACE",
+                    room,
+                    room.spareBytes() < 0 ? "" : " beside a compaction that does not fit");
+        } else if (full && !fullNow) {
+            LOG.info("there is space again: {}", room);
+        }
+        full = fullNow;
+    }
+}

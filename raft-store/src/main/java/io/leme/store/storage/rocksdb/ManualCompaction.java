@@ -1,0 +1,133 @@
+package io.leme.store.storage.rocksdb;
+
+import io.leme.store.error.StoreError;
+import io.leme.store.error.StoreErrorException;
+import io.leme.store.storage.Table;
+import io.leme.store.storage.space.FreeSpace;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.MutableColumnFamilyOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Rewrites all tables without their deleted rows, also on a disk that is nearly full.
+///
+/// Threads: any; one rewrite runs at a time.
+final class ManualCompaction implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ManualCompaction.class);
+
+    private final RocksDB database;
+    private final ColumnFamilies families;
+    private final Path directory;
+    private final CompactionGuard guard;
+    private volatile boolean cancelled;
+
+    /// Also rewrites the bottommost level, which holds most of the deleted rows.
+    private final CompactRangeOptions options =
+            new CompactRangeOptions()
+                    .setExclusiveManualCompaction(false)
+                    .setBottommostLevelCompaction(
+                            CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
+
+    ManualCompaction(
+            RocksDB database, ColumnFamilies families, Path directory, CompactionGuard guard) {
+        this.database = database;
+        this.families = families;
+        this.directory = directory;
+        this.guard = guard;
+    }
+
+    /// @throws StoreErrorException NO_SPACE when a rewritten table does not fit on the disk
+    synchronized void run() throws RocksDBException {
+        FreeSpace space = FreeSpace.of(directory);
+        long tables = database.getAggregatedLongProperty("rocksdb.total-sst-files-size");
+        if (space.freeBytes() - space.margins().workingBytes() < 2 * tables) {
+            runWithLittleSpace();
+            return;
+        }
+        guard.resume();
+        for (ColumnFamilyHandle family : families.all()) {
+            database.compactRange(family, null, null, options);
+        }
+    }
+
+    /// A table that does not fit is tried again when the others have freed their space.
+    private void runWithLittleSpace() throws RocksDBException {
+        long stepBytes = database.getOptions(families.of(Table.LIVE)).maxCompactionBytes();
+        List<Table> left;
+        try {
+            // The old files of a step are deleted only at its end, so a step has to fit.
+            configure(false, Math.clamp(FreeSpace.of(directory).freeBytes() / 2, 1, stepBytes));
+            left = compact(compact(List.of(Table.values())));
+        } finally {
+            guard.endManual();
+            renewOptions();
+            configure(true, stepBytes);
+        }
+        if (!left.isEmpty()) {
+            LOG.warn(
+                    "the disk of {} has no room to defragment the tables {}: delete more keys and"
+                            + " compact, or enlarge the disk",
+                    directory,
+                    left.stream().map(Table::label).toList());
+            throw new StoreErrorException(StoreError.NO_SPACE);
+        }
+    }
+
+    /// @return the tables that did not fit
+    private List<Table> compact(List<Table> tables) throws RocksDBException {
+        List<Table> left = new ArrayList<>();
+        for (Table table : tables) {
+            renewOptions();
+            guard.beginManual(options);
+            try {
+                database.compactRange(families.of(table), null, null, options);
+            } catch (RocksDBException e) {
+                if (cancelled || !options.canceled()) {
+                    throw e;
+                }
+                left.add(table);
+            }
+        }
+        return left;
+    }
+
+    /// Takes back what the guard has cancelled.
+    private void renewOptions() {
+        options.setCanceled(false);
+        if (cancelled) {
+            options.setCanceled(true);
+        }
+    }
+
+    private void configure(boolean automatic, long stepBytes) throws RocksDBException {
+        for (Table table : Table.values()) {
+            database.setOptions(
+                    families.of(table),
+                    MutableColumnFamilyOptions.builder()
+                            .setDisableAutoCompactions(!automatic)
+                            .setMaxCompactionBytes(stepBytes)
+                            .build());
+        }
+    }
+
+    /// Makes a running rewrite fail, and all later ones.
+    void cancel() {
+        cancelled = true;
+        options.setCanceled(true);
+    }
+
+    boolean isClosed() {
+        return !options.isOwningHandle();
+    }
+
+    @Override
+    public void close() {
+        options.close();
+    }
+}

@@ -1,0 +1,32 @@
+package io.leme.store.storage.space;
+
+/// How much of a file system with `totalBytes` a member leaves unused. The parts stop growing at a
+/// size of 1 GB.
+public record DiskMargins(long totalBytes) {
+    /// What a start writes: RocksDB's manifest and options, and the beginning of a log segment.
+    public static final long START_BYTES = 2 << 20;
+
+    private static final long MEBIBYTE = 1 << 20;
+    private static final long MAX_RESERVE_BYTES = 128 * MEBIBYTE;
+
+    /// Size of the reserve file.
+    public long reserveBytes() {
+        return Math.clamp(totalBytes / 8, 4 * MEBIBYTE, MAX_RESERVE_BYTES);
+    }
+
+    /// Stays free beside the reserve, for writes in flight, deletions and compactions.
+    public long workingBytes() {
+        return Math.max(reserveBytes() / 2, 4 * MEBIBYTE);
+    }
+
+    /// The most that the state should hold in memory only, because the reserve must be enough to
+    /// write it after a restart. Writes go on during a flush, which matters for a small reserve.
+    public long unflushedBytes() {
+        return reserveBytes() / 4 * (reserveBytes() == MAX_RESERVE_BYTES ? 3 : 1);
+    }
+
+    /// Compactions of RocksDB stop below this, so that the log can still be written.
+    public long compactionFloorBytes() {
+        return Math.max(workingBytes() / 4, 2 * MEBIBYTE);
+    }
+}

@@ -1,0 +1,32 @@
+package io.leme.store.storage.space;
+
+import java.io.File;
+import java.nio.file.Path;
+
+/// The size of a file system, and the part of it that this process can still write.
+public record FreeSpace(long totalBytes, long freeBytes) {
+    /// Of a file system that reports no size.
+    private static final FreeSpace UNKNOWN = new FreeSpace(1L << 60, 1L << 60);
+
+    private static final boolean ROOT = "root".equals(System.getProperty("user.name"));
+
+    /// ext4 counts 2 % of its blocks, and at most this much, as free but gives them to nobody.
+    private static final long EXT4_KEPT_BYTES = 16 << 20;
+
+    /// Measures the file system of `directory`.
+    public static FreeSpace of(Path directory) {
+        File file = directory.toFile();
+        long total = file.getTotalSpace();
+        if (total == 0) {
+            return UNKNOWN;
+        }
+        long usable = file.getUsableSpace();
+        // Root may also write the blocks that are reserved for it.
+        long ofRoot = ROOT ? file.getFreeSpace() - Math.min(total / 50, EXT4_KEPT_BYTES) : 0;
+        return new FreeSpace(total, Math.max(usable, ofRoot));
+    }
+
+    public DiskMargins margins() {
+        return new DiskMargins(totalBytes);
+    }
+}

@@ -1,0 +1,117 @@
+package io.leme.store.conformance.disk;
+
+import static io.leme.store.conformance.process.Space.alarms;
+import static io.leme.store.conformance.process.Space.disarm;
+import static io.leme.store.conformance.process.Space.forgetAll;
+import static io.leme.store.conformance.process.Space.isFull;
+import static io.leme.store.conformance.process.Space.putLarge;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.leme.store.base.Bytes;
+import io.leme.store.conformance.disk.DiskImage.Format;
+import io.leme.store.conformance.process.Cluster;
+import io.leme.store.conformance.process.ClusterPlan;
+import io.leme.store.conformance.process.Keys;
+import io.leme.store.conformance.process.Member;
+import io.leme.store.conformance.process.Program;
+import io.leme.store.conformance.process.Space;
+import io.leme.store.storage.Batch;
+import io.leme.store.storage.Table;
+import io.leme.store.storage.rocksdb.RocksBackend;
+import io.leme.store.storage.rocksdb.RocksSettings;
+import io.leme.store.storage.space.FreeSpace;
+import io.leme.testing.Eventually;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("process")
+class FullDiskTest {
+    private static final Duration BOUND = Duration.ofMinutes(2);
+
+    @Test
+    void aMemberStartsOnAFullDiskAndLetsItsUserMakeRoom() throws IOException {
+        try (DiskImage disk = DiskImage.create(Format.EXT4, 128);
+                Cluster places = Cluster.prepare(ClusterPlan.of(Program.LEME, 1), "full-disk");
+                Member member =
+                        new Member(
+                                Program.LEME,
+                                places.member(0)
+                                        .settings()
+                                        .withDirectory(disk.root().resolve("data")))) {
+            member.start();
+            member.awaitReady();
+            int stored = 0;
+            while (!isFull(putLarge(member, "large/" + stored))) {
+                assertThat(++stored).as(member::logTail).isLessThan(128);
+            }
+            assertThat(stored).isGreaterThan(10);
+            Eventually.eventually(BOUND, "the alarm", () -> alarms(member).getAlarmsCount() == 1);
+
+            member.kill();
+            fill(disk.root().resolve("other"));
+            member.start();
+            member.awaitReady();
+
+            assertThat(Keys.count(member, "large/")).isEqualTo(stored);
+            assertThat(isFull(putLarge(member, "large/more"))).isTrue();
+            Eventually.assertEventually(() ->
+                    assertThat(member.logTail()).containsPattern("has .* MB available, and .* MB"));
+
+            forgetAll(member);
+            Space.defragment(member).orFail();
+            disarm(member);
+
+            putLarge(member, "large/more").orFail();
+            assertThat(member.log()).noneMatch(line -> line.contains("ERROR"));
+        }
+    }
+
+    @Test
+    void aDefragmentationThatDoesNotFitLeavesRoomForTheLog() throws IOException {
+        try (DiskImage disk = DiskImage.create(Format.EXT4, 128);
+                RocksBackend state =
+                        RocksBackend.open(disk.root().resolve("state"), RocksSettings.DEFAULT)) {
+            // Two overlapping files of 36 MB each, whose merged copy does not fit beside them.
+            var random = new Random(1);
+            for (int file = 0; file < 2; file++) {
+                Batch rows = state.newBatch();
+                for (int i = 0; i < 360; i++) {
+                    byte[] value = new byte[100 << 10];
+                    random.nextBytes(value);
+                    rows.put(Table.PAST, Bytes.utf8(i + "/" + file), Bytes.wrap(value));
+                }
+                state.write(rows);
+                state.flush();
+            }
+            long free = FreeSpace.of(disk.root()).freeBytes();
+
+            assertThatThrownBy(state::compact).hasMessageContaining("database space exceeded");
+
+            Batch deletion = state.newBatch();
+            deletion.deleteRange(Table.PAST, Bytes.utf8("1"), Bytes.utf8("a"));
+            state.write(deletion);
+            state.flush();
+            state.compact();
+            assertThat(FreeSpace.of(disk.root()).freeBytes()).isGreaterThan(free + (60 << 20));
+        }
+    }
+
+    /// Takes the last block, as another program would.
+    private static void fill(Path file) {
+        try (OutputStream out = Files.newOutputStream(file)) {
+            byte[] block = new byte[4096];
+            while (true) {
+                out.write(block);
+            }
+        } catch (IOException full) {
+            assertThat(full).hasMessageContaining("No space left");
+        }
+    }
+}

@@ -1,0 +1,178 @@
+package io.leme.store.service.maintenance;
+
+import static io.leme.store.storage.space.FakeDisk.MB;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.leme.store.base.ManualTicker;
+import io.leme.store.command.Alarm;
+import io.leme.store.command.Command;
+import io.leme.store.command.Result;
+import io.leme.store.command.SwitchAlarm;
+import io.leme.store.consensus.LogSpace;
+import io.leme.store.error.StoreError;
+import io.leme.store.error.StoreErrorException;
+import io.leme.store.service.OpenGate;
+import io.leme.store.storage.DiskDemand;
+import io.leme.store.storage.space.FakeDisk;
+import io.leme.store.storage.space.Volume;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A member without a quota, on disks of 64 MB, of which it needs 12 MB.
+class DiskMonitorTest implements LogSpace {
+    private static final long MEMBER = 7;
+    private static final Alarm ALARM = new Alarm(MEMBER, Alarm.Kind.NO_SPACE);
+
+    private final ManualTicker ticker = new ManualTicker();
+    private final List<Alarm> raised = new ArrayList<>();
+    private final List<String> logCalls = new ArrayList<>();
+    private long stateBytes;
+    private DiskDemand demand = DiskDemand.NONE;
+    private final SpaceQuota quota =
+            new SpaceQuota(
+                    -1,
+                    () -> stateBytes,
+                    MEMBER,
+                    new Alarms(() -> List.copyOf(raised), this::apply, new OpenGate()));
+    private FakeDisk dataDisk;
+    private FakeDisk logDisk;
+    private DiskMonitor monitor;
+
+    @BeforeEach
+    void emptyDisks(@TempDir Path data, @TempDir Path log) throws IOException {
+        dataDisk = new FakeDisk(data, 64 * MB);
+        logDisk = new FakeDisk(log, 64 * MB);
+        var volumes = List.of(Volume.open(data, dataDisk), Volume.open(log, logDisk));
+        monitor = new DiskMonitor(volumes, () -> demand, this, quota, ticker);
+        check();
+    }
+
+    @Test
+    void aFullDiskRaisesTheAlarmWithTheFirstWriteThatNeedsSpace() {
+        logDisk.leave(MB);
+        check();
+        assertThat(raised).isEmpty();
+
+        assertThat(admits(1)).isFalse();
+
+        assertThat(raised).containsExactly(ALARM);
+    }
+
+    @Test
+    void writesThroughOtherMembersRaiseItToo() {
+        dataDisk.leave(MB);
+        check();
+
+        stateBytes += 2 * MB;
+        check();
+
+        assertThat(raised).containsExactly(ALARM);
+    }
+
+    @Test
+    void aBurstBetweenTwoChecksDoesNotFillTheDisk() {
+        int admitted = 0;
+        while (admitted < 64 && admits(MB)) {
+            admitted++;
+        }
+
+        assertThat(admitted).isEqualTo((64 - 12) / 3);
+    }
+
+    @Test
+    void refusedWritesDoNotFillTheLog() {
+        raised.add(new Alarm(MEMBER + 1, Alarm.Kind.NO_SPACE));
+
+        assertThat(admits(MB)).as("the alarm may have ended").isTrue();
+        check();
+        assertThat(admits(MB)).isFalse();
+
+        raised.clear();
+        assertThat(admits(MB)).isTrue();
+    }
+
+    @Test
+    void aCompactionThatDoesNotFitCountsAsAFullDisk() {
+        demand = new DiskDemand(0, true);
+        check();
+
+        assertThat(admits(1)).isFalse();
+        assertThat(quota.hasRoom()).isFalse();
+    }
+
+    @Test
+    void theLogIsPurgedWhenTheOthersHadTimeToFetchIt() {
+        dataDisk.leave(MB);
+        check();
+        assertThat(logCalls).isEmpty();
+
+        ticker.advance(Duration.ofSeconds(2));
+        check();
+
+        assertThat(logCalls).containsExactly("purge");
+    }
+
+    @Test
+    void theStateIsFlushedBeforeItOutgrowsTheReserve() {
+        demand = new DiskDemand(2 * MB, false);
+        check();
+        assertThat(logCalls).isEmpty();
+
+        demand = demand.plus(1);
+        check();
+
+        assertThat(logCalls).containsExactly("flush");
+    }
+
+    @Test
+    void rowsThatDoNotFitStayInMemory() {
+        demand = new DiskDemand(20 * MB, false);
+        dataDisk.leave(10 * MB);
+
+        check();
+
+        assertThat(logCalls).isEmpty();
+    }
+
+    @Override
+    public void flushState() {
+        logCalls.add("flush");
+    }
+
+    @Override
+    public long unflushedEntryBytes() {
+        return 0;
+    }
+
+    @Override
+    public void purgeDurable() {
+        logCalls.add("purge");
+    }
+
+    private void check() {
+        quota.measure();
+        monitor.run();
+    }
+
+    private boolean admits(long bytes) {
+        try {
+            quota.require(bytes);
+            return true;
+        } catch (StoreErrorException refused) {
+            assertThat(refused.error()).isEqualTo(StoreError.NO_SPACE);
+            return false;
+        }
+    }
+
+    private CompletableFuture<Result> apply(Command command) {
+        raised.add(((SwitchAlarm) command).alarm());
+        return CompletableFuture.completedFuture(new Result.AlarmSwitched(true));
+    }
+}
