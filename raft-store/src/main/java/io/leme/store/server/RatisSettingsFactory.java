@@ -1,29 +1,36 @@
 package io.leme.store.server;
 
 import io.leme.store.config.ClusterSettings;
+import io.leme.store.config.ClusterSettings.MemberAddress;
 import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.config.MemberSettings.LogRetention;
 import io.leme.store.config.PortTlsSettings;
+import io.leme.store.config.SocketUrl;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.consensus.ratis.config.RatisSettings;
 import io.leme.store.consensus.ratis.config.RatisSettings.Address;
 import io.leme.store.consensus.ratis.config.RatisSettings.Member;
+import io.leme.store.consensus.ratis.config.RatisSettings.PeerListeners;
 import io.leme.store.consensus.ratis.config.RatisSettings.PeerTls;
 import io.leme.store.consensus.ratis.config.RatisSettings.Retention;
 import io.leme.store.consensus.ratis.config.RatisSettings.Timing;
-import io.leme.store.tls.ReloadingKeyManager;
-import io.leme.store.tls.RestrictedTrustManager;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Derives the settings of the Raft log from those of the member.
 public final class RatisSettingsFactory {
+    private static final Logger LOG = LoggerFactory.getLogger(RatisSettingsFactory.class);
+
     private RatisSettingsFactory() {}
 
     public static RatisSettings of(StoreSettings settings, Path directory) {
         ClusterSettings cluster = settings.cluster();
+        checkReachable(settings);
         Timing timing =
                 new Timing(
                         Math.toIntExact(cluster.heartbeatInterval().toMillis()),
@@ -36,7 +43,7 @@ public final class RatisSettingsFactory {
                         .map(member ->
                                 new Member(member.id(), address(member.peerUrls().getFirst())))
                         .toList(),
-                address(settings.member().urls().listenPeer()),
+                listeners(settings),
                 timing,
                 settings.member().security().peer().map(RatisSettingsFactory::tls),
                 settings.added(),
@@ -51,19 +58,55 @@ public final class RatisSettingsFactory {
                 Retention.DEFAULT.segmentBytes());
     }
 
-    static Address address(URI url) {
-        String host = url.getHost();
-        String bare = host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
-        return new Address(bare, url.getPort());
+    /// Members connect to each other by TCP, at the first URL of each.
+    private static void checkReachable(StoreSettings settings) {
+        List<MemberAddress> members = settings.cluster().members();
+        for (MemberAddress member : members) {
+            URI url = member.peerUrls().getFirst();
+            if (members.size() > 1 && new SocketUrl(url).unixPath().isPresent()) {
+                throw new InvalidSettingsException(
+                        List.of(
+                                "--initial-cluster: "
+                                        + url
+                                        + ": only a cluster of one member can have a Unix"
+                                        + " socket as its peer URL"));
+            }
+        }
     }
 
-    /// @throws ConfigException when the files cannot be used
+    /// Leaves out the URLs that no member would connect to. A plaintext port beside one with TLS
+    /// would also let everybody take part in Raft.
+    private static PeerListeners listeners(StoreSettings settings) {
+        boolean secure = settings.member().security().peer().isPresent();
+        List<Address> addresses = new ArrayList<>();
+        for (URI url : settings.member().urls().listenPeers()) {
+            SocketUrl socket = new SocketUrl(url);
+            if (socket.unixPath().isPresent()) {
+                LOG.warn("--listen-peer-urls: {} is not opened, because members use TCP", url);
+            } else if (secure && !socket.isSecure()) {
+                LOG.warn("--listen-peer-urls: {} is not opened, because members use TLS", url);
+            } else {
+                addresses.add(address(url));
+            }
+        }
+        return new PeerListeners(addresses, settings.member().listeners().reusePort());
+    }
+
+    /// A Unix socket gets an address that nobody listens on.
+    static Address address(URI url) {
+        SocketUrl socket = new SocketUrl(url);
+        if (socket.unixPath().isPresent()) {
+            return new Address("localhost", 0);
+        }
+        return new Address(socket.host().isEmpty() ? "0.0.0.0" : socket.host(), socket.port());
+    }
+
+    /// @throws InvalidSettingsException when the files cannot be used
     static PeerTls tls(PortTlsSettings settings) {
         try {
             return new PeerTls(
-                    new ReloadingKeyManager(settings.certificate(), settings.privateKey()),
-                    RestrictedTrustManager.of(
-                            settings.trustedAuthority().orElseThrow(), settings.clientRules()),
+                    settings.keyManager(),
+                    settings.trustManager(),
                     settings.parameters().protocols(),
                     settings.parameters().cipherSuites());
         } catch (IOException unusable) {

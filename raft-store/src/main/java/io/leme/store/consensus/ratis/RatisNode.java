@@ -12,10 +12,12 @@ import io.leme.store.consensus.PeerStats;
 import io.leme.store.consensus.ReadIndex;
 import io.leme.store.consensus.ReplicatedState;
 import io.leme.store.consensus.ratis.config.RatisSettings;
+import io.leme.store.consensus.ratis.config.RatisSettings.Address;
 import io.leme.store.consensus.ratis.config.RatisSettings.Retention;
 import io.leme.store.consensus.ratis.log.LogDirectoryOwner;
 import io.leme.store.consensus.ratis.log.LogInspection;
 import java.io.IOException;
+import java.util.List;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.LifeCycle;
 
@@ -107,6 +109,11 @@ public final class RatisNode implements AutoCloseable {
 
     public PeerStats peerStats() {
         return assembly.channels().traffic();
+    }
+
+    /// The addresses of the peer port, with the ports that were chosen for port 0.
+    public List<Address> peerListeners() {
+        return assembly.server().listeners();
     }
 
     /// Ratis' part of this member.

@@ -3,6 +3,7 @@ package io.leme.store.consensus.ratis;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.ratis.config.PeerIds;
 import io.leme.store.consensus.ratis.config.RatisSettings;
+import io.leme.store.consensus.ratis.config.RatisSettings.Address;
 import io.leme.store.consensus.ratis.config.RatisSettings.Member;
 import io.leme.store.consensus.ratis.config.RatisSettings.PeerTls;
 import io.leme.store.consensus.ratis.leadership.ElectionTimeout;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
@@ -77,7 +79,7 @@ final class RatisServer implements AutoCloseable {
         ExitUtils.disableSystemExit();
         SHADED_GRPC.setLevel(java.util.logging.Level.SEVERE);
         InlineAcknowledgements.install();
-        PeerPort port = new PeerPort(service.definition(), settings.tls(), service.traffic());
+        PeerPort port = new PeerPort(service.definition(), settings, service.traffic());
         Parameters parameters = new Parameters();
         ObservedRpcType.install(observer, properties, parameters);
         GrpcConfigKeys.Server.setServicesCustomizer(parameters, port);
@@ -110,6 +112,10 @@ final class RatisServer implements AutoCloseable {
         return division;
     }
 
+    List<Address> listeners() {
+        return port.addresses();
+    }
+
     void start(
             RatisSettings settings,
             FollowerObserver observer,
@@ -134,9 +140,12 @@ final class RatisServer implements AutoCloseable {
             FlushListener.install(division, () -> observer.flushed(division));
         } catch (ExitUtils.ExitException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
+            String addresses =
+                    settings.listeners().addresses().stream()
+                            .map(Address::toString)
+                            .collect(Collectors.joining(", "));
             throw new IOException(
-                    "cannot listen for peers on " + settings.listen() + ": " + rootMessage(cause),
-                    e);
+                    "cannot listen for peers on " + addresses + ": " + rootMessage(cause), e);
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }

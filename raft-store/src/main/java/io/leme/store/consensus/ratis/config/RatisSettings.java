@@ -15,7 +15,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 /// @param self id of this member, one of `members`
 /// @param cluster id of the cluster, the same on all members
 /// @param members all voting members, with the addresses of their peer ports
-/// @param listen address on which this member's peer port listens
+/// @param listeners where this member's peer port listens
 /// @param timing heartbeat and election timeout
 /// @param tls certificates of the peer port; without them peers use plain text
 /// @param joining whether this member waits to be added to a running cluster
@@ -25,7 +25,7 @@ public record RatisSettings(
         long self,
         long cluster,
         List<Member> members,
-        Address listen,
+        PeerListeners listeners,
         Timing timing,
         Optional<PeerTls> tls,
         boolean joining,
@@ -40,6 +40,29 @@ public record RatisSettings(
             Timing timing,
             Optional<PeerTls> tls) {
         this(directory, self, cluster, members, listen, timing, tls, false, true);
+    }
+
+    /// Settings of a member that listens on one address.
+    public RatisSettings(
+            Path directory,
+            long self,
+            long cluster,
+            List<Member> members,
+            Address listen,
+            Timing timing,
+            Optional<PeerTls> tls,
+            boolean joining,
+            boolean fsync) {
+        this(
+                directory,
+                self,
+                cluster,
+                members,
+                new PeerListeners(List.of(listen), false),
+                timing,
+                tls,
+                joining,
+                fsync);
     }
 
     public RatisSettings {
@@ -60,6 +83,22 @@ public record RatisSettings(
     /// The directory in which Ratis keeps the segments of the log.
     public Path segments() {
         return directory.resolve(PeerIds.group(cluster).getUuid().toString()).resolve("current");
+    }
+
+    /// The address that Ratis is told to listen on. Without listeners it is never opened.
+    public Address listen() {
+        List<Address> all = listeners.addresses();
+        return all.isEmpty() ? new Address("localhost", 65535) : all.getFirst();
+    }
+
+    /// The sockets of the peer port.
+    ///
+    /// @param addresses empty for a member that no other can reach
+    /// @param reusePort whether other processes may listen on the same ports (`SO_REUSEPORT`)
+    public record PeerListeners(List<Address> addresses, boolean reusePort) {
+        public PeerListeners {
+            addresses = List.copyOf(addresses);
+        }
     }
 
     /// A host name or address literal, and a port; 0 is any free port to listen on.

@@ -1,8 +1,13 @@
 package io.leme.store.consensus.ratis.peer;
 
+import io.leme.store.consensus.ratis.config.RatisSettings;
+import io.leme.store.consensus.ratis.config.RatisSettings.Address;
+import io.leme.store.consensus.ratis.config.RatisSettings.PeerListeners;
 import io.leme.store.consensus.ratis.config.RatisSettings.PeerTls;
 import io.leme.store.consensus.ratis.patch.AppendSerializer;
 import io.leme.store.consensus.ratis.patch.VoteInterceptor;
+import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -22,10 +27,14 @@ import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.netty.GrpcSslContexts;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelOption;
 import org.apache.ratis.thirdparty.io.netty.channel.DefaultEventLoopGroup;
 import org.apache.ratis.thirdparty.io.netty.channel.EventLoopGroup;
+import org.apache.ratis.thirdparty.io.netty.channel.epoll.Epoll;
 import org.apache.ratis.thirdparty.io.netty.channel.local.LocalAddress;
 import org.apache.ratis.thirdparty.io.netty.channel.local.LocalServerChannel;
+import org.apache.ratis.thirdparty.io.netty.channel.socket.nio.NioChannelOption;
+import org.apache.ratis.thirdparty.io.netty.channel.unix.UnixChannelOption;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.ClientAuth;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContextBuilder;
@@ -53,7 +62,11 @@ public final class PeerPort implements GrpcServices.Customizer, AutoCloseable {
     private static final Set<String> SERVED = Set.of(RAFT_SERVICE, PeerProtocol.SERVICE);
 
     private final ServerServiceDefinition service;
+    private final PeerListeners listeners;
+
+    /// If present, callers must show a certificate.
     private final Optional<PeerTls> tls;
+
     private final PeerTraffic traffic;
     private final AppendSerializer appends =
             new AppendSerializer(LogWriteQueue::size, LogWriteQueue::isHalfFull);
@@ -61,12 +74,12 @@ public final class PeerPort implements GrpcServices.Customizer, AutoCloseable {
     private final PeerCallExecutors threads = new PeerCallExecutors();
     private final EventLoopGroup unusedLoop = new DefaultEventLoopGroup(1);
 
-    /// @param tls if present, callers must show a certificate
     /// @param traffic counts the calls
-    public PeerPort(ServerServiceDefinition service, Optional<PeerTls> tls, PeerTraffic traffic) {
+    public PeerPort(ServerServiceDefinition service, RatisSettings settings, PeerTraffic traffic) {
         this.traffic = traffic;
         this.service = service;
-        this.tls = tls;
+        this.listeners = settings.listeners();
+        this.tls = settings.tls();
     }
 
     /// Called once, before the port opens.
@@ -78,11 +91,18 @@ public final class PeerPort implements GrpcServices.Customizer, AutoCloseable {
     @Override
     public NettyServerBuilder customize(
             NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
-        if (!types.contains(GrpcServices.Type.SERVER)) {
+        if (!types.contains(GrpcServices.Type.SERVER) || listeners.addresses().isEmpty()) {
             return NettyServerBuilder.forAddress(new LocalAddress(PeerPort.class))
                     .channelType(LocalServerChannel.class)
                     .bossEventLoopGroup(unusedLoop)
                     .workerEventLoopGroup(unusedLoop);
+        }
+        listeners.addresses().stream()
+                .skip(1)
+                .forEach(more ->
+                        builder.addListenAddress(new InetSocketAddress(more.host(), more.port())));
+        if (listeners.reusePort()) {
+            builder.withOption(reusePortOption(), true);
         }
         tls.map(PeerPort::context).ifPresent(builder::sslContext);
         return builder.executor(threads)
@@ -95,6 +115,18 @@ public final class PeerPort implements GrpcServices.Customizer, AutoCloseable {
                 .intercept(new ServiceFilter(tls.isPresent()))
                 .permitKeepAliveTime(1, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true);
+    }
+
+    /// The addresses of the open port, with the ports that were chosen for port 0.
+    public List<Address> addresses() {
+        return BoundAddresses.of(listeners.addresses(), service);
+    }
+
+    /// gRPC uses epoll where it is available.
+    private static ChannelOption<Boolean> reusePortOption() {
+        return Epoll.isAvailable()
+                ? UnixChannelOption.SO_REUSEPORT
+                : NioChannelOption.of(StandardSocketOptions.SO_REUSEPORT);
     }
 
     /// With the configured versions and cipher suites, which Ratis would leave to the JDK.
