@@ -12,6 +12,7 @@ import io.leme.store.config.MemberSettings;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.consensus.FatalErrorHandler;
 import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.PeerStats;
 import io.leme.store.consensus.Proposer;
 import io.leme.store.consensus.groupcommit.GroupCommit;
 import io.leme.store.consensus.groupcommit.GroupCommitEnvironment;
@@ -21,12 +22,12 @@ import io.leme.store.consensus.ratis.RatisNode;
 import io.leme.store.lease.Lease;
 import io.leme.store.lease.LeaseClock;
 import io.leme.store.rpc.ClientPort;
-import io.leme.store.rpc.PortEnvironment;
 import io.leme.store.rpc.convert.ProtobufEventEncoder;
 import io.leme.store.server.ApplyEventDispatcher;
 import io.leme.store.server.ClusterBootstrap;
 import io.leme.store.server.DeferredProposer;
 import io.leme.store.server.MemberDisks;
+import io.leme.store.server.MemberPorts;
 import io.leme.store.server.MemberPublisher;
 import io.leme.store.server.PeriodicTasks;
 import io.leme.store.server.RatisSettingsFactory;
@@ -36,7 +37,6 @@ import io.leme.store.server.StoreExecutors;
 import io.leme.store.server.metrics.OperationMetrics;
 import io.leme.store.server.metrics.PeerMetrics;
 import io.leme.store.server.metrics.StoreMetrics;
-import io.leme.store.service.BoundedExecutor;
 import io.leme.store.service.cluster.Members;
 import io.leme.store.service.cluster.RaftMembershipReconciler;
 import io.leme.store.service.cluster.SelfRemoval;
@@ -44,9 +44,7 @@ import io.leme.store.storage.UnknownFormatException;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import io.leme.store.storage.rocksdb.RocksLatencyMetrics;
 import io.leme.store.storage.rocksdb.RocksSettings;
-import io.leme.store.telemetry.CallTracer;
 import io.leme.store.telemetry.Metrics;
-import io.leme.store.tracing.OtlpCallTracer;
 import io.leme.store.watch.ThrottledExecutor;
 import io.leme.store.watch.WatchHub;
 import java.io.IOException;
@@ -56,14 +54,11 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -84,9 +79,7 @@ public final class StoreServer implements AutoCloseable {
     private final RandomGenerator random = new SecureRandom();
     private final SimpleTokenProvider tokens;
     private final ApplyEventDispatcher events;
-
-    /// Set when the member has started.
-    private @Nullable ClientPort port;
+    private final MemberPorts ports;
 
     private StoreServer(StoreSettings settings) {
         this.settings = settings;
@@ -94,6 +87,7 @@ public final class StoreServer implements AutoCloseable {
                 new SimpleTokenProvider(
                         Ticker.SYSTEM, settings.member().authentication().tokenTtl());
         this.events = new ApplyEventDispatcher(tokens);
+        this.ports = new MemberPorts(settings, resources, threads, metrics, random);
     }
 
     /// Starts a member. Returns when its client port is open, which is before it has a leader.
@@ -132,12 +126,12 @@ public final class StoreServer implements AutoCloseable {
     /// @param commonName identifies these clients, as a certificate with this name does on the port
     /// @return the endpoint for the client library
     public String openInProcess(String commonName) {
-        return "in-process:" + Objects.requireNonNull(port).openInProcess(commonName);
+        return "in-process:" + ports.clientPort().openInProcess(commonName);
     }
 
     /// The port of the first client URL, which the system has chosen if that URL has port 0.
     public int clientPort() {
-        return Objects.requireNonNull(port).ports().getFirst();
+        return ports.firstClientPort();
     }
 
     /// Completes when this member was removed from its cluster and should stop.
@@ -156,6 +150,7 @@ public final class StoreServer implements AutoCloseable {
                 resources.add("data directory", MemberDirectory.claim(settings));
         Path root = directory.path();
         MemberDisks disks = MemberDisks.open(root, settings.member().walDirectory());
+        ports.forgetEarlierListeners();
         resources.add("threads", threads);
         StoreMetrics storeMetrics = new StoreMetrics(metrics);
         Applier state = resources.add("state", state(root.resolve("state"), storeMetrics.disk()));
@@ -200,9 +195,9 @@ public final class StoreServer implements AutoCloseable {
         new OperationMetrics(metrics).of(state, events.counts(), services);
         new PeerMetrics(metrics, node.leadership().self(), node.peerStats())
                 .register(services.members()::ids);
-        port = openPort(services, node.leadership(), state);
+        ports.open(services, node, state);
         resources.add("periodic tasks", tasks);
-        publish(proposals);
+        publish(proposals, node.peerStats());
     }
 
     private Applier state(Path directory, RocksLatencyMetrics times) {
@@ -263,7 +258,7 @@ public final class StoreServer implements AutoCloseable {
         var _ =
                 removal.completed()
                         .thenRun(() -> {
-                            LOG.info("this member was removed from the cluster");
+                            LOG.info("the member has been permanently removed from the cluster");
                             removed.complete(null);
                         });
         Runnable changed =
@@ -278,47 +273,19 @@ public final class StoreServer implements AutoCloseable {
         tasks.schedule(MEMBERSHIP_CHECK, removal::run);
     }
 
-    private ClientPort openPort(
-            ClientPort.Services services, Leadership leadership, Applier state) {
-        Optional<CallTracer> traces =
-                settings.member()
-                        .telemetry()
-                        .tracing()
-                        .map(tracing -> resources.add("traces", new OtlpCallTracer(tracing)));
-        ClientPort opened =
-                resources.add(
-                        "client port",
-                        ClientPort.open(
-                                settings,
-                                services,
-                                new PortEnvironment(
-                                        leadership,
-                                        state,
-                                        metrics,
-                                        threads.timers,
-                                        threads.answers,
-                                        new BoundedExecutor(threads.reads),
-                                        random,
-                                        traces)));
-        LOG.info(
-                "listening for clients on {}, for peers on {}",
-                clientUrls(settings.member().urls().listenClient(), opened),
-                settings.member().urls().listenPeer());
-        return opened;
-    }
-
-    private void publish(Proposer proposer) {
+    private void publish(Proposer proposer, PeerStats peers) {
         MemberSettings member = settings.member();
         PublishMember self =
                 new PublishMember(
                         member.id(),
                         member.name(),
                         texts(member.urls().peer()),
-                        clientUrls(member.urls().advertiseClient(), Objects.requireNonNull(port)));
+                        ports.advertisedClientUrls());
         var _ =
                 new MemberPublisher(proposer, threads.timers)
                         .publish(self)
                         .thenRun(() -> {
+                            MemberPorts.logConnections(peers);
                             LOG.info("ready to serve client requests");
                             ready.complete(null);
                         });
@@ -326,12 +293,6 @@ public final class StoreServer implements AutoCloseable {
 
     private static Map<Long, Long> ttls(Applier state) {
         return state.leases().stream().collect(Collectors.toMap(Lease::id, Lease::ttlSeconds));
-    }
-
-    /// Client URLs with the port that was opened in place of port 0.
-    private static List<String> clientUrls(List<URI> urls, ClientPort opened) {
-        String chosen = ":" + opened.ports().getFirst();
-        return texts(urls).stream().map(url -> url.replaceFirst(":0$", chosen)).toList();
     }
 
     private static List<String> texts(List<URI> urls) {

@@ -1,18 +1,19 @@
 package io.leme.store.rpc;
 
-import io.grpc.Server;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerServiceDefinition;
-import io.grpc.netty.NettyServerBuilder;
+import io.leme.store.base.BytePool;
 import io.leme.store.base.Ticker;
 import io.leme.store.config.InvalidSettingsException;
-import io.leme.store.config.MemberSettings.Connections;
+import io.leme.store.config.MemberSettings.Listeners;
 import io.leme.store.config.MemberSettings.Urls;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.rpc.call.CommonName;
+import io.leme.store.rpc.call.InboundMemory;
 import io.leme.store.rpc.call.LoopbackServer;
 import io.leme.store.rpc.call.MalformedRequests;
 import io.leme.store.rpc.call.OpenStreams;
+import io.leme.store.rpc.http.HttpAccessRules;
 import io.leme.store.rpc.http.HttpEndpoints;
 import io.leme.store.rpc.http.JsonGateway;
 import io.leme.store.rpc.http2.UnaryMethods;
@@ -29,47 +30,37 @@ import io.leme.store.service.maintenance.MemberHealth;
 import io.leme.store.service.maintenance.SnapshotArchives;
 import io.leme.store.service.maintenance.SpaceQuota;
 import io.leme.store.watch.WatchHub;
-import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.WriteBufferWaterMark;
-import io.netty.channel.group.ChannelGroup;
-import io.netty.channel.group.DefaultChannelGroup;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.util.concurrent.DefaultThreadFactory;
-import io.netty.util.concurrent.GlobalEventExecutor;
-import java.io.IOException;
-import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 
-/// The port for clients: gRPC and the other HTTP endpoints, on the same addresses.
+/// The port for clients: gRPC and the other HTTP endpoints, on all client and metrics URLs.
 ///
 /// Handlers run on the event loops themselves, without a hop to an executor; that is why none of
 /// them may block.
 public final class ClientPort implements AutoCloseable {
-    /// The number of bytes that a connection may buffer for its socket. With Netty's 64 KiB, a
-    /// large response would stop after every fourth frame until the kernel has taken them.
-    private static final WriteBufferWaterMark WRITE_BUFFER =
-            new WriteBufferWaterMark(256 * 1024, 512 * 1024);
-
     private static final Duration STREAM_CHECK_INTERVAL = Duration.ofMillis(250);
-    private static final Duration CLOSE_TIMEOUT = Duration.ofMillis(1500);
 
-    private final Server server;
-    private final EventLoopGroup accepting;
-    private final EventLoopGroup loops;
+    /// The memory for all requests to the metrics URLs, which need no bodies. It is apart from that
+    /// of clients, because these URLs often take everybody.
+    private static final int METRICS_REQUEST_BYTES = 1 << 20;
+
+    private final StoreSettings settings;
+    private final Services services;
+    private final PortEnvironment environment;
+    private final ListenerGroup listeners;
     private final OpenStreams streams;
-    private final List<LoopbackServer> loopbacks;
-    private final Function<String, LoopbackServer> inProcess;
-    private final ChannelGroup metricsPorts =
-            new DefaultChannelGroup("metrics", GlobalEventExecutor.INSTANCE);
+    private final GrpcServices grpc;
+    private final List<LoopbackServer> loopbacks = new CopyOnWriteArrayList<>();
+    private final List<ServerServiceDefinition> definitions;
+    private final CallTraffic traffic;
+    private final List<ServerInterceptor> commonInterceptors;
+    private BoundUrls urls = new BoundUrls(List.of(), List.of(), List.of());
 
     /// The services behind the port.
     public record Services(
@@ -89,95 +80,135 @@ public final class ClientPort implements AutoCloseable {
             SpaceQuota quota,
             SnapshotArchives backups) {}
 
-    private ClientPort(
-            Server server,
-            EventLoopGroup accepting,
-            EventLoopGroup loops,
-            OpenStreams streams,
-            List<LoopbackServer> loopbacks,
-            Function<String, LoopbackServer> inProcess) {
-        this.server = server;
-        this.accepting = accepting;
-        this.loops = loops;
-        this.streams = streams;
-        this.loopbacks = loopbacks;
-        this.inProcess = inProcess;
-    }
+    /// The URLs that are listened on, with the ports that were chosen for port 0.
+    public record BoundUrls(List<URI> client, List<URI> clientHttp, List<URI> metrics) {}
 
-    /// Listens on all client URLs.
-    ///
-    /// @throws ConfigException when it cannot listen on one of them
-    public static ClientPort open(
-            StoreSettings settings, Services services, PortEnvironment environment) {
-        OpenStreams streams =
+    private ClientPort(StoreSettings settings, Services services, PortEnvironment environment) {
+        this.settings = settings;
+        this.services = services;
+        this.environment = environment;
+        ResponseBufferAllocator buffers = ResponseBufferAllocator.sizedForMemory();
+        listeners = new ListenerGroup(settings.member(), buffers);
+        streams =
                 new OpenStreams(
                         environment.leadership(),
                         Ticker.SYSTEM,
                         settings.cluster().electionTimeout());
-        GrpcServices grpc = new GrpcServices(settings, services, environment, streams);
-        ResponseBufferAllocator buffers = ResponseBufferAllocator.sizedForMemory();
+        grpc = new GrpcServices(settings, services, environment, streams);
         List<ServerServiceDefinition> basic = grpc.basic(buffers::isFull);
-        List<LoopbackServer> loopbacks = new CopyOnWriteArrayList<>();
         loopbacks.add(grpc.recipeLoopback(basic));
-        List<ServerServiceDefinition> definitions =
-                GrpcServices.withRecipes(basic, loopbacks.getFirst());
-
-        NettyServerBuilder builder = builder(settings, buffers);
-        List<ServerServiceDefinition> guarded =
-                definitions.stream().map(MalformedRequests::guarded).toList();
-        guarded.forEach(builder::addService);
+        definitions = GrpcServices.withRecipes(basic, loopbacks.getFirst());
         CallMetrics metrics = grpc.metrics(definitions);
-        CallTraffic traffic = metrics.traffic(environment.metrics());
-        builder.addStreamTracerFactory(traffic);
-        List<ServerInterceptor> common = grpc.interceptors(definitions, metrics);
-        List<ServerInterceptor> interceptors = grpc.authorization(CommonName::of);
-        interceptors.addAll(common);
-        interceptors.forEach(builder::intercept);
+        traffic = metrics.traffic(environment.metrics());
+        commonInterceptors = grpc.interceptors(definitions, metrics);
+        grpc.register(listeners.loops());
+        environment.answers().addEventLoops(listeners.loops());
+    }
 
-        Optional<LoopbackServer> gateway =
-                settings.member().connections().jsonGateway()
-                        ? Optional.of(grpc.gatewayLoopback(definitions))
-                        : Optional.empty();
-        gateway.ifPresent(loopbacks::add);
-        HttpEndpoints endpoints =
-                endpoints(
-                        services,
-                        environment,
-                        gateway.map(loopback -> gateway(settings, services, loopback)));
-        EventLoopGroup accepting = group("client-accept", 1);
-        EventLoopGroup loops = group("client-loop", Runtime.getRuntime().availableProcessors());
-        grpc.register(loops);
-        environment.answers().addEventLoops(loops);
-        Server server =
-                builder.bossEventLoopGroup(accepting)
-                        .workerEventLoopGroup(loops)
-                        .protocolNegotiator(
-                                new PortNegotiator(
-                                        settings.member().security().client().map(ServerTls::of),
-                                        endpoints,
-                                        traffic,
-                                        new UnaryMethods(guarded, interceptors, traffic),
-                                        grpc.inboundLimits()))
-                        .build();
-        Function<String, LoopbackServer> inProcess =
-                commonName -> grpc.inProcess(definitions, common, commonName);
-        ClientPort port = new ClientPort(server, accepting, loops, streams, loopbacks, inProcess);
-        port.start(settings.member().urls(), endpoints(services, environment, Optional.empty()));
-        port.checkStreams(environment);
+    /// Listens on all client and metrics URLs.
+    ///
+    /// @throws InvalidSettingsException when it cannot listen on one of them
+    public static ClientPort open(
+            StoreSettings settings, Services services, PortEnvironment environment) {
+        ClientPort port = new ClientPort(settings, services, environment);
+        try {
+            port.listen();
+        } catch (InvalidSettingsException failure) {
+            port.close();
+            throw failure;
+        }
+        port.checkStreams();
         return port;
     }
 
-    private static HttpEndpoints endpoints(
-            Services services, PortEnvironment environment, Optional<JsonGateway> gateway) {
-        return new HttpEndpoints(
-                services.health(), environment.metrics()::scrape, environment.reads(), gateway);
+    private void listen() {
+        Urls wanted = settings.member().urls();
+        Listeners options = settings.member().listeners();
+        InboundMemory.Limits limits = grpc.inboundLimits();
+        HttpEndpoints all =
+                endpoints(
+                        gateway(),
+                        new HttpAccessRules(true, options.corsOrigins(), options.allowedHosts()));
+        HttpEndpoints besideGrpc =
+                wanted.listenClientHttp().isEmpty()
+                        ? all
+                        : endpoints(Optional.empty(), HttpAccessRules.GRPC_ONLY);
+        HttpEndpoints probes =
+                endpoints(
+                        Optional.empty(),
+                        new HttpAccessRules(true, options.corsOrigins(), Set.of()));
+        InboundMemory.Limits probeLimits =
+                new InboundMemory.Limits(
+                        new BytePool(METRICS_REQUEST_BYTES),
+                        METRICS_REQUEST_BYTES,
+                        limits.patience());
+        urls =
+                new BoundUrls(
+                        listenForGrpc(wanted.listenClient(), besideGrpc, limits),
+                        listenForHttp(
+                                "--listen-client-http-urls",
+                                wanted.listenClientHttp(),
+                                all,
+                                limits),
+                        listenForHttp(
+                                "--listen-metrics-urls",
+                                wanted.listenMetrics(),
+                                probes,
+                                probeLimits));
     }
 
-    private static JsonGateway gateway(
-            StoreSettings settings, Services services, LoopbackServer loopback) {
+    private List<URI> listenForGrpc(
+            List<URI> wanted, HttpEndpoints endpoints, InboundMemory.Limits limits) {
+        List<ServerServiceDefinition> guarded =
+                definitions.stream().map(MalformedRequests::guarded).toList();
+        List<ServerInterceptor> interceptors = grpc.authorization(CommonName::of);
+        interceptors.addAll(commonInterceptors);
+        UnaryMethods unary = new UnaryMethods(guarded, interceptors, traffic);
+        return listeners.listen(
+                "--listen-client-urls",
+                wanted,
+                (builder, schemes) -> {
+                    guarded.forEach(builder::addService);
+                    interceptors.forEach(builder::intercept);
+                    builder.addStreamTracerFactory(traffic)
+                            .maxInboundMessageSize(limits.maxMessageBytes())
+                            .protocolNegotiator(
+                                    new PortNegotiator(schemes, endpoints, traffic, unary, limits));
+                });
+    }
+
+    /// The server has no services, so gRPC calls get `Unimplemented`.
+    private List<URI> listenForHttp(
+            String flag, List<URI> wanted, HttpEndpoints endpoints, InboundMemory.Limits limits) {
+        UnaryMethods none = new UnaryMethods(List.of(), List.of(), traffic);
+        return listeners.listen(
+                flag,
+                wanted,
+                (builder, schemes) ->
+                        builder.protocolNegotiator(
+                                new PortNegotiator(schemes, endpoints, traffic, none, limits)));
+    }
+
+    private HttpEndpoints endpoints(Optional<JsonGateway> gateway, HttpAccessRules access) {
+        return new HttpEndpoints(
+                services.health(),
+                environment.metrics()::scrape,
+                environment.reads(),
+                gateway,
+                access);
+    }
+
+    private Optional<JsonGateway> gateway() {
+        if (!settings.member().connections().jsonGateway()) {
+            return Optional.empty();
+        }
+        LoopbackServer loopback = grpc.gatewayLoopback(definitions);
+        loopbacks.add(loopback);
         boolean certificatesNameUsers = settings.member().security().certificatesNameUsers();
-        return new JsonGateway(
-                loopback.channel(), () -> certificatesNameUsers && services.callers().isAuthOn());
+        return Optional.of(
+                new JsonGateway(
+                        loopback.channel(),
+                        () -> certificatesNameUsers && services.callers().isAuthOn()));
     }
 
     /// Serves clients in this JVM without a network. Their calls pass the same checks as those of
@@ -186,61 +217,23 @@ public final class ClientPort implements AutoCloseable {
     /// @param commonName identifies these clients, as a certificate with this name does on the port
     /// @return the name of the in-process server
     public String openInProcess(String commonName) {
-        LoopbackServer opened = inProcess.apply(commonName);
+        LoopbackServer opened = grpc.inProcess(definitions, commonInterceptors, commonName);
         loopbacks.add(opened);
         return opened.name();
     }
 
-    /// The ports that the server listens on, in the order of the URLs.
-    public List<Integer> ports() {
-        return server.getListenSockets().stream()
-                .map(address -> ((InetSocketAddress) address).getPort())
-                .toList();
+    public BoundUrls urls() {
+        return urls;
     }
 
     @Override
     public void close() {
         streams.endAll();
-        var _ = metricsPorts.close();
         loopbacks.forEach(LoopbackServer::close);
-        server.shutdown();
-        try {
-            if (!server.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-                server.shutdownNow();
-            }
-        } catch (InterruptedException interrupted) {
-            server.shutdownNow();
-            Thread.currentThread().interrupt();
-        }
-        var _ = loops.shutdownGracefully(0, 500, TimeUnit.MILLISECONDS);
-        var _ = accepting.shutdownGracefully(0, 500, TimeUnit.MILLISECONDS);
+        listeners.close();
     }
 
-    private void start(Urls urls, HttpEndpoints endpoints) {
-        boolean started = false;
-        try {
-            server.start();
-            MetricsPort.open(urls.listenMetrics(), endpoints, accepting, loops, metricsPorts);
-            started = true;
-        } catch (IOException failure) {
-            Throwable cause = Optional.ofNullable(failure.getCause()).orElse(failure);
-            throw new InvalidSettingsException(
-                    List.of(
-                            "--listen-client-urls: cannot listen on "
-                                    + urls.listenClient()
-                                    + ": "
-                                    + cause.getMessage()));
-        } finally {
-            if (!started) {
-                server.shutdownNow();
-                var _ = metricsPorts.close();
-                var _ = loops.shutdownGracefully(0, 0, TimeUnit.MILLISECONDS);
-                var _ = accepting.shutdownGracefully(0, 0, TimeUnit.MILLISECONDS);
-            }
-        }
-    }
-
-    private void checkStreams(PortEnvironment environment) {
+    private void checkStreams() {
         long millis = STREAM_CHECK_INTERVAL.toMillis();
         var _ =
                 environment
@@ -249,34 +242,7 @@ public final class ClientPort implements AutoCloseable {
                                 streams::check, millis, millis, TimeUnit.MILLISECONDS);
     }
 
-    private static NettyServerBuilder builder(
-            StoreSettings settings, ResponseBufferAllocator buffers) {
-        List<URI> urls = settings.member().urls().listenClient();
-        NettyServerBuilder builder = NettyServerBuilder.forAddress(address(urls.getFirst()));
-        urls.stream().skip(1).map(ClientPort::address).forEach(builder::addListenAddress);
-        Connections connections = settings.member().connections();
-        if (connections.pingAfter().isPositive() && connections.pingTimeout().isPositive()) {
-            builder.keepAliveTime(connections.pingAfter().toMillis(), TimeUnit.MILLISECONDS)
-                    .keepAliveTimeout(connections.pingTimeout().toMillis(), TimeUnit.MILLISECONDS);
-        }
-        return builder.channelType(NioServerSocketChannel.class)
-                .directExecutor()
-                .withChildOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WRITE_BUFFER)
-                .withChildOption(ChannelOption.ALLOCATOR, buffers)
-                .maxInboundMessageSize(GrpcServices.maxMessageBytes(settings))
-                .maxConcurrentCallsPerConnection(connections.maxStreams())
-                .permitKeepAliveTime(connections.shortestPing().toMillis(), TimeUnit.MILLISECONDS)
-                .permitKeepAliveWithoutCalls(true);
-    }
-
-    private static EventLoopGroup group(String name, int threads) {
-        return new MultiThreadIoEventLoopGroup(
-                threads, new DefaultThreadFactory(name, true), NioIoHandler.newFactory());
-    }
-
-    static InetSocketAddress address(URI url) {
-        String host = url.getHost();
-        String bare = host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
-        return new InetSocketAddress(bare, url.getPort());
+    static SocketAddress address(URI url) {
+        return ListenSocket.address(url);
     }
 }

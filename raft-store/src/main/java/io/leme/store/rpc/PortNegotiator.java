@@ -5,7 +5,6 @@ import io.grpc.Grpc;
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.InternalProtocolNegotiator;
 import io.leme.store.rpc.call.InboundMemory;
-import io.leme.store.rpc.http.BodyAdmission;
 import io.leme.store.rpc.http.Http1Handler;
 import io.leme.store.rpc.http.Http2RequestHandler;
 import io.leme.store.rpc.http.HttpEndpoints;
@@ -20,8 +19,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
-import io.netty.handler.codec.http.HttpObjectAggregator;
-import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.AsciiString;
 import io.netty.util.concurrent.GlobalEventExecutor;
@@ -29,12 +26,10 @@ import java.util.Optional;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/// Selects the protocol of each connection of the client port: HTTP/2, which gRPC uses, or
-/// HTTP/1.1, behind TLS if the port has certificates.
+/// Selects the protocol of each connection of a socket: HTTP/2, which gRPC uses, or HTTP/1.1,
+/// behind TLS if its URL has TLS.
 final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotiator {
-    private static final int MAX_HTTP_BODY_BYTES = 4 << 20;
-
-    private final Optional<SslContext> tls;
+    private final Schemes schemes;
     private final HttpEndpoints endpoints;
     private final CallTraffic traffic;
     private final UnaryMethods unary;
@@ -42,13 +37,18 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
     private final ChannelGroup httpConnections =
             new DefaultChannelGroup("http", GlobalEventExecutor.INSTANCE);
 
+    /// The connections that a socket takes: without TLS, with TLS, or both.
+    record Schemes(boolean plaintext, Optional<SslContext> tls) {
+        static final Schemes PLAINTEXT = new Schemes(true, Optional.empty());
+    }
+
     PortNegotiator(
-            Optional<SslContext> tls,
+            Schemes schemes,
             HttpEndpoints endpoints,
             CallTraffic traffic,
             UnaryMethods unary,
             InboundMemory.Limits limits) {
-        this.tls = tls;
+        this.schemes = schemes;
         this.endpoints = endpoints;
         this.traffic = traffic;
         this.unary = unary;
@@ -57,13 +57,14 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
 
     @Override
     public AsciiString scheme() {
-        return AsciiString.of(tls.isPresent() ? "https" : "http");
+        return AsciiString.of(schemes.plaintext() ? "http" : "https");
     }
 
     @Override
     public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
-        return tls.<ChannelHandler>map(context -> new TlsHandshakeHandler(this, context, grpc))
-                .orElseGet(() -> new HttpVersionDetector(this, grpc));
+        return schemes.plaintext()
+                ? new HttpVersionDetector(this, grpc, schemes.tls())
+                : new TlsHandshakeHandler(this, schemes.tls().orElseThrow(), grpc);
     }
 
     @Override
@@ -104,13 +105,11 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
     void startHttp(ChannelHandlerContext current, GrpcHttp2ConnectionHandler grpc) {
         ChannelPipeline pipeline = current.pipeline();
         httpConnections.add(current.channel());
-        pipeline.addAfter(current.name(), null, new Http1Handler(endpoints));
-        pipeline.addAfter(current.name(), null, new HttpObjectAggregator(MAX_HTTP_BODY_BYTES));
-        pipeline.addAfter(
-                current.name(),
-                null,
-                new BodyAdmission(new InboundMemory(limits), MAX_HTTP_BODY_BYTES));
-        pipeline.addAfter(current.name(), null, new HttpServerCodec());
+        // gRPC's last handler holds back all that is written to the channel until gRPC has started.
+        pipeline.removeLast();
+        Http1Handler.pipeline(endpoints, new InboundMemory(limits))
+                .reversed()
+                .forEach(handler -> pipeline.addAfter(current.name(), null, handler));
         grpc.notifyUnused();
     }
 }

@@ -2,8 +2,6 @@ package io.leme.store.rpc;
 
 import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.config.PortTlsSettings;
-import io.leme.store.tls.ReloadingKeyManager;
-import io.leme.store.tls.RestrictedTrustManager;
 import io.netty.handler.codec.http2.Http2SecurityUtil;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ApplicationProtocolConfig.Protocol;
@@ -23,13 +21,11 @@ import java.util.stream.Stream;
 final class ServerTls {
     private ServerTls() {}
 
-    /// @throws ConfigException when the files hold no usable certificate or key
+    /// @throws InvalidSettingsException when the files hold no usable certificate or key
     static SslContext of(PortTlsSettings settings) {
         try {
             SslContextBuilder builder =
-                    SslContextBuilder.forServer(
-                                    new ReloadingKeyManager(
-                                            settings.certificate(), settings.privateKey()))
+                    SslContextBuilder.forServer(settings.keyManager())
                             .sslProvider(SslProvider.JDK)
                             .protocols(settings.parameters().protocols())
                             .ciphers(ciphers(settings), SupportedCipherSuiteFilter.INSTANCE)
@@ -39,12 +35,9 @@ final class ServerTls {
                                             SelectorFailureBehavior.NO_ADVERTISE,
                                             SelectedListenerFailureBehavior.ACCEPT,
                                             ApplicationProtocolNames.HTTP_2,
-                                            ApplicationProtocolNames.HTTP_1_1))
-                            .clientAuth(clientAuth(settings));
-            if (settings.trustedAuthority().isPresent()) {
-                builder.trustManager(
-                        RestrictedTrustManager.of(
-                                settings.trustedAuthority().get(), settings.clientRules()));
+                                            ApplicationProtocolNames.HTTP_1_1));
+            if (settings.requiresClientCertificates()) {
+                builder.clientAuth(ClientAuth.REQUIRE).trustManager(settings.trustManager());
             }
             return builder.build();
         } catch (IOException | IllegalArgumentException unusable) {
@@ -65,9 +58,5 @@ final class ServerTls {
                         Http2SecurityUtil.CIPHERS.stream().filter(name -> !name.contains("_WITH_")),
                         configured.stream())
                 .toList();
-    }
-
-    private static ClientAuth clientAuth(PortTlsSettings settings) {
-        return settings.trustedAuthority().isPresent() ? ClientAuth.REQUIRE : ClientAuth.NONE;
     }
 }

@@ -8,6 +8,7 @@ import io.grpc.stub.StreamObserver;
 import io.leme.store.base.BytePool;
 import io.leme.store.rpc.call.InboundMemory;
 import io.leme.store.rpc.call.LoopbackServer;
+import io.leme.store.rpc.http.HttpAccessRules;
 import io.leme.store.rpc.http.HttpEndpoints;
 import io.leme.store.rpc.http.JsonGateway;
 import io.leme.store.rpc.http2.UnaryMethods;
@@ -47,7 +48,8 @@ class Http2FrameRouterTest {
                         new MemberHealth(null, null, null, null, null),
                         () -> "",
                         null,
-                        Optional.of(new JsonGateway(services.channel(), () -> false)));
+                        Optional.of(new JsonGateway(services.channel(), () -> false)),
+                        HttpAccessRules.OPEN);
         CallTraffic traffic = new CallTraffic(new Metrics(), Map.of());
         var limits =
                 new InboundMemory.Limits(new BytePool(64 << 20), LARGEST_BODY, Duration.ofHours(1));
@@ -56,7 +58,12 @@ class Http2FrameRouterTest {
                 NettyServerBuilder.forPort(0)
                         .directExecutor()
                         .protocolNegotiator(
-                                new PortNegotiator(Optional.empty(), face, traffic, none, limits))
+                                new PortNegotiator(
+                                        PortNegotiator.Schemes.PLAINTEXT,
+                                        face,
+                                        traffic,
+                                        none,
+                                        limits))
                         .build()
                         .start();
         client = HastyClient.connect(server.getPort());

@@ -7,12 +7,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
+import io.grpc.ServerCall;
+import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import io.leme.store.base.BytePool;
 import io.leme.store.rpc.call.InboundMemory;
+import io.leme.store.rpc.call.LoopbackServer;
+import io.leme.store.rpc.http.HttpAccessRules;
 import io.leme.store.rpc.http.HttpEndpoints;
+import io.leme.store.rpc.http.JsonGateway;
 import io.leme.store.rpc.http2.UnaryMethods;
 import io.leme.store.rpc.telemetry.CallTraffic;
 import io.leme.store.server.ResourceStack;
@@ -22,10 +27,12 @@ import io.leme.testing.Eventually;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.PutResponse;
+import io.leme.wire.rpc.WatchGrpc;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -34,8 +41,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /// Requests share 4 MiB. The service answers large puts when the test lets it.
+@Timeout(120)
 class RequestAdmissionTest {
     private static final int MEBIBYTE = 1 << 20;
     private static final Duration BOUND = Duration.ofMinutes(1);
@@ -46,12 +55,15 @@ class RequestAdmissionTest {
     private int port;
 
     private void open(Duration patience) throws IOException {
+        var services = LoopbackServer.open(List.of(deafWatch()), List.of(), 1000);
+        resources.add("services", services);
         var endpoints =
                 new HttpEndpoints(
                         new MemberHealth(null, null, null, null, null),
                         () -> "",
                         null,
-                        Optional.empty());
+                        Optional.of(new JsonGateway(services.channel(), () -> false)),
+                        HttpAccessRules.OPEN);
         var traffic = new CallTraffic(new Metrics(), Map.of());
         var limits = new InboundMemory.Limits(pool, 4 * MEBIBYTE, patience);
         var none = new UnaryMethods(List.of(), List.of(), traffic);
@@ -62,7 +74,11 @@ class RequestAdmissionTest {
                         .addService(new SlowPuts())
                         .protocolNegotiator(
                                 new PortNegotiator(
-                                        Optional.empty(), endpoints, traffic, none, limits))
+                                        PortNegotiator.Schemes.PLAINTEXT,
+                                        endpoints,
+                                        traffic,
+                                        none,
+                                        limits))
                         .build()
                         .start();
         resources.<AutoCloseable>add("server", server::shutdownNow);
@@ -134,6 +150,41 @@ class RequestAdmissionTest {
         awaitMebibytes(0);
     }
 
+    @Test
+    void requestsOfAWebSocketWaitInReservedMemory() throws Exception {
+        open(BOUND);
+        RawConnection waiting = webSocket();
+        waiting.send(RawConnection.largeFrameHead(3 * MEBIBYTE) + "{}".repeat(3 * MEBIBYTE / 2));
+        awaitMebibytes(3);
+
+        RawConnection refused = webSocket();
+        refused.send(RawConnection.largeFrameHead(4 * MEBIBYTE) + " ".repeat(2 * MEBIBYTE));
+
+        assertThat(refused.readThrough("}}")).contains("etcdserver: too many requests");
+        awaitMebibytes(3);
+    }
+
+    @Test
+    void aStalledFrameGivesWayToOthers() throws Exception {
+        open(Duration.ofMillis(20));
+        RawConnection stalled = webSocket();
+        stalled.send(RawConnection.largeFrameHead(4 * MEBIBYTE) + " ".repeat(3 * MEBIBYTE));
+        awaitMebibytes(4);
+
+        assertThatThrownBy(put(connect(), MEBIBYTE)::get).hasMessageEndingWith("too many requests");
+
+        assertThat(stalled.readRest()).contains("etcdserver: too many requests");
+        awaitMebibytes(0);
+    }
+
+    private RawConnection webSocket() throws IOException {
+        URI url = URI.create("http://127.0.0.1:" + port);
+        RawConnection connection = resources.add("socket", new RawConnection(url));
+        assertThat(connection.send(RawConnection.upgrade("/v3/watch", "")).readHead())
+                .startsWith("HTTP/1.1 101");
+        return connection;
+    }
+
     private void awaitMebibytes(int count) {
         Eventually.eventually(
                 BOUND, count + " MiB are reserved", () -> pool.reservedBytes() / MEBIBYTE == count);
@@ -165,6 +216,13 @@ class RequestAdmissionTest {
 
     private static String status(Socket socket) throws IOException {
         return new String(socket.getInputStream().readNBytes(12), UTF_8).split(" ")[1];
+    }
+
+    /// A service that asks for no request.
+    private static ServerServiceDefinition deafWatch() {
+        return ServerServiceDefinition.builder(WatchGrpc.SERVICE_NAME)
+                .addMethod(WatchGrpc.getWatchMethod(), (_, _) -> new ServerCall.Listener<>() {})
+                .build();
     }
 
     private final class SlowPuts extends KVGrpc.KVImplBase {

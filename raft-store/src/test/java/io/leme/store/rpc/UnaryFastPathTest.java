@@ -22,6 +22,7 @@ import io.grpc.stub.StreamObserver;
 import io.leme.store.rpc.call.DelayedListener;
 import io.leme.store.rpc.call.InboundMemory;
 import io.leme.store.rpc.call.ServiceDefinitions;
+import io.leme.store.rpc.http.HttpAccessRules;
 import io.leme.store.rpc.http.HttpEndpoints;
 import io.leme.store.rpc.http2.UnaryMethods;
 import io.leme.store.rpc.telemetry.CallTraffic;
@@ -69,14 +70,15 @@ class UnaryFastPathTest {
                         List.of(service.bindService().getMethod(PUT)));
         UnaryMethods methods = new UnaryMethods(List.of(puts), List.of(lateStart), traffic);
         MemberHealth health = new MemberHealth(null, null, null, null, null);
-        HttpEndpoints face = new HttpEndpoints(health, () -> "", null, Optional.empty());
+        HttpEndpoints face =
+                new HttpEndpoints(health, () -> "", null, Optional.empty(), HttpAccessRules.OPEN);
         server =
                 NettyServerBuilder.forPort(0)
                         .directExecutor()
                         .addService(puts)
                         .protocolNegotiator(
                                 new PortNegotiator(
-                                        Optional.empty(),
+                                        PortNegotiator.Schemes.PLAINTEXT,
                                         face,
                                         traffic,
                                         methods,

@@ -80,6 +80,11 @@ final class GatewayPaths {
         return path.startsWith(PREFIX) || path.startsWith(BETA);
     }
 
+    /// Whether the responses go on after the last request, until the client leaves.
+    static boolean isEndless(MethodDescriptor<?, ?> method) {
+        return method == WatchGrpc.getWatchMethod() || method == ElectionGrpc.getObserveMethod();
+    }
+
     static Optional<MethodDescriptor<?, ?>> method(String path) {
         String name = path.substring(path.startsWith(BETA) ? BETA.length() : PREFIX.length());
         return Optional.ofNullable(METHODS.get(name));

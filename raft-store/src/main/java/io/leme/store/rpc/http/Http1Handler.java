@@ -1,40 +1,43 @@
 package io.leme.store.rpc.http;
 
-import com.google.protobuf.ByteString;
-import io.leme.store.rpc.call.CommonName;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelFutureListener;
+import io.leme.store.rpc.call.InboundMemory;
+import io.leme.store.rpc.http.Http1Input.ContinueExpected;
+import io.leme.store.rpc.http.Http1Input.Request;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
-import io.netty.handler.codec.http.DefaultHttpContent;
-import io.netty.handler.codec.http.DefaultHttpResponse;
-import io.netty.handler.codec.http.FullHttpRequest;
-import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http.HttpHeaderValues;
-import io.netty.handler.codec.http.HttpMethod;
-import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpRequestDecoder;
+import io.netty.handler.codec.http.HttpResponseEncoder;
 import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
-import io.netty.handler.codec.http.LastHttpContent;
-import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.Optional;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Handles the HTTP/1.1 requests of a connection, one after the other. A client may send the next
-/// ones before it has its response; while one is waiting, nothing more is read. Belongs to the
-/// connection's event loop.
-public final class Http1Handler extends SimpleChannelInboundHandler<FullHttpRequest> {
+/// Handles the HTTP/1.1 requests of a connection, one after the other. After a response the
+/// connection takes the next request, unless the response has said `Connection: close`.
+///
+/// A client may send the next requests before it has its response; while one is waiting, nothing
+/// more is read. Belongs to the connection's event loop.
+public final class Http1Handler extends SimpleChannelInboundHandler<Http1Input> {
+    /// The time between a refusal and the end of its connection. Closing a socket with unread input
+    /// resets the connection, and the client may then lose the refusal.
+    private static final Duration LINGER = Duration.ofMillis(500);
+
+    /// A connection is closed when more requests wait for a stream that has no end.
+    private static final int MAX_WAITING_FOR_ENDLESS = 16;
+
     private final HttpEndpoints endpoints;
-    private final Queue<Request> waiting = new ArrayDeque<>();
+    private final InboundMemory memory;
+    private final Queue<Http1Input> waiting = new ArrayDeque<>();
 
     /// Cancels the work for the current request; null if there is none.
     private @Nullable Runnable cancel;
@@ -42,151 +45,154 @@ public final class Http1Handler extends SimpleChannelInboundHandler<FullHttpRequ
     /// Whether the connection closes after the current response. Later requests are then ignored.
     private boolean closing;
 
-    private record Request(
-            ReceivedRequest call, boolean keepAlive, boolean withBody, boolean refused) {}
+    /// Whether the current response has no end. Reading goes on, to notice when the client leaves.
+    private boolean endless;
 
-    public Http1Handler(HttpEndpoints endpoints) {
+    private Http1Handler(HttpEndpoints endpoints, InboundMemory memory) {
         this.endpoints = endpoints;
+        this.memory = memory;
+    }
+
+    /// The handlers of a connection, beginning with the one next to the socket.
+    public static List<ChannelHandler> pipeline(HttpEndpoints endpoints, InboundMemory memory) {
+        return List.of(
+                new HttpRequestDecoder(),
+                new HttpResponseEncoder(),
+                new Http1RequestReader(memory),
+                new Http1Handler(endpoints, memory));
     }
 
     @Override
-    protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
+    protected void channelRead0(ChannelHandlerContext context, Http1Input input) {
         if (closing) {
-            return;
-        }
-        ReceivedRequest call =
-                new ReceivedRequest(
-                        request.method().name(),
-                        request.uri(),
-                        Optional.ofNullable(request.headers().get(HttpHeaderNames.AUTHORIZATION)),
-                        CommonName.of(context.pipeline()),
-                        ByteString.copyFrom(ByteBufUtil.getBytes(request.content())));
-        Request next =
-                new Request(
-                        call,
-                        HttpUtil.isKeepAlive(request),
-                        !request.method().equals(HttpMethod.HEAD),
-                        request.decoderResult().equals(BodyAdmission.REFUSED));
-        if (cancel == null) {
-            handle(context, next);
+            discard(input);
         } else {
-            waiting.add(next);
-            context.channel().config().setAutoRead(false);
+            waiting.add(input);
+            proceed(context);
         }
     }
 
+    /// Starts what is next in turn, and decides whether to read on.
+    private void proceed(ChannelHandlerContext context) {
+        while (cancel == null && !waiting.isEmpty()) {
+            switch (waiting.remove()) {
+                case ContinueExpected _ -> sendContinue(context);
+                case Request request -> handle(context, request);
+            }
+        }
+        if (closing) {
+            discardWaiting();
+        }
+        if (endless && waiting.size() > MAX_WAITING_FOR_ENDLESS) {
+            var _ = context.close();
+        }
+        context.channel().config().setAutoRead(endless || waiting.isEmpty());
+    }
+
+    private static void sendContinue(ChannelHandlerContext context) {
+        var _ =
+                context.writeAndFlush(
+                        new DefaultFullHttpResponse(
+                                HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
+    }
+
     private void handle(ChannelHandlerContext context, Request request) {
-        closing = !request.keepAlive;
-        var pending =
-                request.refused
-                        ? CompletableFuture.<HttpReply>completedFuture(
-                                JsonResponses.tooManyRequests())
-                        : endpoints.handle(request.call);
+        closing = !request.keepAlive();
+        CompletableFuture<HttpReply> pending =
+                request.refusal()
+                        .map(CompletableFuture::<HttpReply>completedFuture)
+                        .orElseGet(() -> endpoints.handle(received(context, request)));
         cancel = () -> pending.cancel(true);
         var _ =
-                pending.exceptionally(failure ->
-                                TextReply.text(
-                                        HttpResponseStatus.INTERNAL_SERVER_ERROR, failure + "\n"))
+                pending.exceptionally(HttpEndpoints::internalError)
                         .thenAccept(reply ->
                                 context.executor().execute(() -> respond(context, request, reply)));
     }
 
+    private static ReceivedRequest received(ChannelHandlerContext context, Request request) {
+        HttpRequest head = request.head();
+        return ReceivedRequest.of(
+                context.pipeline(),
+                head.method().name(),
+                head.uri(),
+                head.headers(),
+                request.body());
+    }
+
     private void respond(ChannelHandlerContext context, Request request, HttpReply reply) {
+        request.memory().close();
         if (!context.channel().isActive()) {
             return;
         }
         switch (reply) {
-            case TextReply text -> {
-                var _ =
-                        write(context, text, request)
-                                .addListener(written -> {
-                                    if (closing || !written.isSuccess()) {
-                                        var _ = context.close();
-                                    } else {
-                                        handleNext(context);
-                                    }
-                                });
+            case TextReply text -> response(context, request).send(text);
+            case HttpReply.Stream stream -> {
+                closing = closing || !Http1Response.hasChunks(request.head());
+                endless = stream.isEndless();
+                cancel = stream.start(response(context, request));
+                proceed(context);
             }
-            case HttpReply.Stream stream -> startStream(context, stream);
+            case WebSocketUpgrade upgrade -> {
+                context.pipeline().remove(Http1RequestReader.class);
+                context.pipeline().remove(this);
+                upgrade.start(context.channel(), request.head(), memory);
+            }
         }
     }
 
-    private void handleNext(ChannelHandlerContext context) {
-        cancel = null;
-        Request next = waiting.poll();
-        if (next != null) {
-            handle(context, next);
-        }
-        if (waiting.isEmpty()) {
-            context.channel().config().setAutoRead(true);
+    private Http1Response response(ChannelHandlerContext context, Request request) {
+        HttpRequest head = request.head();
+        boolean refused = request.refusal().isPresent();
+        return new Http1Response(
+                context,
+                head,
+                endpoints.corsHeaders(head.headers().get(HttpHeaderNames.ORIGIN)),
+                !closing,
+                written -> finished(context, written.isSuccess(), refused));
+    }
+
+    private void finished(ChannelHandlerContext context, boolean written, boolean refused) {
+        if (written && !closing) {
+            cancel = null;
+            endless = false;
+            proceed(context);
+        } else if (written && refused) {
+            closeAfterLinger(context.channel());
+        } else {
+            var _ = context.close();
         }
     }
 
+    static void closeAfterLinger(Channel connection) {
+        Runnable close =
+                () -> {
+                    var _ = connection.close();
+                };
+        var _ = connection.eventLoop().schedule(close, LINGER.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private void discardWaiting() {
+        waiting.forEach(Http1Handler::discard);
+        waiting.clear();
+    }
+
+    private static void discard(Http1Input input) {
+        if (input instanceof Request request) {
+            request.memory().close();
+        }
+    }
+
+    /// Also called when the connection has closed.
     @Override
-    public void channelInactive(ChannelHandlerContext context) {
-        Runnable current = cancel;
-        if (current != null) {
-            current.run();
+    public void handlerRemoved(ChannelHandlerContext context) {
+        discardWaiting();
+        if (cancel != null) {
+            cancel.run();
         }
-        context.fireChannelInactive();
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         var _ = context.close();
-    }
-
-    private static ChannelFuture write(
-            ChannelHandlerContext context, TextReply reply, Request request) {
-        byte[] body = reply.body().getBytes(StandardCharsets.UTF_8);
-        ByteBuf content = request.withBody ? Unpooled.wrappedBuffer(body) : Unpooled.EMPTY_BUFFER;
-        FullHttpResponse response =
-                new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, reply.status(), content);
-        response.headers()
-                .set(HttpHeaderNames.CONTENT_TYPE, reply.contentType())
-                .set(HttpHeaderNames.CONTENT_LENGTH, body.length)
-                .set("X-Content-Type-Options", "nosniff");
-        CorsHeaders.HEADERS.forEach(response.headers()::set);
-        if (reply.status().equals(HttpResponseStatus.METHOD_NOT_ALLOWED)) {
-            response.headers().set(HttpHeaderNames.ALLOW, "GET");
-        }
-        HttpUtil.setKeepAlive(response, request.keepAlive);
-        return context.writeAndFlush(response);
-    }
-
-    /// Starts a response in pieces. Continues to read, only to notice when the client disconnects.
-    private void startStream(ChannelHandlerContext context, HttpReply.Stream stream) {
-        closing = true;
-        waiting.clear();
-        context.channel().config().setAutoRead(true);
-        HttpResponse head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
-        head.headers()
-                .set(HttpHeaderNames.CONTENT_TYPE, HttpHeaderValues.APPLICATION_JSON)
-                .set(HttpHeaderNames.TRANSFER_ENCODING, HttpHeaderValues.CHUNKED);
-        CorsHeaders.HEADERS.forEach(head.headers()::set);
-        var _ = context.writeAndFlush(head);
-        cancel = stream.start(new ChunkedBody(context));
-    }
-
-    /// A body in chunked encoding.
-    private record ChunkedBody(ChannelHandlerContext context) implements HttpReply.Sink {
-        @Override
-        public void write(String piece, Runnable written) {
-            var bytes = Unpooled.copiedBuffer(piece, StandardCharsets.UTF_8);
-            var _ =
-                    context.writeAndFlush(new DefaultHttpContent(bytes))
-                            .addListener(done -> {
-                                if (done.isSuccess()) {
-                                    written.run();
-                                }
-                            });
-        }
-
-        @Override
-        public void end() {
-            var _ =
-                    context.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT)
-                            .addListener(ChannelFutureListener.CLOSE);
-        }
     }
 }

@@ -1,13 +1,15 @@
 package io.leme.store.rpc.http;
 
 import com.google.protobuf.ByteString;
-import io.leme.store.rpc.call.CommonName;
 import io.leme.store.rpc.call.InboundMemory;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPipeline;
+import io.netty.handler.codec.http.DefaultHttpHeadersFactory;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
@@ -18,13 +20,10 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 
 /// Handles the requests of an HTTP/2 connection that are not gRPC. Belongs to the connection's
 /// event loop.
 public final class Http2RequestHandler {
-    private static final int MAX_BODY_BYTES = 4 << 20;
-
     private final Http2ConnectionHandler handler;
     private final HttpEndpoints endpoints;
     private final InboundMemory memory;
@@ -58,11 +57,8 @@ public final class Http2RequestHandler {
             return false;
         }
         int bytes = data.readableBytes();
-        if (pending.body.size() + bytes > MAX_BODY_BYTES) {
-            refuse(
-                    context,
-                    stream,
-                    TextReply.text(HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE, "too large\n"));
+        if (pending.body.size() + bytes > HttpEndpoints.MAX_BODY_BYTES) {
+            refuse(context, stream, HttpEndpoints.TOO_LARGE);
         } else if (!pending.upload.tryGrow(bytes)) {
             refuse(context, stream, JsonResponses.tooManyRequests());
         } else {
@@ -87,14 +83,16 @@ public final class Http2RequestHandler {
     }
 
     private void handle(ChannelHandlerContext context, int stream, Pending pending) {
-        ReceivedRequest request = pending.toRequest(CommonName.of(context.pipeline()));
+        ReceivedRequest request = pending.toRequest(context.pipeline());
         pending.upload.complete();
         pending.body = ByteString.EMPTY;
         var result = endpoints.handle(request);
         pending.cancel = () -> result.cancel(true);
         var _ =
-                result.thenAccept(reply ->
-                        context.executor().execute(() -> respond(context, stream, pending, reply)));
+                result.exceptionally(HttpEndpoints::internalError)
+                        .thenAccept(reply ->
+                                context.executor()
+                                        .execute(() -> respond(context, stream, pending, reply)));
     }
 
     private void respond(
@@ -107,29 +105,23 @@ public final class Http2RequestHandler {
         switch (reply) {
             case TextReply text -> {
                 pendingRequests.remove(stream);
-                var _ = write(context, stream, text, pending.wantsBody());
+                var _ = write(context, stream, pending, text);
             }
-            case HttpReply.Stream pieces -> {
-                Http2Headers headers =
-                        new DefaultHttp2Headers()
-                                .status(HttpResponseStatus.OK.codeAsText())
-                                .set(HttpHeaderNames.CONTENT_TYPE, "application/json");
-                CorsHeaders.HEADERS.forEach(headers::set);
-                var _ =
-                        handler.encoder()
-                                .writeHeaders(
-                                        context, stream, headers, 0, false, context.newPromise());
-                handler.flush(context);
-                pending.cancel = pieces.start(new DataFrames(context, stream));
-            }
+            case HttpReply.Stream lines ->
+                    pending.cancel = lines.start(new DataFrames(context, stream, pending));
+            case WebSocketUpgrade _ ->
+                    throw new IllegalStateException("HTTP/2 has no Upgrade header");
         }
     }
 
     /// Responds to a request that is still being received. The reset tells the client not to send
     /// the rest.
     private void refuse(ChannelHandlerContext context, int stream, TextReply reply) {
-        var _ = cancel(stream);
-        var _ = write(context, stream, reply, true).addListener(written -> reset(context, stream));
+        Pending pending = pendingRequests.get(stream);
+        if (pending != null) {
+            var _ = cancel(stream);
+            var _ = write(context, stream, pending, reply).addListener(_ -> reset(context, stream));
+        }
     }
 
     private void reset(ChannelHandlerContext context, int stream) {
@@ -144,17 +136,15 @@ public final class Http2RequestHandler {
     }
 
     private ChannelFuture write(
-            ChannelHandlerContext context, int stream, TextReply reply, boolean withBody) {
+            ChannelHandlerContext context, int stream, Pending pending, TextReply reply) {
         if (handler.connection().stream(stream) == null) {
             return context.newFailedFuture(new ClosedChannelException());
         }
         byte[] body = reply.body().getBytes(StandardCharsets.UTF_8);
+        boolean withBody = pending.wantsBody();
         Http2Headers headers =
-                new DefaultHttp2Headers()
-                        .status(reply.status().codeAsText())
-                        .set(HttpHeaderNames.CONTENT_TYPE, reply.contentType())
+                head(pending, reply.status(), reply.contentType())
                         .setInt(HttpHeaderNames.CONTENT_LENGTH, body.length);
-        CorsHeaders.HEADERS.forEach(headers::set);
         ChannelFuture written =
                 handler.encoder()
                         .writeHeaders(context, stream, headers, 0, !withBody, context.newPromise());
@@ -174,6 +164,15 @@ public final class Http2RequestHandler {
         return written;
     }
 
+    private Http2Headers head(Pending request, HttpResponseStatus status, String contentType) {
+        Http2Headers headers =
+                new DefaultHttp2Headers()
+                        .status(status.codeAsText())
+                        .set(HttpHeaderNames.CONTENT_TYPE, contentType);
+        endpoints.corsHeaders(request.headers.get(HttpHeaderNames.ORIGIN)).forEach(headers::set);
+        return headers;
+    }
+
     /// A request that is being received, and then its response that is being sent.
     private static final class Pending {
         private final Http2Headers headers;
@@ -190,14 +189,17 @@ public final class Http2RequestHandler {
             return !HttpMethod.HEAD.asciiName().contentEquals(headers.method());
         }
 
-        ReceivedRequest toRequest(Optional<String> commonName) {
-            return new ReceivedRequest(
-                    text(headers.method()),
-                    text(headers.path()),
-                    Optional.ofNullable(headers.get(HttpHeaderNames.AUTHORIZATION))
-                            .map(CharSequence::toString),
-                    commonName,
-                    body);
+        /// With the headers that the endpoints read.
+        ReceivedRequest toRequest(ChannelPipeline connection) {
+            HttpHeaders selected =
+                    DefaultHttpHeadersFactory.headersFactory().withValidation(false).newHeaders();
+            if (headers.authority() != null) {
+                selected.set(HttpHeaderNames.HOST, headers.authority());
+            }
+            selected.set(
+                    HttpHeaderNames.AUTHORIZATION, headers.getAll(HttpHeaderNames.AUTHORIZATION));
+            return ReceivedRequest.of(
+                    connection, text(headers.method()), text(headers.path()), selected, body);
         }
 
         private static String text(CharSequence value) {
@@ -209,14 +211,32 @@ public final class Http2RequestHandler {
     private final class DataFrames implements HttpReply.Sink {
         private final ChannelHandlerContext context;
         private final int stream;
+        private final Pending request;
 
-        DataFrames(ChannelHandlerContext context, int stream) {
+        DataFrames(ChannelHandlerContext context, int stream, Pending request) {
+            this.request = request;
             this.context = context;
             this.stream = stream;
         }
 
         @Override
-        public void write(String piece, Runnable written) {
+        public void begin(HttpResponseStatus status) {
+            context.executor().execute(() -> writeHead(status));
+        }
+
+        private void writeHead(HttpResponseStatus status) {
+            if (handler.connection().stream(stream) != null) {
+                Http2Headers headers = head(request, status, "application/json");
+                var _ =
+                        handler.encoder()
+                                .writeHeaders(
+                                        context, stream, headers, 0, false, context.newPromise());
+            }
+        }
+
+        @Override
+        public void write(String line, Runnable written) {
+            String piece = line + "\n";
             context.executor()
                     .execute(() ->
                             writeFrame(piece, false)

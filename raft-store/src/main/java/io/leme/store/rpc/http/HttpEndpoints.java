@@ -1,9 +1,11 @@
 package io.leme.store.rpc.http;
 
 import static io.netty.handler.codec.http.HttpResponseStatus.BAD_REQUEST;
+import static io.netty.handler.codec.http.HttpResponseStatus.INTERNAL_SERVER_ERROR;
 import static io.netty.handler.codec.http.HttpResponseStatus.METHOD_NOT_ALLOWED;
 import static io.netty.handler.codec.http.HttpResponseStatus.NOT_FOUND;
 import static io.netty.handler.codec.http.HttpResponseStatus.OK;
+import static io.netty.handler.codec.http.HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE;
 import static io.netty.handler.codec.http.HttpResponseStatus.SERVICE_UNAVAILABLE;
 
 import io.leme.store.config.Release;
@@ -20,14 +22,19 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// The HTTP endpoints of the client port that are not gRPC: health, version and metrics for GET,
 /// and the JSON gateway, if it is enabled.
 public final class HttpEndpoints {
+    static final int MAX_BODY_BYTES = 4 << 20;
+    static final TextReply TOO_LARGE = TextReply.text(REQUEST_ENTITY_TOO_LARGE, "too large\n");
+
     private final MemberHealth health;
     private final Supplier<String> metrics;
     private final BoundedExecutor reads;
     private final Optional<JsonGateway> gateway;
+    private final HttpAccessRules access;
     private final Map<String, Supplier<CompletableFuture<Optional<String>>>> livenessChecks =
             new LinkedHashMap<>();
     private final Map<String, Supplier<CompletableFuture<Optional<String>>>> readinessChecks =
@@ -38,7 +45,9 @@ public final class HttpEndpoints {
             MemberHealth health,
             Supplier<String> metrics,
             BoundedExecutor reads,
-            Optional<JsonGateway> gateway) {
+            Optional<JsonGateway> gateway,
+            HttpAccessRules access) {
+        this.access = access;
         this.gateway = gateway;
         this.health = health;
         this.metrics = metrics;
@@ -51,11 +60,30 @@ public final class HttpEndpoints {
     }
 
     /// Cancelling the future also cancels a call of the gateway that waits for others.
+    // An exception must become a response, or the client would wait for ever.
+    @SuppressWarnings("IllegalCatch")
     CompletableFuture<HttpReply> handle(ReceivedRequest request) {
+        try {
+            return access.refusal(request)
+                    .map(CompletableFuture::<HttpReply>completedFuture)
+                    .orElseGet(() -> route(request));
+        } catch (RuntimeException failure) {
+            return CompletableFuture.failedFuture(failure);
+        }
+    }
+
+    Map<String, String> corsHeaders(@Nullable CharSequence origin) {
+        return access.corsHeaders(origin);
+    }
+
+    static HttpReply internalError(Throwable failure) {
+        return TextReply.text(INTERNAL_SERVER_ERROR, failure + "\n");
+    }
+
+    private CompletableFuture<HttpReply> route(ReceivedRequest request) {
         QueryStringDecoder query = new QueryStringDecoder(request.uri());
         if (!isValid(query)) {
-            return CompletableFuture.completedFuture(
-                    TextReply.text(BAD_REQUEST, "400 Bad Request\n"));
+            return CompletableFuture.completedFuture(TextReply.of(BAD_REQUEST));
         }
         if (request.method().equals("OPTIONS")) {
             return CompletableFuture.completedFuture(TextReply.text(OK, ""));

@@ -44,8 +44,10 @@ final class JsonResponses {
         return error(Statuses.of(StoreError.TOO_MANY_REQUESTS));
     }
 
+    /// `code` is the field of 3.6, `grpc_code` and those of HTTP are those of older releases.
     static String streamError(Status status) {
         ObjectNode error = JsonNodeFactory.instance.objectNode();
+        error.put("code", status.getCode().value());
         error.put("grpc_code", status.getCode().value());
         error.put("http_code", httpStatus(status).code());
         error.put("message", message(status));
@@ -58,7 +60,7 @@ final class JsonResponses {
         return description == null ? status.getCode().toString() : description;
     }
 
-    private static HttpResponseStatus httpStatus(Status status) {
+    static HttpResponseStatus httpStatus(Status status) {
         return switch (status.getCode()) {
             case OK -> HttpResponseStatus.OK;
             case CANCELLED -> CLIENT_CLOSED_REQUEST;

@@ -8,6 +8,11 @@ record TextReply(HttpResponseStatus status, String contentType, String body) imp
         return new TextReply(status, "text/plain; charset=utf-8", body);
     }
 
+    /// With the status as its text.
+    static TextReply of(HttpResponseStatus status) {
+        return text(status, status + "\n");
+    }
+
     static TextReply json(HttpResponseStatus status, String body) {
         return new TextReply(status, "application/json", body);
     }

@@ -3,52 +3,76 @@ package io.leme.store.rpc.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.store.base.BytePool;
+import io.leme.store.rpc.call.InboundMemory;
 import io.leme.store.service.BoundedExecutor;
 import io.leme.store.service.maintenance.MemberHealth;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.netty.handler.codec.http.DefaultFullHttpRequest;
-import io.netty.handler.codec.http.FullHttpRequest;
-import io.netty.handler.codec.http.FullHttpResponse;
-import io.netty.handler.codec.http.HttpMethod;
-import io.netty.handler.codec.http.HttpUtil;
-import io.netty.handler.codec.http.HttpVersion;
+import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/// A client that does not wait for its answers. Metrics come when the test lets them.
+/// The bytes of one connection. Metrics come when the test lets them.
 class Http1HandlerTest {
+    private static final String VERSION = "GET /version HTTP/1.1\r\n\r\n";
+    private static final String METRICS = "GET /metrics HTTP/1.1\r\n\r\n";
+    private static final String POST = "POST /version HTTP/1.1\r\n";
+    private static final int TOO_MANY_BYTES = HttpEndpoints.MAX_BODY_BYTES + 1;
+    private static final Pattern STATUS = Pattern.compile("HTTP/1\\.[01] (\\d{3})");
+
     private final Queue<Runnable> reads = new ArrayDeque<>();
+    private final BytePool pool = new BytePool(8 << 20);
     private final EmbeddedChannel connection =
             new EmbeddedChannel(
-                    new Http1Handler(
-                            new HttpEndpoints(
-                                    new MemberHealth(null, null, null, null, null),
-                                    () -> "metrics " + reads.size(),
-                                    new BoundedExecutor(reads::add),
-                                    Optional.empty())));
+                    Http1Handler.pipeline(
+                                    new HttpEndpoints(
+                                            new MemberHealth(null, null, null, null, null),
+                                            () -> "metrics " + reads.size(),
+                                            new BoundedExecutor(reads::add),
+                                            Optional.empty(),
+                                            HttpAccessRules.OPEN),
+                                    new InboundMemory(
+                                            new InboundMemory.Limits(
+                                                    pool, 1 << 20, Duration.ofHours(1))))
+                            .toArray(ChannelHandler[]::new));
+
+    @AfterEach
+    void memoryReturns() {
+        connection.finishAndReleaseAll();
+        reads.forEach(Runnable::run);
+        connection.runPendingTasks();
+        assertThat(pool.reservedBytes()).isZero();
+    }
 
     @Test
     void answersComeInTheOrderOfTheirRequests() {
-        connection.writeInbound(get("/metrics"), get("/version"), get("/metrics"));
+        assertThat(send(METRICS + VERSION + METRICS)).isEmpty();
         assertThat(reads).as("one after the other").hasSize(1);
-        assertThat(answer()).isNull();
         assertThat(connection.config().isAutoRead()).isFalse();
 
         reads.remove().run();
-        connection.runPendingTasks();
 
-        assertThat(answer()).isEqualTo("metrics 0");
-        assertThat(answer()).startsWith("{\"etcdserver\"");
-        assertThat(answer()).isNull();
+        assertThat(received()).containsSubsequence("metrics 0", "{\"etcdserver\"").endsWith("}");
         assertThat(connection.config().isAutoRead()).as("nothing waits").isTrue();
         assertThat(reads).hasSize(1);
     }
 
     @Test
     void nothingIsDoneForAClientThatIsGone() {
-        connection.writeInbound(get("/metrics"), get("/metrics"));
+        send(METRICS + METRICS + POST + "Content-Length: 2\r\n\r\n{}");
         var _ = connection.close();
 
         reads.remove().run();
@@ -57,24 +81,109 @@ class Http1HandlerTest {
         assertThat(reads).isEmpty();
     }
 
-    @Test
-    void theLastRequestIsTheLast() {
-        FullHttpRequest last = get("/version");
-        HttpUtil.setKeepAlive(last, false);
+    static Stream<Arguments> keptOpen() {
+        return Stream.of(
+                Arguments.of("HEAD /version HTTP/1.1\r\n\r\n", "200"),
+                Arguments.of("OPTIONS * HTTP/1.1\r\n\r\n", "200"),
+                Arguments.of("GET /none HTTP/1.1\r\n\r\n", "404"),
+                Arguments.of("GET /%zz HTTP/1.1\r\n\r\n", "400"),
+                Arguments.of(POST + "Transfer-Encoding: chunked\r\n\r\n1\r\nx\r\n0\r\n\r\n", "405"),
+                Arguments.of("GET /version HTTP/1.0\r\nConnection: keep-alive\r\n\r\n", "200"));
+    }
 
-        connection.writeInbound(last, get("/metrics"));
+    @ParameterizedTest
+    @MethodSource
+    void keptOpen(String request, String status) {
+        String answers = send(request + VERSION);
 
-        assertThat(answer()).startsWith("{\"etcdserver\"");
+        assertThat(statuses(answers)).containsExactly(status, "200");
+        assertThat(answers).doesNotContain("connection: close");
+        assertThat(connection.isOpen()).isTrue();
+    }
+
+    static Stream<Arguments> closedAsAnnounced() {
+        return Stream.of(
+                Arguments.of("GET /version HTTP/1.1\r\nConnection: close\r\n\r\n", "200"),
+                Arguments.of("GET /version HTTP/1.0\r\n\r\n", "200"),
+                Arguments.of("GET\r\n\r\n", "400"),
+                Arguments.of("GET /" + "x".repeat(5_000) + " HTTP/1.1\r\n\r\n", "414"),
+                Arguments.of("GET / HTTP/1.1\r\nX: " + "x".repeat(9_000) + "\r\n\r\n", "431"),
+                Arguments.of(POST + "Content-Length: -5\r\n\r\n", "400"),
+                Arguments.of(POST + "Transfer-Encoding: chunked\r\n\r\nnone\r\n", "400"),
+                Arguments.of(POST + "Expect: more\r\n\r\n", "417"),
+                Arguments.of(
+                        POST + "Expect: 100-continue\r\nContent-Length: 99999999\r\n\r\n", "413"));
+    }
+
+    @ParameterizedTest
+    @MethodSource
+    void closedAsAnnounced(String request, String status) {
+        String answers = send(request + METRICS);
+        connection.advanceTimeBy(1, TimeUnit.SECONDS);
+        connection.runPendingTasks();
+
+        assertThat(statuses(answers)).containsExactly(status);
+        assertThat(answers).contains("connection: close");
         assertThat(connection.isOpen()).isFalse();
         assertThat(reads).isEmpty();
     }
 
-    private String answer() {
-        FullHttpResponse response = connection.readOutbound();
-        return response == null ? null : response.content().toString(UTF_8);
+    @Test
+    void anOldClientIsToldThatItsConnectionStays() {
+        assertThat(send("GET /version HTTP/1.0\r\nConnection: keep-alive\r\n\r\n"))
+                .startsWith("HTTP/1.0 200")
+                .contains("connection: keep-alive");
     }
 
-    private static FullHttpRequest get(String path) {
-        return new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, path);
+    @Test
+    void continueWaitsForEarlierAnswersAndLeavesLaterOnesWhole() {
+        assertThat(send(METRICS + POST + "Expect: 100-continue\r\nContent-Length: 2\r\n\r\n"))
+                .isEmpty();
+
+        reads.remove().run();
+
+        assertThat(statuses(received())).containsExactly("200", "100");
+        assertThat(send("{}HEAD /version HTTP/1.1\r\n\r\n"))
+                .contains("Method Not Allowed\nHTTP/1.1 200")
+                .endsWith("\r\n\r\n");
+    }
+
+    @Test
+    void aLongBodyIsRefusedInItsTurnAndSkipped() {
+        assertThat(send(METRICS + POST + "Content-Length: " + TOO_MANY_BYTES + "\r\n\r\n"))
+                .isEmpty();
+
+        reads.remove().run();
+
+        assertThat(statuses(received())).containsExactly("200", "413");
+        assertThat(statuses(send(" ".repeat(TOO_MANY_BYTES) + VERSION))).containsExactly("200");
+    }
+
+    @Test
+    void tooManyChunksEndTheConnection() {
+        String chunk = Integer.toHexString(TOO_MANY_BYTES) + "\r\n" + " ".repeat(TOO_MANY_BYTES);
+
+        assertThat(send(POST + "Transfer-Encoding: chunked\r\n\r\n" + chunk))
+                .startsWith("HTTP/1.1 413")
+                .contains("connection: close");
+    }
+
+    private String send(String bytes) {
+        connection.writeInbound(Unpooled.copiedBuffer(bytes, UTF_8));
+        return received();
+    }
+
+    private String received() {
+        connection.runPendingTasks();
+        StringBuilder text = new StringBuilder();
+        while (connection.readOutbound() instanceof ByteBuf piece) {
+            text.append(piece.toString(UTF_8));
+            piece.release();
+        }
+        return text.toString();
+    }
+
+    private static List<String> statuses(String answers) {
+        return STATUS.matcher(answers).results().map(status -> status.group(1)).toList();
     }
 }

@@ -1,0 +1,152 @@
+package io.leme.store.rpc.http;
+
+import com.google.protobuf.ByteString;
+import io.leme.store.rpc.call.InboundMemory;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.codec.http.TooLongHttpHeaderException;
+import io.netty.handler.codec.http.TooLongHttpLineException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Collects HTTP/1.1 requests in reserved memory, and passes them on as [Http1Input]. Unlike
+/// Netty's aggregator it writes nothing itself, because refusals and `100 Continue` must wait for
+/// the responses to earlier requests. Belongs to the connection's event loop.
+final class Http1RequestReader extends SimpleChannelInboundHandler<HttpObject> {
+    private final InboundMemory memory;
+
+    /// The request that is being received; null while the rest of a refused one is skipped.
+    private @Nullable Partial current;
+
+    private static final class Partial {
+        private final HttpRequest head;
+        private final InboundMemory.Upload upload;
+        private ByteString body = ByteString.EMPTY;
+        private boolean withoutMemory;
+
+        Partial(HttpRequest head, InboundMemory.Upload upload) {
+            this.head = head;
+            this.upload = upload;
+        }
+    }
+
+    Http1RequestReader(InboundMemory memory) {
+        this.memory = memory;
+    }
+
+    @Override
+    protected void channelRead0(ChannelHandlerContext context, HttpObject message) {
+        if (message instanceof HttpRequest head) {
+            Runnable evict = () -> refuse(context, JsonResponses.tooManyRequests(), false);
+            current = new Partial(head, memory.begin(context.executor(), evict));
+        }
+        if (message.decoderResult().isFailure()) {
+            // The decoder reads nothing after an error.
+            refuse(context, malformed(message.decoderResult().cause()), false);
+        }
+        if (current != null && message instanceof HttpRequest) {
+            admit(context, current);
+        }
+        if (current != null && message instanceof HttpContent content) {
+            append(context, current, content);
+        }
+    }
+
+    private void admit(ChannelHandlerContext context, Partial request) {
+        HttpRequest head = request.head;
+        boolean waits = HttpUtil.is100ContinueExpected(head);
+        long bytes =
+                HttpUtil.isTransferEncodingChunked(head)
+                        ? HttpEndpoints.MAX_BODY_BYTES
+                        : HttpUtil.getContentLength(head, 0L);
+        // A client that waits may send the body after a refusal or not, so nothing can follow it.
+        if (hasUnknownExpectation(head)) {
+            refuse(context, TextReply.of(HttpResponseStatus.EXPECTATION_FAILED), false);
+        } else if (bytes > HttpEndpoints.MAX_BODY_BYTES) {
+            refuse(context, HttpEndpoints.TOO_LARGE, !waits);
+        } else if (!request.upload.tryGrow(bytes)) {
+            // Other clients read no response before they have sent the body.
+            request.withoutMemory = true;
+            request.upload.close();
+            if (waits) {
+                refuse(context, JsonResponses.tooManyRequests(), false);
+            }
+        } else if (waits) {
+            context.fireChannelRead(new Http1Input.ContinueExpected());
+        }
+    }
+
+    private void append(ChannelHandlerContext context, Partial request, HttpContent content) {
+        boolean last = content instanceof LastHttpContent;
+        if (request.withoutMemory) {
+            if (last) {
+                refuse(context, JsonResponses.tooManyRequests(), true);
+            }
+            return;
+        }
+        if (request.body.size() + content.content().readableBytes()
+                > HttpEndpoints.MAX_BODY_BYTES) {
+            refuse(context, HttpEndpoints.TOO_LARGE, false);
+            return;
+        }
+        request.body = request.body.concat(ByteString.copyFrom(content.content().nioBuffer()));
+        if (last) {
+            request.upload.complete();
+            pass(context, request, Optional.empty(), true);
+        }
+    }
+
+    private void refuse(ChannelHandlerContext context, TextReply reply, boolean mayKeepAlive) {
+        Partial request = current;
+        if (request != null) {
+            request.upload.close();
+            request.body = ByteString.EMPTY;
+            pass(context, request, Optional.of(reply), mayKeepAlive);
+        } else {
+            // What is malformed is the rest of a request that has been refused already.
+            var _ = context.close();
+        }
+    }
+
+    private void pass(
+            ChannelHandlerContext context,
+            Partial request,
+            Optional<TextReply> refusal,
+            boolean mayKeepAlive) {
+        current = null;
+        boolean keepAlive = mayKeepAlive && HttpUtil.isKeepAlive(request.head);
+        context.fireChannelRead(
+                new Http1Input.Request(
+                        request.head, request.body, refusal, keepAlive, request.upload));
+    }
+
+    private static boolean hasUnknownExpectation(HttpRequest head) {
+        String expectation = head.headers().get(HttpHeaderNames.EXPECT);
+        return expectation != null && !expectation.equalsIgnoreCase("100-continue");
+    }
+
+    private static TextReply malformed(Throwable cause) {
+        return TextReply.of(
+                switch (cause) {
+                    case TooLongHttpLineException _ -> HttpResponseStatus.REQUEST_URI_TOO_LONG;
+                    case TooLongHttpHeaderException _ ->
+                            HttpResponseStatus.REQUEST_HEADER_FIELDS_TOO_LARGE;
+                    default -> HttpResponseStatus.BAD_REQUEST;
+                });
+    }
+
+    /// Also called when the connection has closed.
+    @Override
+    public void handlerRemoved(ChannelHandlerContext context) {
+        if (current != null) {
+            current.upload.close();
+        }
+    }
+}

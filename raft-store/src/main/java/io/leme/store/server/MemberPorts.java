@@ -1,0 +1,153 @@
+package io.leme.store.server;
+
+import io.leme.store.config.SocketUrl;
+import io.leme.store.config.StoreSettings;
+import io.leme.store.consensus.PeerStats;
+import io.leme.store.consensus.ratis.RatisNode;
+import io.leme.store.consensus.ratis.config.RatisSettings.Address;
+import io.leme.store.mvcc.ReadViewSource;
+import io.leme.store.rpc.ClientPort;
+import io.leme.store.rpc.PortEnvironment;
+import io.leme.store.service.BoundedExecutor;
+import io.leme.store.telemetry.CallTracer;
+import io.leme.store.telemetry.Metrics;
+import io.leme.store.tracing.OtlpCallTracer;
+import java.net.URI;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Opens the client port of a member, and tells where the member listens: in the log, in the file
+/// `listeners`, and as the URLs that it advertises.
+public final class MemberPorts {
+    private static final Logger LOG = LoggerFactory.getLogger(MemberPorts.class);
+
+    private final StoreSettings settings;
+    private final ResourceStack resources;
+    private final StoreExecutors threads;
+    private final Metrics metrics;
+    private final RandomGenerator random;
+
+    /// Set when the port is open.
+    private @Nullable ClientPort port;
+
+    /// @param resources gets all that is opened
+    public MemberPorts(
+            StoreSettings settings,
+            ResourceStack resources,
+            StoreExecutors threads,
+            Metrics metrics,
+            RandomGenerator random) {
+        this.settings = settings;
+        this.resources = resources;
+        this.threads = threads;
+        this.metrics = metrics;
+        this.random = random;
+    }
+
+    /// Deletes the `listeners` of a process that was killed, so that nobody takes its ports for the
+    /// new ones. Has to be called as soon as the data directory is locked.
+    public void forgetEarlierListeners() {
+        listenersFile().delete();
+    }
+
+    /// @throws io.leme.store.config.InvalidSettingsException when it cannot listen on a URL
+    public void open(ClientPort.Services services, RatisNode node, ReadViewSource views) {
+        Optional<CallTracer> traces =
+                settings.member()
+                        .telemetry()
+                        .tracing()
+                        .map(tracing -> resources.add("traces", new OtlpCallTracer(tracing)));
+        PortEnvironment environment =
+                new PortEnvironment(
+                        node.leadership(),
+                        views,
+                        metrics,
+                        threads.timers,
+                        threads.answers,
+                        new BoundedExecutor(threads.reads),
+                        random,
+                        traces);
+        port = resources.add("client port", ClientPort.open(settings, services, environment));
+        announce(port.urls(), peerUrls(node.peerListeners()));
+    }
+
+    public ClientPort clientPort() {
+        return Objects.requireNonNull(port);
+    }
+
+    /// The port of the first client URL that has one.
+    public int firstClientPort() {
+        return firstPort(clientPort().urls().client().stream())
+                .orElseThrow(() -> new IllegalStateException("no client URL has a port"));
+    }
+
+    /// The advertised client URLs. In place of port 0 each has the port of a client URL, if
+    /// possible of one with its scheme.
+    public List<String> advertisedClientUrls() {
+        return settings.member().urls().advertiseClient().stream().map(this::advertised).toList();
+    }
+
+    /// Logs the members that this one has heard from, in etcd's words, because the start script of
+    /// bitnami's image waits for them.
+    public static void logConnections(PeerStats stats) {
+        stats.peers()
+                .forEach((id, counters) -> {
+                    if (counters.receivedBytes() > 0) {
+                        LOG.info(
+                                "established TCP streaming connection with remote peer {}",
+                                Long.toHexString(id));
+                    }
+                });
+    }
+
+    private String advertised(URI url) {
+        if (firstPort(Stream.of(url)).orElse(-1) != 0) {
+            return url.toString();
+        }
+        List<URI> own = clientPort().urls().client();
+        int chosen =
+                firstPort(own.stream().filter(other -> other.getScheme().equals(url.getScheme())))
+                        .or(() -> firstPort(own.stream()))
+                        .orElse(0);
+        return url.toString().replaceFirst(":0+$", ":" + chosen);
+    }
+
+    private static Optional<Integer> firstPort(Stream<URI> urls) {
+        return urls.map(SocketUrl::new)
+                .filter(url -> url.unixPath().isEmpty())
+                .map(SocketUrl::port)
+                .findFirst();
+    }
+
+    private List<URI> peerUrls(List<Address> addresses) {
+        String scheme = settings.member().security().peer().isPresent() ? "https://" : "http://";
+        return addresses.stream().map(address -> URI.create(scheme + address)).toList();
+    }
+
+    private void announce(ClientPort.BoundUrls urls, List<URI> peers) {
+        SequencedMap<String, List<URI>> byKind = new LinkedHashMap<>();
+        byKind.put("client", urls.client());
+        byKind.put("client-http", urls.clientHttp());
+        byKind.put("metrics", urls.metrics());
+        byKind.put("peer", peers);
+        resources.add("file of listeners", listenersFile()).write(byKind);
+        LOG.info(
+                "listening for clients on {}{}{}, for peers on {}",
+                urls.client(),
+                urls.clientHttp().isEmpty() ? "" : ", for HTTP clients on " + urls.clientHttp(),
+                urls.metrics().isEmpty() ? "" : ", for metrics on " + urls.metrics(),
+                peers);
+    }
+
+    private ListenersFile listenersFile() {
+        return new ListenersFile(settings.member().dataDirectory());
+    }
+}
