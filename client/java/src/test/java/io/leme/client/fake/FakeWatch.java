@@ -60,6 +60,11 @@ public final class FakeWatch extends WatchGrpc.WatchImplBase {
         open.forEach(FakeWatchStream::sendProgress);
     }
 
+    /// Sends a response to every watcher, whatever it has asked for.
+    public void send(WatchResponse.Builder response) {
+        open.forEach(stream -> stream.sendToAll(response));
+    }
+
     /// The number of streams so far.
     public int streams() {
         return streams.get();

@@ -101,6 +101,12 @@ final class FakeWatchStream implements StreamObserver<WatchRequest> {
         }
     }
 
+    void sendToAll(WatchResponse.Builder response) {
+        synchronized (store) {
+            watchers.keySet().forEach(id -> send(response.setWatchId(id).build()));
+        }
+    }
+
     private void sendNewEvents() {
         synchronized (store) {
             for (Map.Entry<Long, WatcherState> entry : Map.copyOf(watchers).entrySet()) {

@@ -36,6 +36,11 @@ final class WatchSession implements Watcher {
     /// watcher that starts now.
     private long resumeRevision;
 
+    /// The start revision that the current call was asked for, or 0. Unlike `resumeRevision` it
+    /// does not follow progress, which older etcds may report ahead of events that are still to
+    /// come.
+    private long requestedRevision;
+
     private long lastEventRevision;
     private List<Event> fragments = new ArrayList<>();
     private boolean disconnectReported;
@@ -99,6 +104,7 @@ final class WatchSession implements Watcher {
         connected = true;
         disconnectReported = false;
         watchId = assignedId;
+        requestedRevision = resumeRevision;
         if (resumeRevision == 0) {
             resumeRevision = revision + 1;
         }
@@ -124,9 +130,11 @@ final class WatchSession implements Watcher {
         return enqueue(weight, () -> listener.onEvents(WatchConverter.batch(fresh, storeRevision)));
     }
 
-    /// False for a revision that was already delivered, which a member may send twice.
+    /// False for a revision that was already delivered, which a member may send twice, and for one
+    /// before the requested one, which older etcds send if that is still in their future.
     private boolean isNew(Event event) {
-        return event.getKv().getModRevision() > lastEventRevision;
+        long revision = event.getKv().getModRevision();
+        return revision > lastEventRevision && revision >= requestedRevision;
     }
 
     private static long weight(Event event) {
@@ -136,9 +144,13 @@ final class WatchSession implements Watcher {
                 + event.getPrevKv().getValue().size();
     }
 
+    /// Ignores a revision before the start, and one before what the listener has received, which a
+    /// member reports while it lags behind the previous one.
+    ///
     /// @return whether the listener is too slow
     boolean onProgress(long revision) {
-        if (!connected || !fragments.isEmpty() || revision < request.startRevision()) {
+        boolean outdated = revision < request.startRevision() || revision < resumeRevision - 1;
+        if (!connected || !fragments.isEmpty() || outdated) {
             return false;
         }
         resumeRevision = Math.max(resumeRevision, revision + 1);
