@@ -10,9 +10,13 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Decides whether progress requests are reliable: etcd before 3.4.25 and 3.5.8 can reply with a
-/// revision whose events it has not sent yet, and a cache that relied on it would present stale
-/// lists as current.
+/// Decides whether progress requests are reliable. Like kube-apiserver, it trusts etcd from 3.4.31
+/// and 3.5.13.
+///
+/// Before 3.4.25 and 3.5.8, etcd can reply with a revision whose events it has not sent yet, and a
+/// cache that relied on it would present stale lists as current. The versions between defer the
+/// reply for a watcher that is catching up until its next event, and ignore further requests
+/// meanwhile. If no event comes, each consistent list waits 3 s for the cache in vain.
 ///
 /// Threads: any. Each member is asked for its version at most every 5 s, until it has answered.
 final class ProgressSupport {
@@ -36,7 +40,7 @@ final class ProgressSupport {
         return known.size() == maintenance.endpoints().size() && !known.containsValue(false);
     }
 
-    /// @param version such as `3.5.8`; an unreadable version counts as unreliable
+    /// @param version such as `3.5.13`; an unreadable version counts as unreliable
     static boolean isReliableVersion(String version) {
         String[] parts = version.split("[.+-]", -1);
         if (parts.length < 3) {
@@ -49,8 +53,8 @@ final class ProgressSupport {
             int patch = Integer.parseInt(parts[2]);
             return switch (minor) {
                 case 0, 1, 2, 3 -> major > 3;
-                case 4 -> major > 3 || patch >= 25;
-                case 5 -> major > 3 || patch >= 8;
+                case 4 -> major > 3 || patch >= 31;
+                case 5 -> major > 3 || patch >= 13;
                 default -> major >= 3;
             };
         } catch (NumberFormatException notANumber) {

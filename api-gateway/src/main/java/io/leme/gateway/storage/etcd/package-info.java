@@ -7,9 +7,9 @@
 ///
 /// The store's history is compacted from here, by the protocol of kube-apiserver.
 ///
-/// Etcd before 3.4.25 and 3.5.8 may answer a progress request with a revision before all its events
-/// were sent. Such a store is recognized by its version and never asked; lists then come from the
-/// store itself, as in kube-apiserver.
+/// Etcd before 3.4.31 and 3.5.13 may answer a progress request too early or not at all. Such a
+/// store is recognized by its version and never asked; lists then come from the store itself, as in
+/// kube-apiserver.
 @NullMarked
 package io.leme.gateway.storage.etcd;
 
