@@ -23,7 +23,6 @@ import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.BackendFactory;
 import io.leme.store.storage.Batch;
-import io.leme.store.storage.DiskDemand;
 import io.leme.store.storage.IndexedBatch;
 import io.leme.store.storage.StateFormat;
 import io.leme.store.storage.Table;
@@ -339,9 +338,9 @@ public final class Applier implements ReplicatedState, ReadViewSource, AutoClose
         return replacing ? replacedBytes : backend.liveBytes();
     }
 
-    /// What the state still needs of its disk.
-    public DiskDemand diskDemand() {
-        return replacing ? DiskDemand.NONE : backend.diskDemand();
+    /// Approximate part of [#diskBytes] that is in memory only.
+    public long unflushedBytes() {
+        return replacing ? 0 : backend.unflushedBytes();
     }
 
     /// Frees the disk space of deleted and compacted data, while all requests are served.

@@ -47,7 +47,8 @@ public interface Backend extends Reader, AutoCloseable {
     /// Approximate part of [#sizeBytes] that would remain after [#compact].
     long liveBytes();
 
-    DiskDemand diskDemand();
+    /// Approximate part of [#sizeBytes] that is in memory only.
+    long unflushedBytes();
 
     /// Frees the space of deleted and overwritten rows. May take long, but does not block other
     /// calls. Fails with NO_SPACE if the disk has no room for the rewritten tables.

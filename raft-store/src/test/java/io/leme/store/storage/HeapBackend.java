@@ -115,8 +115,8 @@ public final class HeapBackend implements Backend {
 
     /// Does nothing: maps hold no deleted rows.
     @Override
-    public DiskDemand diskDemand() {
-        return DiskDemand.NONE;
+    public long unflushedBytes() {
+        return 0;
     }
 
     @Override

@@ -2,14 +2,13 @@ package io.leme.store.service.maintenance;
 
 import io.leme.store.base.Ticker;
 import io.leme.store.consensus.LogSpace;
-import io.leme.store.storage.DiskDemand;
 import io.leme.store.storage.space.DiskMargins;
 import io.leme.store.storage.space.Volume;
 import io.leme.store.storage.space.Volume.Room;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +29,7 @@ public final class DiskMonitor {
     private static final long PURGE_STEP_BYTES = 1 << 20;
 
     private final List<Volume> volumes;
-    private final Supplier<DiskDemand> demand;
+    private final LongSupplier unflushed;
     private final LogSpace log;
     private final SpaceQuota quota;
     private final Ticker ticker;
@@ -39,14 +38,15 @@ public final class DiskMonitor {
     private long purgeNanos;
 
     /// @param volumes that of the state first
+    /// @param unflushed the bytes of the state that are in memory only
     public DiskMonitor(
             List<Volume> volumes,
-            Supplier<DiskDemand> demand,
+            LongSupplier unflushed,
             LogSpace log,
             SpaceQuota quota,
             Ticker ticker) {
         this.volumes = List.copyOf(volumes);
-        this.demand = demand;
+        this.unflushed = unflushed;
         this.log = log;
         this.quota = quota;
         this.ticker = ticker;
@@ -54,18 +54,15 @@ public final class DiskMonitor {
     }
 
     public synchronized void run() {
-        DiskDemand state = demand.get();
+        long unflushedBytes = unflushed.getAsLong();
         List<Room> rooms =
                 volumes.stream()
-                        .map(each ->
-                                each.check(each == volumes.getFirst() ? state.unflushedBytes() : 0))
+                        .map(each -> each.check(each == volumes.getFirst() ? unflushedBytes : 0))
                         .toList();
         Room least = rooms.stream().min(Comparator.comparingLong(Room::spareBytes)).orElseThrow();
-        // Without compactions, RocksDB would soon stop all writes, also deletions.
-        long spare = state.compactionBlocked() ? -1 : least.spareBytes();
-        quota.limitToDisk(least, spare);
-        report(spare < 0, least);
-        flushIfDue(state.unflushedBytes(), rooms.getFirst());
+        quota.limitToDisk(least);
+        report(least);
+        flushIfDue(unflushedBytes, rooms.getFirst());
         if (full && ticker.nanos() - purgeNanos >= 0) {
             log.purgeDurable();
         }
@@ -85,13 +82,15 @@ public final class DiskMonitor {
         }
     }
 
-    private void report(boolean fullNow, Room room) {
+    /// A shortage begins when writes are refused, and ends with a margin.
+    private void report(Room room) {
+        boolean fullNow =
+                room.spareBytes() < 0 || (!room.hasMargin() && (full || quota.isRaised()));
         if (fullNow && !full) {
             LOG.warn(
-                    "{}{}: writes that need space are refused. Delete keys, compact and defragment,"
+                    "{}: writes that need space are refused. Delete keys, compact and defragment,"
                             + " or enlarge the disk; then disarm the alarm NOSPACE",
-                    room,
-                    room.spareBytes() < 0 ? "" : " beside a compaction that does not fit");
+                    room);
         } else if (full && !fullNow) {
             LOG.info("there is space again: {}", room);
         }

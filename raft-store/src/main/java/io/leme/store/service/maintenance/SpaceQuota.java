@@ -5,7 +5,6 @@ import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.storage.space.Volume.Room;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -39,8 +38,6 @@ public final class SpaceQuota {
     private volatile long usedBytes;
     private volatile @Nullable Room disk;
     private volatile Runnable diskCheck = () -> {};
-    private volatile long spareDiskBytes = Long.MAX_VALUE;
-    private volatile boolean diskHasRoom = true;
 
     /// Disk space for admitted requests that may not be written yet. Each measurement halves it.
     private final AtomicLong admittedBytes = new AtomicLong();
@@ -85,34 +82,36 @@ public final class SpaceQuota {
 
     /// Takes a measurement of the disk, one at a time. Raises the alarm if the state grows on a
     /// full disk, as it does by the requests that other members admit.
-    ///
-    /// @param spareBytes what may still be filled; negative when the disk is full
-    void limitToDisk(Room room, long spareBytes) {
-        long marginBytes = room.margins().workingBytes();
+    void limitToDisk(Room room) {
         disk = room;
-        spareDiskBytes = spareBytes;
-        diskHasRoom = spareBytes > marginBytes;
         admittedBytes.updateAndGet(bytes -> bytes / 2);
         long used = usedBytes;
-        if (spareBytes >= 0 || used < toleratedBytes || alarms.known().contains(alarm)) {
+        if (room.spareBytes() >= 0 || used < toleratedBytes || isRaised()) {
             toleratedBytes = used;
-        } else if (used - toleratedBytes > marginBytes / 4) {
+        } else if (used - toleratedBytes > room.margins().workingBytes() / 4) {
             raise(room);
         }
     }
 
+    /// Whether the alarm of this member is raised.
+    boolean isRaised() {
+        return alarms.known().contains(alarm);
+    }
+
     /// Whether a tenth of the quota is free, and the disk has its margin to spare.
     boolean hasRoom() {
-        return usedBytes < quotaBytes - quotaBytes / 10 && diskHasRoom;
+        Room room = disk;
+        return usedBytes < quotaBytes - quotaBytes / 10 && (room == null || room.hasMargin());
     }
 
     /// @throws StoreErrorException NO_SPACE when another `costBytes` would reach the quota, or do
     ///   not fit on the disk
     public void require(long costBytes) {
+        Room room = disk;
         if (usedBytes + costBytes >= quotaBytes) {
             raise(usedBytes + " of " + quotaBytes + " bytes are used");
-        } else if (!fitsOnDisk(costBytes * COPIES_ON_DISK)) {
-            raise(Objects.requireNonNull(disk));
+        } else if (room != null && !fits(costBytes * COPIES_ON_DISK, room.spareBytes())) {
+            raise(room);
         } else if (!floodsLog(costBytes)) {
             return;
         }
@@ -133,8 +132,7 @@ public final class SpaceQuota {
         return false;
     }
 
-    private boolean fitsOnDisk(long bytes) {
-        long spare = spareDiskBytes;
+    private boolean fits(long bytes, long spare) {
         if (spare > PLENTY_BYTES || admittedBytes.addAndGet(bytes) <= spare) {
             return true;
         }
@@ -147,7 +145,7 @@ public final class SpaceQuota {
     }
 
     private void raise(String reason) {
-        if (!alarms.known().contains(alarm) && raising.compareAndSet(false, true)) {
+        if (!isRaised() && raising.compareAndSet(false, true)) {
             LOG.warn("no space: {}", reason);
             var _ = alarms.change(alarm, true).whenComplete((done, failure) -> raising.set(false));
         }

@@ -5,7 +5,6 @@ import io.leme.store.base.StoreBudget;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.Batch;
 import io.leme.store.storage.Cursor;
-import io.leme.store.storage.DiskDemand;
 import io.leme.store.storage.Snapshot;
 import io.leme.store.storage.StorageException;
 import io.leme.store.storage.Table;
@@ -333,8 +332,8 @@ public final class MemTableBackend implements Backend {
     }
 
     @Override
-    public DiskDemand diskDemand() {
-        return engine.diskDemand().plus(memTableBytes());
+    public long unflushedBytes() {
+        return engine.unflushedBytes() + memTableBytes();
     }
 
     private long memTableBytes() {

@@ -7,6 +7,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.RateLimiter;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -31,16 +32,13 @@ final class CompactionGuard implements AutoCloseable {
     /// With more free space, even the largest rows fit.
     private static final long PLENTY_BYTES = 4L << 30;
 
-    /// A quarter of the flushed files at which RocksDB stops writes.
-    private static final int WAITING_FILES = 32;
-
     private final RocksDB database;
     private final ColumnFamilies families;
     private final RateLimiter rate;
     private final Path directory;
     private final Thread thread;
-    private volatile boolean paused;
 
+    private boolean paused;
     private boolean closed;
     private long pausedNanos;
     private long freeAtPauseBytes;
@@ -58,32 +56,23 @@ final class CompactionGuard implements AutoCloseable {
         thread.start();
     }
 
-    /// Whether compactions are paused, and so many files wait for them that more writes would
-    /// stall.
-    boolean isBlocked() throws RocksDBException {
-        if (paused) {
-            for (ColumnFamilyHandle family : families.all()) {
-                String files = database.getProperty(family, "rocksdb.num-files-at-level0");
-                if (Integer.parseInt(files) >= WAITING_FILES) {
-                    return true;
-                }
-            }
-        }
-        return false;
-    }
-
-    /// Lets a manual compaction run while automatic ones are disabled, until it is cancelled
-    /// through its `options` for lack of space. It notices that at once, and so can use more of the
-    /// disk.
+    /// Lets a manual compaction run alone, until it is cancelled through its `options` for lack of
+    /// space. It notices that at once, and so can use more of the disk than an automatic one.
     synchronized void beginManual(CompactRangeOptions options) {
+        pause();
+        if (manual == null) {
+            database.resumeAllCompactions();
+        }
         manual = options;
-        resume();
         check();
     }
 
     synchronized void endManual() {
-        manual = null;
-        check();
+        if (manual != null) {
+            manual = null;
+            database.abortAllCompactions();
+            freeAtPauseBytes = 0;
+        }
     }
 
     private void watch() {
@@ -106,8 +95,10 @@ final class CompactionGuard implements AutoCloseable {
             if (free < floor) {
                 manual.setCanceled(true);
             }
-        } else if (free < PLENTY_BYTES && free < floor + bytesUntilAbort()) {
-            pause();
+        } else if (free < PLENTY_BYTES && free < space.margins().workingBytes() + bytesToKeep()) {
+            if (pause()) {
+                LOG.info("compactions of {} wait for more free space", directory);
+            }
         } else if (free > 2 * freeAtPauseBytes
                 || System.nanoTime() - pausedNanos > RETRY.toNanos()) {
             resume();
@@ -115,10 +106,13 @@ final class CompactionGuard implements AutoCloseable {
         return true;
     }
 
-    /// What a compaction of the table with the largest rows writes after it was aborted.
-    private long bytesUntilAbort() {
+    /// The next flush, and what a compaction of the table with the largest rows writes after it was
+    /// aborted.
+    private long bytesToKeep() {
+        long unflushed = 0;
         long most = 0;
         try {
+            unflushed = database.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables");
             for (ColumnFamilyHandle family : families.all()) {
                 long bytes = database.getLongProperty(family, "rocksdb.live-sst-files-size");
                 long rows = database.getLongProperty(family, "rocksdb.estimate-num-keys");
@@ -127,24 +121,41 @@ final class CompactionGuard implements AutoCloseable {
         } catch (RocksDBException e) {
             LOG.debug("cannot measure the tables", e);
         }
-        return Math.min(most, PLENTY_BYTES / 2);
+        return unflushed + Math.min(most, PLENTY_BYTES / 2);
     }
 
-    private void pause() {
-        if (!paused) {
-            paused = true;
-            // Returns when they have ended and their files are deleted.
-            database.abortAllCompactions();
-            pausedNanos = System.nanoTime();
-            freeAtPauseBytes = FreeSpace.of(directory).freeBytes();
-            LOG.info("compactions of {} wait for more free space", directory);
+    /// @return false if they were paused already
+    private boolean pause() {
+        if (paused) {
+            return false;
         }
+        paused = true;
+        // Returns when they have ended and their files are deleted.
+        database.abortAllCompactions();
+        setAutomatic(false);
+        pausedNanos = System.nanoTime();
+        freeAtPauseBytes = FreeSpace.of(directory).freeBytes();
+        return true;
     }
 
     synchronized void resume() {
         if (paused) {
+            setAutomatic(true);
             database.resumeAllCompactions();
             paused = false;
+        }
+    }
+
+    /// With automatic compactions, RocksDB would stop all writes when too many files wait for one.
+    private void setAutomatic(boolean automatic) {
+        var options = MutableColumnFamilyOptions.builder().setDisableAutoCompactions(!automatic);
+        for (ColumnFamilyHandle family : families.all()) {
+            try {
+                database.setOptions(family, options.build());
+            } catch (RocksDBException e) {
+                // The option holds, though a full disk does not take the file that records it.
+                LOG.debug("cannot save the options", e);
+            }
         }
     }
 

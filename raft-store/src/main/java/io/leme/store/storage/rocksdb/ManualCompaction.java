@@ -46,7 +46,7 @@ final class ManualCompaction implements AutoCloseable {
     synchronized void run() throws RocksDBException {
         FreeSpace space = FreeSpace.of(directory);
         long tables = database.getAggregatedLongProperty("rocksdb.total-sst-files-size");
-        if (space.freeBytes() - space.margins().workingBytes() < 2 * tables) {
+        if (space.freeBytes() - space.margins().workingBytes() < 3 * tables) {
             runWithLittleSpace();
             return;
         }
@@ -62,12 +62,12 @@ final class ManualCompaction implements AutoCloseable {
         List<Table> left;
         try {
             // The old files of a step are deleted only at its end, so a step has to fit.
-            configure(false, Math.clamp(FreeSpace.of(directory).freeBytes() / 2, 1, stepBytes));
+            limitSteps(Math.clamp(FreeSpace.of(directory).freeBytes() / 2, 1, stepBytes));
             left = compact(compact(List.of(Table.values())));
         } finally {
             guard.endManual();
             renewOptions();
-            configure(true, stepBytes);
+            limitSteps(stepBytes);
         }
         if (!left.isEmpty()) {
             LOG.warn(
@@ -105,14 +105,11 @@ final class ManualCompaction implements AutoCloseable {
         }
     }
 
-    private void configure(boolean automatic, long stepBytes) throws RocksDBException {
+    private void limitSteps(long stepBytes) throws RocksDBException {
         for (Table table : Table.values()) {
             database.setOptions(
                     families.of(table),
-                    MutableColumnFamilyOptions.builder()
-                            .setDisableAutoCompactions(!automatic)
-                            .setMaxCompactionBytes(stepBytes)
-                            .build());
+                    MutableColumnFamilyOptions.builder().setMaxCompactionBytes(stepBytes).build());
         }
     }
 

@@ -5,7 +5,6 @@ import io.leme.store.storage.Backend;
 import io.leme.store.storage.Batch;
 import io.leme.store.storage.CloseGuard;
 import io.leme.store.storage.Cursor;
-import io.leme.store.storage.DiskDemand;
 import io.leme.store.storage.NotInMemoryException;
 import io.leme.store.storage.Snapshot;
 import io.leme.store.storage.StorageException;
@@ -251,12 +250,10 @@ public final class RocksBackend implements Backend {
     }
 
     @Override
-    public DiskDemand diskDemand() {
+    public long unflushedBytes() {
         closeGuard.enter();
         try {
-            return new DiskDemand(
-                    database.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables"),
-                    guard.isBlocked());
+            return database.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables");
         } catch (RocksDBException e) {
             throw new StorageException("cannot measure", e);
         } finally {

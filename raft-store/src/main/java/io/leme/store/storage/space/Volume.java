@@ -42,6 +42,11 @@ public final class Volume {
             return availableBytes() - neededBytes;
         }
 
+        /// Whether so much is spare that the disk is not full again at once.
+        public boolean hasMargin() {
+            return spareBytes() > margins.workingBytes();
+        }
+
         @Override
         public String toString() {
             return String.format(

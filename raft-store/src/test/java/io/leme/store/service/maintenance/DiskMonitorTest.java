@@ -12,7 +12,6 @@ import io.leme.store.consensus.LogSpace;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.service.OpenGate;
-import io.leme.store.storage.DiskDemand;
 import io.leme.store.storage.space.FakeDisk;
 import io.leme.store.storage.space.Volume;
 import java.io.IOException;
@@ -34,7 +33,7 @@ class DiskMonitorTest implements LogSpace {
     private final List<Alarm> raised = new ArrayList<>();
     private final List<String> logCalls = new ArrayList<>();
     private long stateBytes;
-    private DiskDemand demand = DiskDemand.NONE;
+    private long unflushedBytes;
     private final SpaceQuota quota =
             new SpaceQuota(
                     -1,
@@ -50,7 +49,7 @@ class DiskMonitorTest implements LogSpace {
         dataDisk = new FakeDisk(data, 64 * MB);
         logDisk = new FakeDisk(log, 64 * MB);
         var volumes = List.of(Volume.open(data, dataDisk), Volume.open(log, logDisk));
-        monitor = new DiskMonitor(volumes, () -> demand, this, quota, ticker);
+        monitor = new DiskMonitor(volumes, () -> unflushedBytes, this, quota, ticker);
         check();
     }
 
@@ -99,12 +98,15 @@ class DiskMonitorTest implements LogSpace {
     }
 
     @Test
-    void aCompactionThatDoesNotFitCountsAsAFullDisk() {
-        demand = new DiskDemand(0, true);
+    void theAlarmMayEndOnlyWithAMargin() {
+        dataDisk.leave(8 * MB);
+        check();
+        assertThat(quota.hasRoom()).isFalse();
+
+        dataDisk.leave(8 * MB + 1);
         check();
 
-        assertThat(admits(1)).isFalse();
-        assertThat(quota.hasRoom()).isFalse();
+        assertThat(quota.hasRoom()).isTrue();
     }
 
     @Test
@@ -121,11 +123,11 @@ class DiskMonitorTest implements LogSpace {
 
     @Test
     void theStateIsFlushedBeforeItOutgrowsTheReserve() {
-        demand = new DiskDemand(2 * MB, false);
+        unflushedBytes = 2 * MB;
         check();
         assertThat(logCalls).isEmpty();
 
-        demand = demand.plus(1);
+        unflushedBytes++;
         check();
 
         assertThat(logCalls).containsExactly("flush");
@@ -133,7 +135,7 @@ class DiskMonitorTest implements LogSpace {
 
     @Test
     void rowsThatDoNotFitStayInMemory() {
-        demand = new DiskDemand(20 * MB, false);
+        unflushedBytes = 20 * MB;
         dataDisk.leave(10 * MB);
 
         check();
