@@ -1,5 +1,9 @@
 package io.leme.store.conformance.disk;
 
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.leme.store.conformance.process.Cluster;
@@ -7,11 +11,25 @@ import io.leme.store.conformance.process.Tool;
 import io.leme.testing.Programs;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemoryLayout;
+import java.lang.foreign.MemorySegment;
+import java.lang.invoke.MethodHandle;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// A mounted file system in a file, which is deleted when it is closed.
 public final class DiskImage implements AutoCloseable {
+    /// `FS_IOC_SHUTDOWN` of Linux, and its flag.
+    private static final long SHUTDOWN = 0x8004587dL;
+
+    private static final int WITHOUT_JOURNAL_FLUSH = 2;
+    private static final MethodHandle OPEN = function("open", ADDRESS, JAVA_INT);
+    private static final MethodHandle IOCTL = function("ioctl", JAVA_INT, JAVA_LONG, ADDRESS);
+    private static final MethodHandle CLOSE = function("close", JAVA_INT);
+
     private final Format format;
     private final Path directory;
     private final Path image;
@@ -42,7 +60,7 @@ public final class DiskImage implements AutoCloseable {
 
     /// Skips the calling test where images cannot be mounted.
     public static DiskImage create(Format format, int megabytes) throws IOException {
-        Programs.require(format.maker, "mount", "umount", "xfs_io");
+        Programs.require(format.maker, "mount", "umount");
         DiskImage disk = new DiskImage(format, Files.createTempDirectory("leme-disk-"));
         Files.createDirectory(disk.root);
         try (var file = new RandomAccessFile(disk.image.toFile(), "rw")) {
@@ -69,13 +87,29 @@ public final class DiskImage implements AutoCloseable {
     /// From now on nothing reaches the image: what the kernel has in memory only is lost, and all
     /// calls fail.
     public void cutPower() {
-        Tool.run("xfs_io", "-x", "-c", "shutdown", root.toString()).orFail();
+        try (Arena arena = Arena.ofConfined()) {
+            int directory = (int) OPEN.invokeExact(arena.allocateFrom(root.toString()), 0);
+            MemorySegment flags = arena.allocateFrom(JAVA_INT, WITHOUT_JOURNAL_FLUSH);
+            int result = (int) IOCTL.invokeExact(directory, SHUTDOWN, flags);
+            int _ = (int) CLOSE.invokeExact(directory);
+            assertThat(result).as("shutdown of %s", root).isZero();
+        } catch (Throwable e) {
+            throw new AssertionError(e);
+        }
     }
 
     /// Mounts the image as the power cut has left it. No process may use it any more.
     public void restorePower() {
         Tool.run("umount", root.toString()).orFail();
         mount().orFail();
+    }
+
+    @SuppressWarnings("restricted")
+    private static MethodHandle function(String name, MemoryLayout... parameters) {
+        Linker linker = Linker.nativeLinker();
+        return linker.downcallHandle(
+                linker.defaultLookup().findOrThrow(name),
+                FunctionDescriptor.of(JAVA_INT, parameters));
     }
 
     private Tool mount() {

@@ -73,11 +73,13 @@ class PowerCutTest {
 
     @Test
     void acknowledgedWritesAndVotesAreOnDisk() throws IOException {
+        int more = Integer.getInteger("leme.conformance.power.cuts", 0);
+        Cluster.expectStarts(8 + 2 * more);
         prepareMembers();
         Clients clients = resources.add("clients", Clients.start(members, 6, 2, seed));
         cutAt(Moment.VOTE, clients);
         cutAt(Moment.LOAD, clients);
-        for (int left = Integer.getInteger("leme.conformance.power.cuts", 0); left > 0; left--) {
+        for (int left = more; left > 0; left--) {
             cutAt(Moment.values()[random.nextInt(Moment.values().length)], clients);
         }
 
@@ -164,7 +166,7 @@ class PowerCutTest {
     /// The disks fail first, so that a cut can fall into a sync.
     private void cut(List<Member> some) {
         some.forEach(member -> assertThat(member.running()).as(member::logTail).isTrue());
-        some.parallelStream().map(disks::get).forEach(DiskImage::cutPower);
+        some.stream().map(disks::get).forEach(DiskImage::cutPower);
         some.forEach(Member::killIfRunning);
         some.stream().map(disks::get).forEach(DiskImage::restorePower);
         images += some.size();

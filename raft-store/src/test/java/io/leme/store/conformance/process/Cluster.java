@@ -70,6 +70,11 @@ public final class Cluster implements AutoCloseable {
                 plan, plan.program().name().toLowerCase(java.util.Locale.ROOT) + "-" + title);
     }
 
+    /// Announces starts of the store that a test makes itself, so that many are made faster.
+    public static void expectStarts(int starts) {
+        AotCache.plan(starts);
+    }
+
     /// Starts all members and waits until each answers a linearizable read.
     public static Cluster start(ClusterPlan plan, String title) {
         if (plan.program() == Program.LEME) {
