@@ -1,5 +1,6 @@
 package io.leme.store.service.cluster;
 
+import io.leme.store.config.SocketUrl;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
@@ -15,9 +16,10 @@ final class PeerUrlValidator {
     private static boolean isValid(String text) {
         try {
             URI url = new URI(text);
+            var socket = new SocketUrl(url);
             return ("http".equals(url.getScheme()) || "https".equals(url.getScheme()))
-                    && url.getHost() != null
-                    && url.getPort() > 0
+                    && !socket.host().isEmpty()
+                    && socket.port() > 0
                     && (url.getPath() == null || url.getPath().isEmpty());
         } catch (URISyntaxException none) {
             return false;

@@ -2,6 +2,7 @@ package io.leme.store.service.cluster;
 
 import io.leme.store.apply.MemberRecord;
 import io.leme.store.apply.MemberRegistry;
+import io.leme.store.config.SocketUrl;
 import io.leme.store.consensus.Leadership;
 import io.leme.store.consensus.Membership;
 import io.leme.store.consensus.Membership.Peer;
@@ -59,8 +60,8 @@ public final class RaftMembershipReconciler {
         }
         for (MemberRecord member : registry.get().members()) {
             if (!present.contains(member.id())) {
-                URI url = URI.create(member.peerUrls().getFirst());
-                membership.setAddress(member.id(), host(url), url.getPort());
+                var url = new SocketUrl(URI.create(member.peerUrls().getFirst()));
+                membership.setAddress(member.id(), url.host(), url.port());
             }
         }
     }
@@ -135,10 +136,10 @@ public final class RaftMembershipReconciler {
 
     private void addWhenItRuns(List<Peer> now, MemberRecord member) {
         changing = member.id();
-        URI url = URI.create(member.peerUrls().getFirst());
-        membership.setAddress(member.id(), host(url), url.getPort());
+        var url = new SocketUrl(URI.create(member.peerUrls().getFirst()));
+        membership.setAddress(member.id(), url.host(), url.port());
         List<Peer> next = new ArrayList<>(now);
-        next.add(new Peer(member.id(), host(url), url.getPort(), member.learner()));
+        next.add(new Peer(member.id(), url.host(), url.port(), member.learner()));
         var _ =
                 members.isReachable(member.id())
                         .whenComplete((reachable, failure) -> {
@@ -178,10 +179,5 @@ public final class RaftMembershipReconciler {
         List<Peer> left = new ArrayList<>(peers);
         left.remove(gone);
         return left;
-    }
-
-    private static String host(URI url) {
-        String host = url.getHost();
-        return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
     }
 }
