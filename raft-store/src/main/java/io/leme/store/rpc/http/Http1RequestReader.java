@@ -103,15 +103,13 @@ final class Http1RequestReader extends SimpleChannelInboundHandler<HttpObject> {
         }
     }
 
+    /// Does nothing for the rest of a request that has been refused already.
     private void refuse(ChannelHandlerContext context, TextReply reply, boolean mayKeepAlive) {
         Partial request = current;
         if (request != null) {
             request.upload.close();
             request.body = ByteString.EMPTY;
             pass(context, request, Optional.of(reply), mayKeepAlive);
-        } else {
-            // What is malformed is the rest of a request that has been refused already.
-            var _ = context.close();
         }
     }
 

@@ -112,6 +112,8 @@ class Http1HandlerTest {
                 Arguments.of(POST + "Transfer-Encoding: chunked\r\n\r\nnone\r\n", "400"),
                 Arguments.of(POST + "Expect: more\r\n\r\n", "417"),
                 Arguments.of(
+                        POST + "Expect: more\r\nTransfer-Encoding: chunked\r\n\r\nnone\r\n", "417"),
+                Arguments.of(
                         POST + "Expect: 100-continue\r\nContent-Length: 99999999\r\n\r\n", "413"));
     }
 
