@@ -1,5 +1,5 @@
-/// The port for clients: it listens, negotiates TLS and the protocol of each connection, and
-/// connects the services to it.
+/// The port for clients: it listens on TCP ports and Unix sockets, negotiates TLS and the protocol
+/// of each connection, and connects the services to it.
 ///
 /// etcd's gRPC services are in `kv`, `watch`, `service` and `recipe`, one class each. The HTTP
 /// endpoints and the JSON gateway are in `http`, and a fast path beside gRPC's transport in
