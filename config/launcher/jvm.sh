@@ -9,36 +9,9 @@ offers_huge_pages() {
   [[ $modes == *'[madvise]'* || $modes == *'[always]'* ]]
 }
 
-# Puts the memory that this process may use into `memory`, in MB: that of the machine, or of the
-# smallest limit of its control groups. Where neither can be read, it is plenty.
-find_memory() {
-  local key value unit controllers path folder file
-  memory=1048576
-  { read -r key value unit </proc/meminfo; } 2>/dev/null || return 0
-  memory=$((value / 1024))
-  [[ -r /proc/self/cgroup ]] || return 0
-  while IFS=: read -r key controllers path; do
-    case ,$controllers, in
-      ,,) folder=/sys/fs/cgroup file=memory.max ;;
-      *,memory,*) folder=/sys/fs/cgroup/memory file=memory.limit_in_bytes ;;
-      *) continue ;;
-    esac
-    # A container may know the path of its group on the host only, and sees the group as the root.
-    path=${path%/}
-    [[ -d $folder$path ]] || path=
-    while true; do
-      value=max
-      { read -r value <"$folder$path/$file"; } 2>/dev/null || true
-      [[ $value == max ]] || ((value / 1048576 >= memory)) || memory=$((value / 1048576))
-      [[ -n $path ]] || break
-      path=${path%/*}
-    done
-  done </proc/self/cgroup
-}
-
 # jvm MODULE MAIN-CLASS [OPTIONS]: puts the words that start a main class into `words`.
 jvm() {
-  local module=$1 main=$2 memory heap young
+  local module=$1 main=$2 memory young
   shift 2
   words=(
     "$JAVA_HOME/bin/java"
@@ -69,10 +42,9 @@ jvm() {
   )
   case $main in
     *StoreMain | *GatewayMain | *LemeMain | *CeilingMain)
-      # A heap of 1.25 GB, or of seven sixteenths of the memory. What compilers and RocksDB have
-      # freed goes back to the system twice a minute: under load it is soon asked for again, which
-      # costs a tenth of all puts when it is done every few seconds.
-      words+=(-XX:MaxRAM=5g -XX:TrimNativeHeapInterval=30000)
+      # What compilers and RocksDB have freed goes back to the system twice a minute: under load it is
+      # soon asked for again, which costs a tenth of all puts when it is done every few seconds.
+      words+=(-XX:TrimNativeHeapInterval=30000)
       # What a store keeps on its heap is large arrays. The parallel collector looks through all of
       # them for each small collection, which took 5 % of the processors of a cluster. With less
       # room for what is new, much that is short-lived moves to the old, where it stays for long.
@@ -81,12 +53,7 @@ jvm() {
         *) words+=(-XX:+UseParallelGC) young=64 ;;
       esac
       find_memory
-      if ((memory * 7 / 16 < 1280)); then
-        heap=$((memory * 7 / 16))
-        ((heap / 3 >= young)) || young=$((heap / 3))
-        words+=("-XX:MaxHeapSize=${heap}m")
-      fi
-      words+=("-XX:MaxNewSize=${young}m")
+      size_server "$main" "$young"
       # Both collectors return the heap after a peak in the one collection that HeapShrinker asks for.
       words+=(-XX:-ShrinkHeapInSteps -XX:+UseAdaptiveSizePolicyWithSystemGC)
       # Reflective calls would generate classes, and servers make most of them once.
@@ -98,6 +65,8 @@ jvm() {
         # Without huge pages less memory is unused, and a cache of classes that stays at the address
         # for which it was made needs no copy: together 60 MB.
         words+=(-XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0)
+        # Large buffers go back to the system when they are freed. glibc would raise this threshold.
+        export GLIBC_TUNABLES=${GLIBC_TUNABLES:-glibc.malloc.mmap_threshold=262144}
       elif offers_huge_pages; then
         words+=(-XX:+UseTransparentHugePages)
         export GLIBC_TUNABLES=${GLIBC_TUNABLES:-glibc.malloc.hugetlb=1}

@@ -118,7 +118,7 @@ is_musl() {
 copy_launcher() {
   local part
   cp "$home/leme" "$1/bin/leme"
-  for part in installed jvm; do
+  for part in installed jvm memory; do
     cp "$parts/$part.sh" "$1/lib/launcher/$part.sh"
   done
   cp -R "$home/config/release/." "$1/"

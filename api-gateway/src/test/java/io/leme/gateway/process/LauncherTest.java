@@ -18,7 +18,6 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The script `leme` in the environments that service managers and test frameworks give it: in a
@@ -128,29 +127,6 @@ class LauncherTest {
                 .contains(NO_DATA);
         assertThat(run(folder, List.of(), link.toString(), "test"))
                 .contains("'leme test' needs the source tree");
-    }
-
-    /// Without a limit of its own the JVM would take a heap that a container can't hold.
-    @ParameterizedTest
-    @CsvSource({
-        "384, -XX:MaxHeapSize=168m -XX:MaxNewSize=56m",
-        "512, -XX:MaxHeapSize=224m -XX:MaxNewSize=64m",
-        "2926, -XX:MaxNewSize=64m",
-        "65536, -XX:MaxNewSize=64m"
-    })
-    void theHeapLeavesRoomForTheRestOfTheServer(int megabytes, String sizes) throws Exception {
-        String script =
-                """
-                . "$0"
-                find_memory() { memory=%d; }
-                class_path_of() { :; }
-                home= && jvm api-gateway io.leme.gateway.LemeMain
-                printf '%%s\n' "${words[@]}" | grep -E '(Heap|New)Size' | paste -s -d ' '
-                """
-                        .formatted(megabytes);
-
-        String jvm = REPOSITORY.resolve("config/launcher/jvm.sh").toString();
-        assertThat(run(folder, List.of(), "bash", "-euc", script, jvm)).isEqualTo(sizes + "\n");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.leme.store.rpc;
 
+import io.leme.store.base.NativeBudget;
 import io.leme.store.base.StoreBudget;
 import io.netty.buffer.AbstractByteBufAllocator;
 import io.netty.buffer.ByteBuf;
@@ -49,9 +50,10 @@ public final class ResponseBufferAllocator extends AbstractByteBufAllocator {
     /// the memory beside the heap, and at most 1 GiB: the length of one response is a 31-bit
     /// number.
     static ResponseBufferAllocator sizedForMemory() {
+        long networkBytes =
+                NativeBudget.ofProcess().networkBytes(PlatformDependent.maxDirectMemory());
         return new ResponseBufferAllocator(
-                StoreBudget.ofHeap().bufferPoolBytes(),
-                Math.min(1L << 30, PlatformDependent.maxDirectMemory() / 2));
+                StoreBudget.ofHeap().bufferPoolBytes(), Math.min(1L << 30, networkBytes / 2));
     }
 
     /// Whether there is no memory left for more of a large response.

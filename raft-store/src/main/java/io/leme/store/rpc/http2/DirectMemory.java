@@ -1,23 +1,26 @@
 package io.leme.store.rpc.http2;
 
 import io.leme.store.base.BytePool;
+import io.leme.store.base.NativeBudget;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.util.internal.PlatformDependent;
 
 /// Tells how much of the memory outside the heap the buffers of connections take. A failed
 /// allocation blocks its event loop for half a second, so large responses stop before that.
 final class DirectMemory {
+    private static final long LIMIT_BYTES =
+            NativeBudget.ofProcess().networkBytes(PlatformDependent.maxDirectMemory());
+
     private DirectMemory() {}
 
     /// Whether a response of `bytes` may be buffered. Small ones always may.
     static boolean hasRoom(int bytes) {
-        return bytes < BytePool.SMALL_BYTES
-                || !exceeds(PlatformDependent.maxDirectMemory() / 3 * 2 - bytes);
+        return bytes < BytePool.SMALL_BYTES || !exceeds(LIMIT_BYTES / 3 * 2 - bytes);
     }
 
     /// Whether clients that don't read should lose their buffers.
     static boolean isScarce() {
-        return exceeds(PlatformDependent.maxDirectMemory() / 3);
+        return exceeds(LIMIT_BYTES / 3);
     }
 
     /// The size of the pool is checked first, because it is cheaper to get.

@@ -44,7 +44,11 @@ final class RocksOptions implements AutoCloseable {
 
     /// Two huge pages, because searches in a memtable access random places of it and would miss the
     /// TLB for each small page.
-    private static final long ARENA_BLOCK_BYTES = 4 << 20;
+    private static final long MAX_ARENA_BLOCK_BYTES = 4 << 20;
+
+    /// The memtable of each table takes at least one block. If these filled the memory for
+    /// memtables, every write would be flushed to files of its own.
+    private static final int MIN_ARENA_BLOCKS = 16;
 
     private static final long MANIFEST_BYTES = 16 << 20;
     private static final long TARGET_FILE_BYTES = 32 << 20;
@@ -122,7 +126,9 @@ final class RocksOptions implements AutoCloseable {
         return new ColumnFamilyOptions()
                 .setTableFormatConfig(table)
                 .setWriteBufferSize(settings.memtableBytes() / 2)
-                .setArenaBlockSize(ARENA_BLOCK_BYTES)
+                .setArenaBlockSize(
+                        Math.min(
+                                MAX_ARENA_BLOCK_BYTES, settings.memtableBytes() / MIN_ARENA_BLOCKS))
                 .setMaxWriteBufferNumber(MEMTABLES_PER_FAMILY)
                 .setLevel0SlowdownWritesTrigger(SLOWDOWN_FILES)
                 .setLevel0StopWritesTrigger(STOP_FILES)

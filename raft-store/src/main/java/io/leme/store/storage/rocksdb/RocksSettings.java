@@ -1,5 +1,7 @@
 package io.leme.store.storage.rocksdb;
 
+import io.leme.store.base.NativeBudget;
+
 /// Settings of RocksDB that may differ between members.
 ///
 /// @param cacheBytes limit of the native memory for blocks, indexes, filters and memtables
@@ -11,11 +13,13 @@ public record RocksSettings(long cacheBytes, long memtableBytes, int backgroundJ
     /// The cache holds the indexes and filters of about 20 million keys. If they are not in memory,
     /// reading one key first reads 100 KB of index.
     ///
-    /// Beside a small heap, which means that there is little memory, it is smaller.
+    /// It is smaller beside a small heap, and where the heap leaves little memory.
     ///
     /// One thread flushes and one compacts. The other two help with compactions only when flushed
     /// files pile up, as they do when compacting a table of gigabytes takes minutes.
-    public static final RocksSettings DEFAULT = besideHeapOf(Runtime.getRuntime().maxMemory());
+    public static final RocksSettings DEFAULT =
+            besideHeapOf(
+                    Runtime.getRuntime().maxMemory(), NativeBudget.ofProcess().rocksCacheBytes());
 
     public RocksSettings {
         if (memtableBytes < MEBIBYTE || cacheBytes < memtableBytes) {
@@ -27,10 +31,11 @@ public record RocksSettings(long cacheBytes, long memtableBytes, int backgroundJ
         }
     }
 
-    /// A cache of a quarter of the size of the heap, from 16 to 256 MiB. A quarter of it is for
-    /// memtables.
-    static RocksSettings besideHeapOf(long bytes) {
-        long cacheBytes = Math.clamp(bytes / 4, 16 * MEBIBYTE, 256 * MEBIBYTE);
+    /// A cache of a quarter of the size of the heap but at most `maxCacheBytes`, from 16 to 256
+    /// MiB. A quarter of it is for memtables.
+    static RocksSettings besideHeapOf(long heapBytes, long maxCacheBytes) {
+        long cacheBytes =
+                Math.clamp(Math.min(heapBytes / 4, maxCacheBytes), 16 * MEBIBYTE, 256 * MEBIBYTE);
         return new RocksSettings(cacheBytes, cacheBytes / 4, 4);
     }
 }

@@ -1,0 +1,99 @@
+# shellcheck shell=bash
+# Divides the memory of the machine or container among the heap of a server, its network buffers and
+# RocksDB. All sizes are in MB.
+
+# find_memory [ROOT]: puts the memory that this process may use into `memory`: that of the machine, or
+# the smallest limit of its control groups (v1 or v2). Where neither can be read, it is plenty.
+find_memory() {
+  local root=${1:-} key value unit controllers path folder file
+  memory=1048576
+  { read -r key value unit <"$root/proc/meminfo"; } 2>/dev/null || return 0
+  memory=$((value / 1024))
+  [[ -r $root/proc/self/cgroup ]] || return 0
+  while IFS=: read -r key controllers path; do
+    case ,$controllers, in
+      ,,) folder=$root/sys/fs/cgroup file=memory.max ;;
+      *,memory,*) folder=$root/sys/fs/cgroup/memory file=memory.limit_in_bytes ;;
+      *) continue ;;
+    esac
+    # A container may know the path of its group on the host only, and sees the group as the root.
+    path=${path%/}
+    [[ -d $folder$path ]] || path=
+    while true; do
+      value=max
+      { read -r value <"$folder$path/$file"; } 2>/dev/null || true
+      [[ $value == max ]] || ((value / 1048576 >= memory)) || memory=$((value / 1048576))
+      [[ -n $path ]] || break
+      path=${path%/*}
+    done
+  done <"$root/proc/self/cgroup"
+}
+
+# megabytes NAME SIZE: assigns a size of the JVM's options, such as 2g. Leaves others to the JVM.
+megabytes() {
+  [[ $2 =~ ^([1-9][0-9]*)([kKmMgGtT]?)$ ]] || return 0
+  local bytes=${BASH_REMATCH[1]}
+  case ${BASH_REMATCH[2]} in
+    [kK]) bytes=$((bytes << 10)) ;;
+    [mM]) bytes=$((bytes << 20)) ;;
+    [gG]) bytes=$((bytes << 30)) ;;
+    [tT]) bytes=$((bytes << 40)) ;;
+  esac
+  printf -v "$1" %d $((bytes >> 20))
+}
+
+# Puts the maximum heap, initial heap and young generation that the user's options ask for into
+# `own_heap`, `own_initial` and `own_young`, or 0. Reads the variables in the JVM's order.
+find_own_heap() {
+  local option ram=0 percent=0 initial_percent=0
+  own_heap=0 own_initial=0 own_young=0
+  for option in ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${LEME_JAVA_OPTS:-} ${_JAVA_OPTIONS:-}; do
+    case $option in
+      -Xmx*) megabytes own_heap "${option#-Xmx}" ;;
+      -Xms*) megabytes own_initial "${option#-Xms}" ;;
+      -Xmn*) megabytes own_young "${option#-Xmn}" ;;
+      -XX:NewSize=*) megabytes own_young "${option#*=}" ;;
+      -XX:MaxHeapSize=*) megabytes own_heap "${option#*=}" ;;
+      -XX:InitialHeapSize=* | -XX:MinHeapSize=*) megabytes own_initial "${option#*=}" ;;
+      -XX:MaxRAM=*) megabytes ram "${option#*=}" ;;
+      -XX:MaxRAMPercentage=*) [[ ! $option =~ =([1-9][0-9]*) ]] || percent=${BASH_REMATCH[1]} ;;
+      -XX:InitialRAMPercentage=*) [[ ! $option =~ =([1-9][0-9]*) ]] || initial_percent=${BASH_REMATCH[1]} ;;
+    esac
+  done
+  if ((own_heap == 0 && (ram > 0 || percent > 0))); then
+    own_heap=$(((ram > 0 ? ram : memory) * (percent > 0 ? percent : 25) / 100))
+  fi
+  ((own_initial > 0)) || own_initial=$(((ram > 0 ? ram : memory) * initial_percent / 100))
+}
+
+# size_server MAIN-CLASS YOUNG: adds to `words` the sizes that fit into `memory`. YOUNG is the largest
+# young generation.
+size_server() {
+  local young=$2 own_heap own_initial own_young heap half rest
+  # Classes, compiled code, compilers, threads, and the pages of programs that are in use.
+  local jvm_itself=160
+  heap=$((memory * 7 / 16 < 1280 ? memory * 7 / 16 : 1280))
+  # Under load a member needs as much beside its heap as in it. A gateway keeps its objects in the heap.
+  if [[ $1 == *StoreMain ]]; then
+    half=$(((memory - jvm_itself) / 2))
+    ((half >= heap)) || heap=$((half > memory / 3 ? half : memory / 3))
+  fi
+  ((heap / 3 >= young)) || young=$((heap / 3))
+
+  find_own_heap
+  if ((own_heap > 0 || own_initial > heap)); then
+    heap=$((own_heap > 0 ? own_heap : own_initial))
+    ((heap + jvm_itself < memory)) \
+      || say "a heap of $heap MB does not fit beside the JVM into the $memory MB of this machine or" \
+        "container: the kernel may kill the server"
+  fi
+  words+=("-XX:MaxHeapSize=${heap}m" "-XX:MaxNewSize=${young}m")
+  # The JVM would begin with a 64th of the memory, which on a large machine is the whole heap.
+  ((own_initial > 0 || own_young > 0)) || words+=("-XX:InitialHeapSize=$((heap < 80 ? heap : 80))m")
+
+  # NativeBudget divides the rest among network buffers and RocksDB.
+  rest=$((memory - heap - jvm_itself))
+  words+=("-Dleme.store.nativeMegabytes=$((rest > 0 ? rest : 0))")
+  # Netty would make two pools for each processor, each of at least 4 MB.
+  ((memory > 1024)) || words+=(-Dio.netty.allocator.numDirectArenas=2)
+}
