@@ -111,5 +111,5 @@ start() {
   prepare "$module"
   use_prepared_files "$module"
   jvm "$module" "$main" ${options[@]+"${options[@]}"}
-  exec "${words[@]}" "$@"
+  exec -a "${process_name:-${words[0]}}" "${words[@]}" "$@"
 }

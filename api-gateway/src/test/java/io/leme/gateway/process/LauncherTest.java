@@ -129,6 +129,19 @@ class LauncherTest {
                 .contains("'leme test' needs the source tree");
     }
 
+    /// `ls` stands in for the JVM, because it refuses the options under the name of its process.
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aLinkNamedEtcdStartsAStoreUnderThatName() throws Exception {
+        Path release = makeRelease(folder.resolve("release"));
+        Path link = Files.createSymbolicLink(folder.resolve("etcd"), release.resolve("bin/leme"));
+        Files.delete(release.resolve("runtime"));
+        Path bin = Files.createDirectories(release.resolve("runtime/bin"));
+        Files.createSymbolicLink(bin.resolve("java"), Path.of("/bin/ls"));
+
+        assertThat(run(folder, List.of(), link.toString(), "--name=a")).startsWith("etcd: ");
+    }
+
     @Test
     @EnabledOnOs(OS.LINUX)
     void anImageIsMadeOfARelease() throws Exception {
