@@ -8,7 +8,7 @@ import io.leme.store.storage.Table;
 
 /// Turns a state from a snapshot or from another store into the initial state of a new cluster.
 ///
-/// The state counts as entry 1, in term 0, of a log that begins after it. So a member that starts
+/// The state counts as entry 1, in term 1, of a log that begins after it. So a member that starts
 /// with nothing does not find the first entries, and fetches the state first.
 ///
 /// @param revisionBump added to the revision (etcd: `--bump-revision`), so that clients that saw
@@ -19,6 +19,9 @@ public record StateRestore(long revisionBump, boolean markCompacted) {
     public static final StateRestore DEFAULT = new StateRestore(0, false);
 
     private static final long FIRST_INDEX = 1;
+
+    /// Not 0, because Ratis does not count the vote of a member whose last entry has term 0.
+    private static final long FIRST_TERM = 1;
 
     public StateRestore {
         if (revisionBump < 0) {
@@ -37,7 +40,7 @@ public record StateRestore(long revisionBump, boolean markCompacted) {
         rows.seal();
         new StatePosition(
                         FIRST_INDEX,
-                        0,
+                        FIRST_TERM,
                         revision,
                         markCompacted ? revision : before.compactRevision())
                 .writeTo(batch);
