@@ -4,6 +4,7 @@ import io.leme.store.apply.StateRestore;
 import io.leme.store.cli.DataDirectoryOptions;
 import io.leme.store.cli.OfflineCommandRunner;
 import io.leme.store.config.InvalidSettingsException;
+import io.leme.store.config.SocketUrl;
 import io.leme.store.offline.DataDirectoryBuilder;
 import io.leme.store.offline.SnapshotFile;
 import io.leme.store.offline.SnapshotStatus;
@@ -153,8 +154,8 @@ public final class SnapshotMain implements Runnable {
         private @Nullable String user;
 
         SnapshotDownload.Member member(URI endpoint) {
-            boolean bare = endpoint.getPort() < 0 || endpoint.getHost() == null;
-            if (bare) {
+            var socket = new SocketUrl(endpoint);
+            if (socket.unixPath().isEmpty() && (socket.port() < 0 || socket.host().isEmpty())) {
                 throw new InvalidSettingsException(
                         List.of("--endpoint: not http://host:port: " + endpoint));
             }

@@ -30,7 +30,6 @@ import io.leme.store.service.maintenance.MemberHealth;
 import io.leme.store.service.maintenance.SnapshotArchives;
 import io.leme.store.service.maintenance.SpaceQuota;
 import io.leme.store.watch.WatchHub;
-import java.net.SocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -240,9 +239,5 @@ public final class ClientPort implements AutoCloseable {
                         .timers()
                         .scheduleWithFixedDelay(
                                 streams::check, millis, millis, TimeUnit.MILLISECONDS);
-    }
-
-    static SocketAddress address(URI url) {
-        return ListenSocket.address(url);
     }
 }

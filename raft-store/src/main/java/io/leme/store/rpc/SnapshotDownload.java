@@ -6,6 +6,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
+import io.leme.store.config.SocketUrl;
 import io.leme.store.rpc.service.SnapshotFormatHeader;
 import io.leme.store.tls.PemFile;
 import io.leme.store.tls.ReloadingKeyManager;
@@ -14,10 +15,17 @@ import io.leme.wire.rpc.AuthenticateRequest;
 import io.leme.wire.rpc.MaintenanceGrpc;
 import io.leme.wire.rpc.SnapshotRequest;
 import io.leme.wire.rpc.SnapshotResponse;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioDomainSocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslContextBuilder;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
+import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -35,7 +43,7 @@ public final class SnapshotDownload {
 
     /// The member to call, and the credentials for it.
     ///
-    /// @param endpoint `http://host:port`, or `https` for TLS
+    /// @param endpoint `http://host:port` or `unix://file`; `https` or `unixs` for TLS
     /// @param authority the CA that has to have signed the member's certificate; empty for those
     ///   that the system trusts
     public record Member(
@@ -59,7 +67,15 @@ public final class SnapshotDownload {
     ///
     /// @throws IOException when the member refuses or the file cannot be written
     public void to(Path file) throws IOException {
-        ManagedChannel channel = channel();
+        EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+        try {
+            download(channel(loop), file);
+        } finally {
+            var _ = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+        }
+    }
+
+    private void download(ManagedChannel channel, Path file) throws IOException {
         try (FileChannel target =
                         FileChannel.open(
                                 file,
@@ -100,10 +116,19 @@ public final class SnapshotDownload {
         return metadata;
     }
 
-    private ManagedChannel channel() throws IOException {
+    private ManagedChannel channel(EventLoopGroup loop) throws IOException {
+        var socket = new SocketUrl(member.endpoint);
         NettyChannelBuilder builder =
-                NettyChannelBuilder.forAddress(ClientPort.address(member.endpoint));
-        if (!"https".equals(member.endpoint.getScheme())) {
+                NettyChannelBuilder.forAddress(ListenSocket.address(member.endpoint))
+                        .eventLoopGroup(loop);
+        if (socket.unixPath().isPresent()) {
+            builder.channelType(NioDomainSocketChannel.class, UnixDomainSocketAddress.class)
+                    .withOption(ChannelOption.SO_KEEPALIVE, null)
+                    .overrideAuthority("localhost");
+        } else {
+            builder.channelType(NioSocketChannel.class);
+        }
+        if (!socket.isSecure()) {
             return builder.usePlaintext().build();
         }
         try {
