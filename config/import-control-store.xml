@@ -210,6 +210,7 @@
     <!-- The messages in etcd's rows. -->
     <subpackage name="etcd">
       <allow pkg="com.google.protobuf"/>
+      <allow pkg="com.fasterxml.jackson.databind"/>
       <allow pkg="io.leme.wire.kv"/>
       <allow pkg="io.leme.wire.auth"/>
     </subpackage>

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import io.leme.store.config.ClusterSettings.MemberAddress;
 import io.leme.store.storage.StorageException;
 import io.leme.store.storage.files.DurableFiles;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -105,6 +106,13 @@ public final class MemberDirectory implements AutoCloseable {
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
+    }
+
+    /// Locks a directory that is changed before its member starts.
+    ///
+    /// @throws InvalidSettingsException when it is in use
+    public static Closeable lockOnly(Path path) throws IOException {
+        return lock(path);
     }
 
     private static FileChannel lock(Path path) throws IOException {

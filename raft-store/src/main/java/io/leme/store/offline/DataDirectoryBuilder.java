@@ -8,14 +8,23 @@ import io.leme.store.storage.Backend;
 import io.leme.store.storage.BackendFactory;
 import io.leme.store.storage.StateFormat;
 import io.leme.store.storage.files.DurableFiles;
+import io.leme.store.storage.files.StateDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Builds the data directory of an initial member of a new cluster, from the state of a snapshot or
 /// of another store. The directories of all initial members must be built from the same state.
 public final class DataDirectoryBuilder {
+    private static final String STATE = "state";
+    private static final String RAFT = "raft";
+    private static final String PARTIAL = "restore.partial";
+
+    /// What a directory may hold and still count as empty.
+    private static final Set<String> IGNORED = Set.of(PARTIAL, "lost+found");
+
     private final StoreSettings settings;
     private final BackendFactory backends;
     private final LogInitializer log;
@@ -41,32 +50,69 @@ public final class DataDirectoryBuilder {
         this.log = log;
     }
 
-    /// Builds the directory completely or not at all.
+    /// Builds the directory completely, or so that no member starts with a part of the state.
     ///
     /// @throws IOException when there is a directory already that is not empty, or the source is
     ///   incomplete
     public StateHash build(Source source, StateRestore restore) throws IOException {
-        Path target = settings.member().dataDirectory().toAbsolutePath().normalize();
-        requireEmpty(target);
+        Path target = target();
+        if (Files.exists(target)) {
+            // It may be a mount point, which cannot be replaced.
+            requireEmpty(target);
+            return buildInPlace(source, restore);
+        }
         Path partial = target.resolveSibling(target.getFileName() + ".partial");
         DurableFiles.deleteTree(partial);
-        Path state = partial.resolve("state").resolve("current");
-        DurableFiles.createDirectories(state);
-        boolean complete = false;
         try {
-            source.fill(state);
-            StateHash hash = initialize(state, restore);
-            log.initialize(partial.resolve("raft"));
+            StateHash hash = buildState(partial, source, restore);
+            log.initialize(partial.resolve(RAFT));
             MemberDirectory.mark(partial, settings);
             DurableFiles.syncTree(partial);
             DurableFiles.move(partial, target);
-            complete = true;
             return hash;
         } finally {
-            if (!complete) {
+            DurableFiles.deleteTree(partial);
+        }
+    }
+
+    /// Builds the files of a member in a directory that exists, beside those that it holds. The
+    /// marker of the member comes last, and an attempt that ended before it may be repeated.
+    public StateHash buildInPlace(Source source, StateRestore restore) throws IOException {
+        Path target = target();
+        Path partial = target.resolve(PARTIAL);
+        Path state = target.resolve(STATE);
+        if (Files.exists(partial)) {
+            DurableFiles.deleteTree(state);
+            DurableFiles.sync(target);
+            DurableFiles.deleteTree(partial);
+        } else if (Files.exists(state)) {
+            throw new IOException("data-dir \"" + target + "\" has a state already");
+        }
+        try {
+            StateHash hash = buildState(partial, source, restore);
+            DurableFiles.syncTree(partial);
+            DurableFiles.move(partial.resolve(STATE), state);
+            log.initialize(target.resolve(RAFT));
+            MemberDirectory.mark(target, settings);
+            Files.delete(partial);
+            return hash;
+        } finally {
+            if (!Files.exists(state)) {
                 DurableFiles.deleteTree(partial);
             }
         }
+    }
+
+    private Path target() {
+        return settings.member().dataDirectory().toAbsolutePath().normalize();
+    }
+
+    private StateHash buildState(Path root, Source source, StateRestore restore)
+            throws IOException {
+        Path state = new StateDirectory(root.resolve(STATE)).current();
+        DurableFiles.createDirectories(state);
+        source.fill(state);
+        return initialize(state, restore);
     }
 
     private StateHash initialize(Path state, StateRestore restore) {
@@ -78,11 +124,8 @@ public final class DataDirectoryBuilder {
     }
 
     private static void requireEmpty(Path target) throws IOException {
-        if (!Files.exists(target)) {
-            return;
-        }
         try (Stream<Path> files = Files.list(target)) {
-            if (files.findAny().isPresent()) {
+            if (files.anyMatch(file -> !IGNORED.contains(file.getFileName().toString()))) {
                 throw new IOException("data-dir \"" + target + "\" is not empty");
             }
         }

@@ -2,11 +2,11 @@
 /// building a data directory from a snapshot of this store or of etcd.
 ///
 /// A *snapshot* is one file in etcd's format: content whose size is a multiple of 512 bytes,
-/// followed by its SHA-256. The content is a tar archive of the files of this store's state, or, if
-/// etcd wrote it, etcd's database file. A data directory for a new cluster is built beside its
-/// final path, read completely once, and then renamed.
+/// followed by its SHA-256. The content is an *archive*, a tar file of this store's state, or a
+/// *database* as etcd writes it. A data directory for a new cluster is built under a temporary
+/// name, read completely once, and then renamed.
 ///
-/// Used only by the main classes of the commands.
+/// Used by the main classes of the commands, and by `server` to import a directory of etcd.
 @NullMarked
 package io.leme.store.offline;
 

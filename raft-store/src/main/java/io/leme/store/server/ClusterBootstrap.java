@@ -49,6 +49,7 @@ public final class ClusterBootstrap {
     /// @throws ConfigException when no member answers or none knows this one, or when this one
     ///   starts without data although others know it
     public static StoreSettings resolve(StoreSettings settings) {
+        EtcdDirectoryImport.run(settings);
         Optional<Owner> owner = MemberDirectory.owner(settings.member().dataDirectory());
         if (owner.isPresent()) {
             return new ClusterBootstrap(settings).restart(owner.get());

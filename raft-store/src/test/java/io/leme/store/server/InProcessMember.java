@@ -1,0 +1,102 @@
+package io.leme.store.server;
+
+import com.google.protobuf.ByteString;
+import io.grpc.ManagedChannel;
+import io.grpc.inprocess.InProcessChannelBuilder;
+import io.leme.store.StoreServer;
+import io.leme.store.config.StoreSettings;
+import io.leme.store.config.StoreSettings.Request;
+import io.leme.testing.FreePorts;
+import io.leme.wire.rpc.ClusterGrpc;
+import io.leme.wire.rpc.KVGrpc;
+import io.leme.wire.rpc.Member;
+import io.leme.wire.rpc.MemberListRequest;
+import io.leme.wire.rpc.PutRequest;
+import io.leme.wire.rpc.RangeRequest;
+import io.leme.wire.rpc.RangeResponse;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+
+/// A member in this process that a test starts and stops, beside others.
+final class InProcessMember implements AutoCloseable {
+    private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
+
+    final String name;
+    final Path directory;
+    final int peerPort = FreePorts.take();
+    final String peerUrl = "http://127.0.0.1:" + peerPort;
+    private final List<String> halts = new CopyOnWriteArrayList<>();
+    private StoreServer server;
+    private ManagedChannel channel;
+
+    InProcessMember(Path parent, String name) {
+        this.name = name;
+        this.directory = parent.resolve(name);
+    }
+
+    StoreSettings settings(String... more) {
+        List<String> flags =
+                new ArrayList<>(
+                        List.of(
+                                "--name=" + name,
+                                "--data-dir=" + directory,
+                                "--listen-client-urls=http://127.0.0.1:0",
+                                "--advertise-client-urls=http://127.0.0.1:0",
+                                "--listen-peer-urls=" + peerUrl,
+                                "--initial-advertise-peer-urls=" + peerUrl));
+        flags.addAll(List.of(more));
+        return ((Request.Start) StoreSettings.parse(flags, Map.of())).settings();
+    }
+
+    /// Does not wait for a leader.
+    InProcessMember start(String... flags) throws IOException {
+        server = StoreServer.start(settings(flags), (reason, cause) -> halts.add(reason));
+        String endpoint = server.openInProcess("test");
+        channel = InProcessChannelBuilder.forName(endpoint.replace("in-process:", "")).build();
+        return this;
+    }
+
+    void awaitReady() throws Exception {
+        server.ready().get(2, TimeUnit.MINUTES);
+    }
+
+    void put(String key) {
+        var put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build();
+        var _ = KVGrpc.newBlockingStub(channel).put(put);
+    }
+
+    RangeResponse all() {
+        return KVGrpc.newBlockingStub(channel)
+                .range(RangeRequest.newBuilder().setKey(ZERO).setRangeEnd(ZERO).build());
+    }
+
+    ClusterGrpc.ClusterBlockingStub cluster() {
+        return ClusterGrpc.newBlockingStub(channel);
+    }
+
+    List<Member> members() {
+        return cluster().memberList(MemberListRequest.getDefaultInstance()).getMembersList();
+    }
+
+    /// Stops the member, if it runs.
+    void stop() {
+        if (server != null) {
+            channel.shutdownNow();
+            server.close();
+            server = null;
+        }
+        if (!halts.isEmpty()) {
+            throw new AssertionError(name + " halted: " + halts);
+        }
+    }
+
+    @Override
+    public void close() {
+        stop();
+    }
+}
