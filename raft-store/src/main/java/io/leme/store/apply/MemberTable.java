@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 
 /// The [MemberRegistry], stored in [Table#META].
 ///
@@ -96,6 +97,20 @@ final class MemberTable {
         MemberRegistry registry = read(rows);
         registry.members().forEach(member -> rows.delete(Table.META, key(MEMBER, member.id())));
         registry.removed().forEach(id -> rows.delete(Table.META, key(REMOVED, id)));
+    }
+
+    /// Removes all members and `founders` but `self`, which is stored even if it was removed.
+    static void keepOnly(IndexedBatch rows, MemberRecord self, Set<Long> founders) {
+        MemberRegistry registry = read(rows);
+        Set<Long> others = new TreeSet<>(founders);
+        registry.members().forEach(member -> others.add(member.id()));
+        others.remove(self.id());
+        for (long other : others) {
+            rows.delete(Table.META, key(MEMBER, other));
+            rows.put(Table.META, key(REMOVED, other), Bytes.EMPTY);
+        }
+        rows.delete(Table.META, key(REMOVED, self.id()));
+        put(rows, self);
     }
 
     private static MemberRecord member(MemberRegistry registry, long id) {

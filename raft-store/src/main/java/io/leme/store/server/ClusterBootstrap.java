@@ -50,6 +50,7 @@ public final class ClusterBootstrap {
     ///   starts without data although others know it
     public static StoreSettings resolve(StoreSettings settings) {
         EtcdDirectoryImport.run(settings);
+        ForcedNewCluster.run(settings);
         Optional<Owner> owner = MemberDirectory.owner(settings.member().dataDirectory());
         if (owner.isPresent()) {
             return new ClusterBootstrap(settings).restart(owner.get());

@@ -10,6 +10,7 @@ import io.leme.store.consensus.ratis.leadership.ElectionTimeout;
 import io.leme.store.consensus.ratis.leadership.FollowerObserver;
 import io.leme.store.consensus.ratis.leadership.ObservedRpcType;
 import io.leme.store.consensus.ratis.leadership.RaftClock;
+import io.leme.store.consensus.ratis.log.FormerMembers;
 import io.leme.store.consensus.ratis.patch.InlineAcknowledgements;
 import io.leme.store.consensus.ratis.peer.PeerPort;
 import io.leme.store.consensus.ratis.peer.PeerService;
@@ -80,6 +81,7 @@ final class RatisServer implements AutoCloseable {
         SHADED_GRPC.setLevel(java.util.logging.Level.SEVERE);
         InlineAcknowledgements.install();
         PeerPort port = new PeerPort(service.definition(), settings, service.traffic());
+        port.refuse(FormerMembers.read(settings.directory()));
         Parameters parameters = new Parameters();
         ObservedRpcType.install(observer, properties, parameters);
         GrpcConfigKeys.Server.setServicesCustomizer(parameters, port);

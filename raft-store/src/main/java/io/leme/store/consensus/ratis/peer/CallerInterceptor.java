@@ -25,6 +25,22 @@ record CallerInterceptor(PeerTraffic traffic) implements ServerInterceptor {
                 .orElse(served);
     }
 
+    /// The member that has sent a message of Ratis.
+    static Optional<Long> caller(Object message) {
+        Optional<RaftRpcRequestProto> request =
+                switch (message) {
+                    case AppendEntriesRequestProto append -> Optional.of(append.getServerRequest());
+                    case RequestVoteRequestProto vote -> Optional.of(vote.getServerRequest());
+                    case InstallSnapshotRequestProto install ->
+                            Optional.of(install.getServerRequest());
+                    case StartLeaderElectionRequestProto election ->
+                            Optional.of(election.getServerRequest());
+                    default -> Optional.empty();
+                };
+        return request.flatMap(
+                known -> PeerTraffic.parseMember(known.getRequestorId().toStringUtf8()));
+    }
+
     private static final class FirstMessageListener<Q>
             extends SimpleForwardingServerCallListener<Q> {
         private final PeerTraffic.Incoming incoming;
@@ -45,22 +61,6 @@ record CallerInterceptor(PeerTraffic traffic) implements ServerInterceptor {
                 caller(message).flatMap(traffic::ofKnown).ifPresent(incoming::setCaller);
             }
             super.onMessage(message);
-        }
-
-        private static Optional<Long> caller(Object message) {
-            Optional<RaftRpcRequestProto> request =
-                    switch (message) {
-                        case AppendEntriesRequestProto append ->
-                                Optional.of(append.getServerRequest());
-                        case RequestVoteRequestProto vote -> Optional.of(vote.getServerRequest());
-                        case InstallSnapshotRequestProto install ->
-                                Optional.of(install.getServerRequest());
-                        case StartLeaderElectionRequestProto election ->
-                                Optional.of(election.getServerRequest());
-                        default -> Optional.empty();
-                    };
-            return request.flatMap(
-                    known -> PeerTraffic.parseMember(known.getRequestorId().toStringUtf8()));
         }
     }
 }

@@ -73,6 +73,7 @@ public final class PeerPort implements GrpcServices.Customizer, AutoCloseable {
     private final VoteInterceptor votes = new VoteInterceptor(appends);
     private final PeerCallExecutors threads = new PeerCallExecutors();
     private final EventLoopGroup unusedLoop = new DefaultEventLoopGroup(1);
+    private Set<Long> former = Set.of();
 
     /// @param traffic counts the calls
     public PeerPort(ServerServiceDefinition service, RatisSettings settings, PeerTraffic traffic) {
@@ -80,6 +81,11 @@ public final class PeerPort implements GrpcServices.Customizer, AutoCloseable {
         this.service = service;
         this.listeners = settings.listeners();
         this.tls = settings.tls();
+    }
+
+    /// Refuses Raft's calls from these members. Has to be called before the server is built.
+    public void refuse(Set<Long> formerMembers) {
+        former = formerMembers;
     }
 
     /// Called once, before the port opens.
@@ -111,6 +117,7 @@ public final class PeerPort implements GrpcServices.Customizer, AutoCloseable {
                 .intercept(votes)
                 .intercept(appends)
                 .intercept(new CallerInterceptor(traffic))
+                .intercept(new FormerMemberFilter(former))
                 .addStreamTracerFactory(traffic)
                 .intercept(new ServiceFilter(tls.isPresent()))
                 .permitKeepAliveTime(1, TimeUnit.SECONDS)

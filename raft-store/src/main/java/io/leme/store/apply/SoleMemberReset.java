@@ -1,0 +1,40 @@
+package io.leme.store.apply;
+
+import io.leme.store.consensus.LogPosition;
+import io.leme.store.mvcc.revision.StatePosition;
+import io.leme.store.storage.Backend;
+import io.leme.store.storage.Batch;
+import io.leme.store.storage.IndexedBatch;
+import io.leme.store.storage.Table;
+import java.util.Set;
+
+/// Makes one member the only one in a state that is not open, and removes all others for good
+/// (etcd: `--force-new-cluster`).
+///
+/// The change counts as an entry that no log has. So the old log ends before the state, and members
+/// that are added later fetch the state first.
+///
+/// @param self the remaining member, which may have been a learner or removed
+/// @param founders the state does not know those that have never started
+public record SoleMemberReset(MemberRecord self, Set<Long> founders) {
+    public SoleMemberReset {
+        founders = Set.copyOf(founders);
+    }
+
+    /// Changes the state and makes it durable.
+    ///
+    /// @param entry above all entries of the old log
+    /// @return the members afterwards
+    public MemberRegistry run(Backend backend, LogPosition entry) {
+        Batch batch = backend.newBatch();
+        var rows = new IndexedBatch(backend, batch);
+        MemberTable.keepOnly(rows, self, founders);
+        rows.seal();
+        StatePosition.of(backend.get(Table.META, StatePosition.KEY))
+                .at(entry.index(), entry.term())
+                .writeTo(batch);
+        backend.write(batch);
+        backend.flush();
+        return MemberTable.read(backend);
+    }
+}
