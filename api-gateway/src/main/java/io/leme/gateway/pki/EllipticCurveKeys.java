@@ -13,15 +13,19 @@ import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 /// The public key that the encoding of a private elliptic curve key may contain (RFC 5915). OpenSSL
 /// adds it too.
 final class EllipticCurveKeys {
+    private static final byte UNCOMPRESSED = 4;
+
     private EllipticCurveKeys() {}
 
-    /// Empty if the key contains none, or has another algorithm.
+    /// Empty if the key contains none or a compressed one, or has another algorithm.
     static Optional<byte[]> publicKeyIn(PrivateKey key) {
         if (!key.getAlgorithm().equals("EC")) {
             return Optional.empty();
         }
         ASN1BitString point = parse(PrivateKeyInfo.getInstance(key.getEncoded())).getPublicKey();
-        return Optional.ofNullable(point).map(ASN1BitString::getBytes);
+        return Optional.ofNullable(point)
+                .map(ASN1BitString::getBytes)
+                .filter(bytes -> bytes[0] == UNCOMPRESSED);
     }
 
     /// Whether `point` is this public key.

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// without one has to sign something that the certificate verifies.
 final class KeyPairCheck {
     private static final byte[] SAMPLE = {1, 2, 3, 4};
+    private static final byte UNCOMPRESSED = 4;
 
     private KeyPairCheck() {}
 
@@ -31,7 +32,7 @@ final class KeyPairCheck {
         }
     }
 
-    /// Null if the private key does not contain the public one.
+    /// Null if the private key does not contain the public one, or as a compressed point.
     private static @Nullable Boolean compare(PublicKey certified, PrivateKey key) {
         if (key instanceof RSAKey secret && certified instanceof RSAKey open) {
             return secret.getModulus().equals(open.getModulus());
@@ -43,7 +44,7 @@ final class KeyPairCheck {
             PrivateKeyInfo encoded = PrivateKeyInfo.getInstance(key.getEncoded());
             @Nullable ASN1BitString own =
                     ECPrivateKey.getInstance(encoded.parsePrivateKey()).getPublicKey();
-            return own == null
+            return own == null || own.getBytes()[0] != UNCOMPRESSED
                     ? null
                     : SubjectPublicKeyInfo.getInstance(certified.getEncoded())
                             .getPublicKeyData()
