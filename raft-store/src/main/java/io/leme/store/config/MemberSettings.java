@@ -32,13 +32,29 @@ public record MemberSettings(
         Reconfiguration reconfiguration) {
 
     MemberSettings withId(long other) {
+        return with(other, urls);
+    }
+
+    MemberSettings withPeerUrls(List<URI> peer) {
+        return with(
+                id,
+                new Urls(
+                        urls.listenClient,
+                        urls.listenClientHttp,
+                        urls.listenMetrics,
+                        urls.advertiseClient,
+                        urls.listenPeers,
+                        peer));
+    }
+
+    private MemberSettings with(long newId, Urls newUrls) {
         return new MemberSettings(
-                other,
+                newId,
                 name,
                 dataDirectory,
                 walDirectory,
                 forceNewCluster,
-                urls,
+                newUrls,
                 listeners,
                 security,
                 watchProgressInterval,
@@ -74,11 +90,6 @@ public record MemberSettings(
             advertiseClient = List.copyOf(advertiseClient);
             listenPeers = List.copyOf(listenPeers);
             peer = List.copyOf(peer);
-        }
-
-        /// The first of the URLs on which this member listens for peers.
-        public URI listenPeer() {
-            return listenPeers.getFirst();
         }
     }
 

@@ -37,7 +37,8 @@ public record StoreSettings(
         return withIdentity(memberId, clusterId, founders, false);
     }
 
-    /// These settings with the initial members that discovery has found.
+    /// These settings with the initial members that discovery has found. This member takes the peer
+    /// URLs that were found for it, because its certificate has their host names.
     ///
     /// @param initialCluster in the syntax of `--initial-cluster`
     /// @throws InvalidSettingsException when it is malformed, or lacks this member
@@ -55,7 +56,10 @@ public record StoreSettings(
             throw new InvalidSettingsException(problems);
         }
         List<MemberAddress> founders = BootstrapIds.members(found, cluster.token());
-        return asFounder(
+        StoreSettings listed =
+                new StoreSettings(
+                        cluster, member.withPeerUrls(own), existing, added, discovery, warnings);
+        return listed.asFounder(
                 BootstrapIds.memberId(own, cluster.token()),
                 BootstrapIds.clusterId(founders.stream().map(MemberAddress::id).toList()),
                 founders);

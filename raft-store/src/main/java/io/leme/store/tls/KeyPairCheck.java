@@ -44,7 +44,7 @@ final class KeyPairCheck {
             PrivateKeyInfo encoded = PrivateKeyInfo.getInstance(key.getEncoded());
             @Nullable ASN1BitString own =
                     ECPrivateKey.getInstance(encoded.parsePrivateKey()).getPublicKey();
-            return own == null || own.getBytes()[0] != UNCOMPRESSED
+            return (own == null || own.getBytes()[0] != UNCOMPRESSED)
                     ? null
                     : SubjectPublicKeyInfo.getInstance(certified.getEncoded())
                             .getPublicKeyData()

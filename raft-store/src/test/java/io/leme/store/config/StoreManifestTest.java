@@ -6,6 +6,7 @@ import io.leme.store.config.MemberSettings.Security;
 import io.leme.store.config.StoreSettings.Request;
 import java.io.IOException;
 import java.io.Reader;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -84,7 +85,9 @@ class StoreManifestTest {
         StoreSettings settings = start("leme-store-0");
 
         assertThat(settings.member().security()).isEqualTo(Security.NONE);
-        assertThat(settings.member().urls().listenPeer()).hasScheme("http");
+        assertThat(settings.member().urls().listenPeers())
+                .extracting(URI::getScheme)
+                .containsExactly("http");
     }
 
     private StoreSettings start(String podName) {

@@ -36,8 +36,8 @@ class StoreSettingsTest {
                 .containsExactly(URI.create("http://localhost:2379"));
         assertThat(settings.member().urls().advertiseClient())
                 .containsExactly(URI.create("http://localhost:2379"));
-        assertThat(settings.member().urls().listenPeer())
-                .isEqualTo(URI.create("http://localhost:2380"));
+        assertThat(settings.member().urls().listenPeers())
+                .containsExactly(URI.create("http://localhost:2380"));
         assertThat(settings.member().urls().peer())
                 .containsExactly(URI.create("http://localhost:2380"));
         assertThat(settings.member().watchProgressInterval()).isEqualTo(Duration.ofMinutes(10));
@@ -94,8 +94,8 @@ class StoreSettingsTest {
         assertThat(settings.member().urls().listenClient()).hasSize(2);
         assertThat(settings.member().urls().advertiseClient())
                 .containsExactly(URI.create("http://10.0.0.2:1"));
-        assertThat(settings.member().urls().listenPeer())
-                .isEqualTo(URI.create("http://127.0.0.1:3"));
+        assertThat(settings.member().urls().listenPeers())
+                .containsExactly(URI.create("http://127.0.0.1:3"));
         assertThat(settings.member().watchProgressInterval()).isEqualTo(Duration.ofSeconds(90));
         assertThat(settings.member().telemetry())
                 .isEqualTo(

@@ -53,6 +53,7 @@ class SrvDiscoveryTest {
         StoreSettings found = discover("http://127.0.0.1:2", "");
 
         assertThat(found.member().id()).isEqualTo(listed.member().id());
+        assertThat(found.member().urls()).isEqualTo(listed.member().urls());
         assertThat(found.cluster().clusterId()).isEqualTo(listed.cluster().clusterId());
     }
 
