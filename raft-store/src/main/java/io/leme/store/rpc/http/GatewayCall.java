@@ -28,6 +28,10 @@ record GatewayCall<ReqT, RespT>(
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final JsonFormat.Parser PARSER = JsonFormat.parser().ignoringUnknownFields();
 
+    /// The requests of a body are parsed and queued at once. A body full of `{}` would have two
+    /// million, which take many times its size in memory.
+    private static final int MAX_REQUESTS = 100_000;
+
     /// Each stream writes its lines on a thread of its own. Otherwise they would delay the thread
     /// that delivers the messages, above all the one that serves all watchers.
     private static final CallOptions STREAM_OPTIONS =
@@ -49,11 +53,14 @@ record GatewayCall<ReqT, RespT>(
 
     /// Parses the requests in a body. An empty body is an empty request.
     ///
-    /// @throws IOException when it has anything else
+    /// @throws IOException when it has anything else, or too many
     List<ReqT> parse(ByteString body) throws IOException {
         List<ReqT> messages = new ArrayList<>();
         try (var texts = JSON.readerFor(JsonNode.class).<JsonNode>readValues(body.newInput())) {
             while (texts.hasNextValue()) {
+                if (messages.size() == MAX_REQUESTS) {
+                    throw new IOException("a body may have " + MAX_REQUESTS + " requests");
+                }
                 messages.add(message(texts.nextValue()));
             }
         }

@@ -100,6 +100,16 @@ class GatewayStreamsTest {
     }
 
     @Test
+    void aBodyWithTooManyRequestsIsRefused() throws IOException {
+        try (RawConnection connection = connect()) {
+            connection.send(post(KEEPALIVE, authorization(), "{}".repeat(100_001)));
+
+            assertThat(connection.readHead()).startsWith("HTTP/1.1 400");
+            assertThat(connection.readThrough("}")).contains("a body may have 100000 requests");
+        }
+    }
+
+    @Test
     void anOldClientGetsNoChunks() throws IOException {
         try (RawConnection connection = connect()) {
             String headers = authorization() + "Connection: keep-alive\r\n";
