@@ -112,6 +112,15 @@ public record RatisSettings(
             }
         }
 
+        /// The reverse of [#toString].
+        public static Address parse(String text) {
+            int colon = text.lastIndexOf(':');
+            String host = text.substring(0, colon);
+            return new Address(
+                    host.startsWith("[") ? host.substring(1, host.length() - 1) : host,
+                    Integer.parseInt(text.substring(colon + 1)));
+        }
+
         @Override
         public String toString() {
             return host.indexOf(':') >= 0 ? "[" + host + "]:" + port : host + ":" + port;

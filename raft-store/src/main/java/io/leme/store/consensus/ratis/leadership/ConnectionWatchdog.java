@@ -1,12 +1,12 @@
 package io.leme.store.consensus.ratis.leadership;
 
 import io.leme.store.consensus.ratis.config.PeerIds;
+import io.leme.store.consensus.ratis.config.RatisSettings.Address;
 import io.leme.store.consensus.ratis.peer.PeerChannels;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -128,10 +128,10 @@ public final class ConnectionWatchdog {
     /// Whether the host refuses connections to the port. A partitioned network gives no answer,
     /// which is no refusal.
     private static boolean isDown(RaftPeer peer) {
-        URI address = URI.create("raft://" + peer.getAddress());
+        Address address = Address.parse(peer.getAddress());
         try (Socket probe = new Socket()) {
             probe.connect(
-                    new InetSocketAddress(address.getHost(), address.getPort()),
+                    new InetSocketAddress(address.host(), address.port()),
                     (int) PROBE_TIMEOUT.toMillis());
             return false;
         } catch (ConnectException refused) {

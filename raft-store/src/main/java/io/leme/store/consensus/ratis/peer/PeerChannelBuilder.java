@@ -21,7 +21,7 @@ public final class PeerChannelBuilder {
     /// @param tls empty for plain text
     public static ManagedChannel build(Address address, Optional<PeerTls> tls) throws IOException {
         NettyChannelBuilder builder =
-                NettyChannelBuilder.forAddress(address.host(), address.port())
+                NettyChannelBuilder.forTarget(address.toString())
                         .proxyDetector(target -> null)
                         .directExecutor()
                         .disableRetry()
