@@ -57,7 +57,9 @@ find_own_heap() {
       -XX:InitialHeapSize=* | -XX:MinHeapSize=*) megabytes own_initial "${option#*=}" ;;
       -XX:MaxRAM=*) megabytes ram "${option#*=}" ;;
       -XX:MaxRAMPercentage=*) [[ ! $option =~ =([1-9][0-9]*) ]] || percent=${BASH_REMATCH[1]} ;;
-      -XX:InitialRAMPercentage=*) [[ ! $option =~ =([1-9][0-9]*) ]] || initial_percent=${BASH_REMATCH[1]} ;;
+      -XX:InitialRAMPercentage=*)
+        [[ ! $option =~ =([1-9][0-9]*) ]] || initial_percent=${BASH_REMATCH[1]}
+        ;;
     esac
   done
   if ((own_heap == 0 && (ram > 0 || percent > 0))); then
