@@ -40,7 +40,7 @@ public final class DiskImage implements AutoCloseable {
     public enum Format {
         EXT4("mkfs.ext4", "loop,commit=300"),
         EXT4_WRITEBACK("mkfs.ext4", "loop,commit=300,data=writeback,noauto_da_alloc"),
-        XFS("mkfs.xfs", "loop");
+        XFS("mkfs.xfs", "loop,nouuid");
 
         private final String maker;
         private final String options;
@@ -98,9 +98,13 @@ public final class DiskImage implements AutoCloseable {
         }
     }
 
-    /// Mounts the image as the power cut has left it. No process may use it any more.
+    /// Mounts a copy of the image as the power cut has left it, because the dead file system lives
+    /// on while another mount namespace has it. No process may use it any more.
     public void restorePower() {
+        String copy = image + ".copy";
+        Tool.run("cp", "--sparse=always", image.toString(), copy).orFail();
         Tool.run("umount", root.toString()).orFail();
+        Tool.run("mv", copy, image.toString()).orFail();
         mount().orFail();
     }
 
