@@ -5,6 +5,7 @@ import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.ReadViewSource;
 import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.storage.Reader;
+import io.leme.store.storage.StorageException;
 import io.leme.store.storage.Table;
 import io.leme.store.storage.files.DurableFiles;
 import io.leme.store.storage.files.TarWriter;
@@ -15,9 +16,13 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Creates copies of the whole state for clients (etcd: `Snapshot` of the Maintenance service).
 public final class SnapshotArchives {
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotArchives.class);
+
     /// Each takes heap for sorting, and keeps memtables alive. Further ones wait.
     private static final int MAX_DATABASES = 2;
 
@@ -34,7 +39,8 @@ public final class SnapshotArchives {
     public enum Format {
         /// A bbolt database, which etcd can restore. Takes no disk space.
         ETCD_DATABASE,
-        /// A tar archive of the state's files, which is faster to save and to restore.
+        /// A tar archive of the state's files, which is faster to save and to restore. A database
+        /// is sent instead if the disk has no room for it.
         ARCHIVE
     }
 
@@ -107,13 +113,27 @@ public final class SnapshotArchives {
 
     private void sendArchive(Receiver receiver) throws IOException {
         Path copy = directory.resolve("backup-" + made.incrementAndGet());
-        DurableFiles.createDirectories(directory);
         try {
-            state.checkpoint(copy);
-            var tar = new TarWriter(copy);
-            receiver.receive(new Content(tar.sizeBytes(), tar::writeTo), () -> {});
+            if (checkpoint(copy)) {
+                var tar = new TarWriter(copy);
+                receiver.receive(new Content(tar.sizeBytes(), tar::writeTo), () -> {});
+                return;
+            }
         } finally {
             DurableFiles.deleteTree(copy);
+        }
+        sendDatabase(receiver);
+    }
+
+    /// Returns false if the files cannot be written, as on a full disk.
+    private boolean checkpoint(Path copy) {
+        try {
+            DurableFiles.createDirectories(directory);
+            state.checkpoint(copy);
+            return true;
+        } catch (StorageException failure) {
+            LOG.warn("sending a database instead of an archive: {}", failure.getMessage());
+            return false;
         }
     }
 }

@@ -19,6 +19,7 @@ import io.leme.testing.Eventually;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.IntStream;
@@ -87,6 +88,19 @@ class SnapshotArchivesTest {
         });
 
         assertThat(during.toByteArray()).isEqualTo(before.toByteArray());
+    }
+
+    @Test
+    void aDatabaseIsSentWhenNoArchiveCanBeWritten() throws IOException {
+        var database = new ByteArrayOutputStream();
+        database((content, whileWaiting) -> content.writer().writeTo(database));
+        Files.createFile(directory.resolve("backups"));
+
+        var sent = new ByteArrayOutputStream();
+        Connected client = (content, whileWaiting) -> content.writer().writeTo(sent);
+        snapshots.send(Format.ARCHIVE, client);
+
+        assertThat(sent.toByteArray()).isEqualTo(database.toByteArray());
     }
 
     @Test
