@@ -41,6 +41,7 @@ import org.apache.ratis.server.impl.StickySignal;
 import org.apache.ratis.server.impl.TransferControl;
 import org.apache.ratis.server.impl.UnsyncedLog;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.apache.ratis.util.ExitUtils;
 import org.apache.ratis.util.LifeCycle;
 
@@ -217,8 +218,17 @@ final class RatisServer implements AutoCloseable {
                 .build();
     }
 
+    /// Ratis connects to peers with BoringSSL, which does not take Ed25519 certificates.
     private static GrpcTlsConfig tls(PeerTls tls) {
-        return new GrpcTlsConfig(tls.keys(), tls.trust(), true);
+        GrpcTlsConfig.Builder config =
+                GrpcTlsConfig.newBuilder()
+                        .setKeyManager(tls.keys())
+                        .setTrustManager(tls.trust())
+                        .setMutualTls(true);
+        boolean edwards =
+                tls.keys().getClientAliases("EdDSA", null).length > 0
+                        || tls.keys().getServerAliases("EdDSA", null).length > 0;
+        return (edwards ? config.setSslProvider(SslProvider.JDK) : config).build();
     }
 
     private static String rootMessage(Throwable failure) {

@@ -47,12 +47,19 @@ final class Certificates {
     }
 
     static Made make(Path directory) throws IOException {
+        return make(directory, "EC");
+    }
+
+    /// @param algorithm that of the peer's key
+    static Made make(Path directory, String algorithm) throws IOException {
         Files.createDirectories(directory);
         try {
             KeyPairGenerator keys = KeyPairGenerator.getInstance("EC");
             keys.initialize(256);
             KeyPair authority = keys.generateKeyPair();
-            KeyPair peer = keys.generateKeyPair();
+            KeyPair peer =
+                    (algorithm.equals("EC") ? keys : KeyPairGenerator.getInstance(algorithm))
+                            .generateKeyPair();
             X500Name issuer = new X500Name("CN=authority");
             Path trusted = directory.resolve("ca.crt");
             Path certificate = directory.resolve("peer.crt");

@@ -38,6 +38,14 @@ class PeerTlsTest {
     }
 
     @Test
+    void membersWithEd25519KeysReplicate() throws IOException {
+        PeerTls tls = Certificates.make(directory.resolve("certificates"), "Ed25519").tls();
+        try (Cluster cluster = Cluster.start(directory, 2, Retention.DEFAULT, Optional.of(tls))) {
+            assertThat(get(cluster.leader().submit("a"))).isEqualTo(new Outcome.Committed());
+        }
+    }
+
+    @Test
     void aPeerWithACertificateOfAnotherAuthorityIsRefused() throws IOException {
         Certificates.Made made = Certificates.make(directory.resolve("certificates"));
         PeerTls tls = made.tls();
