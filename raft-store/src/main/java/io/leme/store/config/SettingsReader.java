@@ -12,6 +12,7 @@ import io.leme.store.config.flag.FlagSet;
 import io.leme.store.config.flag.FlagValues;
 import io.leme.store.config.flag.HelpText;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -48,7 +49,10 @@ final class SettingsReader {
     }
 
     private StoreSettings settings() {
-        boolean firstStart = MemberDirectory.owner(directory).isEmpty();
+        // A directory of etcd is imported with the identity that it has.
+        boolean firstStart =
+                MemberDirectory.owner(directory).isEmpty()
+                        && !Files.exists(directory.resolve("member/snap/db"));
         ClusterFlags flags = new ClusterFlags(values, name, firstStart);
         DiscoveryFlags discoveryFlags = new DiscoveryFlags(values);
         String token = discoveryFlags.token();

@@ -9,6 +9,7 @@ import io.leme.store.config.LogOutputs.Rotation;
 import io.leme.store.config.MemberSettings.LogLevel;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -155,6 +156,16 @@ class EtcdValuesTest {
 
         assertThat(parse(flags).discovery()).isEmpty();
         assertThat(parse(flags).cluster()).isEqualTo(parse(data).cluster());
+    }
+
+    @Test
+    void aDirectoryOfEtcdNeedsNoValidMembers(@TempDir Path directory) throws IOException {
+        Files.createFile(Files.createDirectories(directory.resolve("member/snap")).resolve("db"));
+
+        assertThat(parse("--data-dir=" + directory, "--initial-cluster=a=b").warnings())
+                .singleElement()
+                .asString()
+                .startsWith("--initial-cluster has no effect");
     }
 
     @Test
