@@ -37,8 +37,10 @@
     <allow pkg="io.leme.store.error"/>
   </subpackage>
 
-  <!-- Knows nobody. -->
   <subpackage name="tls">
+    <!-- Generated certificates are written durably. -->
+    <allow class="io.leme.store.storage.files.DurableFiles"/>
+    <allow class="io.leme.store.storage.StorageException"/>
     <disallow pkg="io.leme.store.error"/>
     <allow pkg="org.bouncycastle"/>
     <allow pkg="io.leme.store.tls"/>

@@ -1,14 +1,13 @@
 package io.leme.store.tls;
 
+import io.leme.store.storage.StorageException;
+import io.leme.store.storage.files.DurableFiles;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.math.BigInteger;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -116,26 +115,14 @@ public record SelfSignedCertificate(Path certificate, Path privateKey) {
             pem.writeObject(content);
         }
         Path directory = Objects.requireNonNull(file.toAbsolutePath().getParent());
-        createDirectory(directory);
-        Path temporary = Files.createTempFile(directory, null, null);
-        Files.writeString(temporary, text.toString(), StandardCharsets.US_ASCII);
-        sync(temporary);
-        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-        sync(directory);
-    }
-
-    private static void createDirectory(Path directory) throws IOException {
-        Path parent = directory.getParent();
-        if (parent != null && !Files.isDirectory(directory)) {
-            createDirectory(parent);
-            Files.createDirectories(directory);
-            sync(parent);
-        }
-    }
-
-    private static void sync(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-            channel.force(true);
+        try {
+            DurableFiles.createDirectories(directory);
+            Path temporary = Files.createTempFile(directory, null, null);
+            Files.writeString(temporary, text.toString(), StandardCharsets.US_ASCII);
+            DurableFiles.sync(temporary);
+            DurableFiles.move(temporary, file);
+        } catch (StorageException failure) {
+            throw new IOException(failure.getMessage(), failure);
         }
     }
 }

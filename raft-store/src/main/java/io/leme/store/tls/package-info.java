@@ -6,7 +6,8 @@
 /// ([io.leme.store.tls.RestrictedTrustManager]), which requires a chain up to the authority,
 /// without revoked certificates, and the configured name.
 ///
-/// Used by `rpc` for clients, by `server` for peers, and by `auth` for the keys of signed tokens.
+/// Used by `config` for both ports, by `rpc` for the servers that it calls, and by `auth` for the
+/// keys of signed tokens.
 @NullMarked
 package io.leme.store.tls;
 
