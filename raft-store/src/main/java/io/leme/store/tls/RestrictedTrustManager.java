@@ -169,8 +169,18 @@ public final class RestrictedTrustManager extends X509ExtendedTrustManager {
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
             throws CertificateException {
-        if (servers != null) {
+        if (servers == null) {
+            return;
+        }
+        String host = engine.getPeerHost();
+        if (host == null || !host.contains("_")) {
             servers.checkServerTrusted(chain, authType, engine);
+            return;
+        }
+        // The JDK refuses every certificate for a name with an underscore, which etcd accepts.
+        servers.checkServerTrusted(chain, authType);
+        if (!CertificateNames.isFor(chain[0], host)) {
+            throw new CertificateException("the certificate is not for " + host);
         }
     }
 

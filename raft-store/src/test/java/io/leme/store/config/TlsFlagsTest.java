@@ -19,6 +19,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.junit.jupiter.api.BeforeAll;
@@ -124,6 +126,27 @@ class TlsFlagsTest {
         new SelfSignedCertificate(files.certificate(), files.key())
                 .ensure(List.of(), Instant.now().plus(Duration.ofDays(366)), 1);
         assertThat(chain(files)).isNotEqualTo(first);
+    }
+
+    @Test
+    void theNameOfAPeerMayHaveAnUnderscore() throws Exception {
+        var named = new Identity(directory.resolve("named.pem"), directory.resolve("named.key"));
+        new SelfSignedCertificate(named.certificate(), named.key())
+                .ensure(List.of("etcd_1"), Instant.now(), 1);
+        X509ExtendedTrustManager trust =
+                peer("--peer-trusted-ca-file=" + named.certificate()).trustManager();
+        SSLEngine first = SSLContext.getDefault().createSSLEngine("etcd_1", 1);
+        SSLEngine second = SSLContext.getDefault().createSSLEngine("etcd_2", 1);
+
+        trust.checkServerTrusted(chain(named), EXCHANGE, first);
+        assertThatExceptionOfType(CertificateException.class)
+                .isThrownBy(() -> trust.checkServerTrusted(chain(named), EXCHANGE, second))
+                .withMessage("the certificate is not for etcd_2");
+        assertThatExceptionOfType(CertificateException.class)
+                .isThrownBy(() ->
+                        peer("--peer-trusted-ca-file=" + authority.authority())
+                                .trustManager()
+                                .checkServerTrusted(chain(named), EXCHANGE, first));
     }
 
     @Test
