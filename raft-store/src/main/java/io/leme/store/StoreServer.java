@@ -249,7 +249,7 @@ public final class StoreServer implements AutoCloseable {
                         members, state::members, node.membership(), node.leadership());
         SelfRemoval removal =
                 new SelfRemoval(
-                        settings.member().id(),
+                        node.leadership(),
                         members,
                         state::members,
                         node.membership(),

@@ -1,11 +1,11 @@
 package io.leme.store.service.cluster;
 
 import io.leme.store.apply.MemberRegistry;
+import io.leme.store.consensus.Leadership;
 import io.leme.store.consensus.Membership;
 import io.leme.store.consensus.PeerCalls;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -18,29 +18,38 @@ import org.slf4j.LoggerFactory;
 /// member may be needed, so it stays. Only the leader knows when it may stop, because the entry
 /// that removes a member from the log is not sent to it any more.
 ///
+/// A member that was down during its removal gets no entries at all. So a member without a leader
+/// asks too.
+///
 /// [#run] has to be called periodically by one thread.
 public final class SelfRemoval {
     private static final Logger LOG = LoggerFactory.getLogger(SelfRemoval.class);
     private static final byte MAY_STOP = 22;
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
+    /// Of a member without a leader. A usual election is over before the first question.
+    private static final int RUNS_BETWEEN_QUESTIONS = 10;
+
     private final long self;
     private final Members members;
     private final Supplier<MemberRegistry> registry;
     private final Membership membership;
+    private final Leadership leadership;
     private final PeerCalls peers;
     private final CompletableFuture<Void> completed = new CompletableFuture<>();
     private boolean leaving;
+    private long runsWithoutLeader;
 
     /// @param reconciler tells removed members, where this one leads, whether they may stop
     public SelfRemoval(
-            long self,
+            Leadership leadership,
             Members members,
             Supplier<MemberRegistry> registry,
             Membership membership,
             RaftMembershipReconciler reconciler,
             PeerCalls peers) {
-        this.self = self;
+        this.self = leadership.self();
+        this.leadership = leadership;
         this.members = members;
         this.registry = registry;
         this.membership = membership;
@@ -59,20 +68,36 @@ public final class SelfRemoval {
     }
 
     public void run() {
-        if (completed.isDone() || !registry.get().removed().contains(self)) {
+        if (completed.isDone()) {
             return;
         }
+        if (registry.get().removed().contains(self)) {
+            leave();
+        } else if (leadership.leader().isPresent()) {
+            runsWithoutLeader = 0;
+        } else if (++runsWithoutLeader % RUNS_BETWEEN_QUESTIONS == 0) {
+            askOthers();
+        }
+    }
+
+    private void leave() {
         if (!leaving) {
             leaving = true;
             LOG.info("this member was removed from the cluster: it stays until the log lets it go");
             var _ = membership.expectRemoval().thenRun(() -> completed.complete(null));
         }
-        List<Long> others = members.ids();
-        if (others.isEmpty()) {
+        if (members.ids().isEmpty()) {
             completed.complete(null);
         }
+        askOthers();
+    }
+
+    private void askOthers() {
         byte[] question = ByteBuffer.allocate(Long.BYTES).putLong(self).array();
-        for (long other : others) {
+        for (long other : members.ids()) {
+            if (other == self) {
+                continue;
+            }
             var _ =
                     peers.call(other, MAY_STOP, question, TIMEOUT)
                             .thenAccept(reply -> {

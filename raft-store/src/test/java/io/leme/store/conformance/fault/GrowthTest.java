@@ -66,6 +66,23 @@ class GrowthTest {
         assertThat(Keys.count(second, "k")).isEqualTo(written.get());
     }
 
+    @Test
+    void aMemberThatWasDownDuringItsRemovalEndsAtItsNextStart() {
+        try (Cluster cluster = Cluster.start(ClusterPlan.of(Program.subject(), 3), "removed")) {
+            Member leader = cluster.awaitLeader();
+            Member removed = cluster.others(leader).getFirst();
+            long id = id(removed);
+            removed.kill();
+            remove(leader, id);
+
+            removed.start();
+
+            assertThat(removed.awaitEnd(BOUND)).as(removed::logTail).isZero();
+            assertThat(removed.logTail())
+                    .contains("the member has been permanently removed from the cluster");
+        }
+    }
+
     private Member start(int place) {
         Member member = places.newcomer(place);
         started.add(member);

@@ -21,9 +21,8 @@ class LeavingTest {
     @Test
     void itTakesPartUntilTheLogIsWithoutIt() {
         try (Cluster cluster = Cluster.start(directory, 3)) {
-            Cluster.Node leader = cluster.leader();
-            Cluster.Node leaving = cluster.follower();
-            Membership members = leader.log().membership();
+            Cluster.Node leaving = cluster.leader();
+            Membership members = leaving.log().membership();
             CompletableFuture<Void> ended = leaving.log().membership().expectRemoval();
             assertThat(members.isRemoved(leaving.member())).isFalse();
 

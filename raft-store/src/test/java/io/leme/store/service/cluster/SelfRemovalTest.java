@@ -115,7 +115,7 @@ class SelfRemovalTest {
             Members members =
                     RaftMembershipReconcilerTest.members(() -> registry, leadership, peers);
             roster = new RaftMembershipReconciler(members, () -> registry, log, leadership);
-            departure = new SelfRemoval(self, members, () -> registry, log, roster, peers);
+            departure = new SelfRemoval(leadership, members, () -> registry, log, roster, peers);
             gone = departure.completed();
         }
     }

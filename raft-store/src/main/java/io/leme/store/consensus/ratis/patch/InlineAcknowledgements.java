@@ -56,8 +56,10 @@ public final class InlineAcknowledgements implements InternalConfigurator, Clien
     @Override
     public <Q, R> ClientCall<Q, R> interceptCall(
             MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
-        boolean vote = VOTE.equals(method.getBareMethodName());
-        ClientCall<Q, R> call = next.newCall(method, vote ? options.withWaitForReady() : options);
+        if (VOTE.equals(method.getBareMethodName())) {
+            return new ShutdownOrderFilter<>(next.newCall(method, options.withWaitForReady()));
+        }
+        ClientCall<Q, R> call = next.newCall(method, options);
         return method.getType() == MethodType.BIDI_STREAMING ? new StreamCall<>(call) : call;
     }
 

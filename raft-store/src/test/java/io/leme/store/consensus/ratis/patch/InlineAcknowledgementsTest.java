@@ -3,6 +3,7 @@ package io.leme.store.consensus.ratis.patch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
@@ -12,6 +13,7 @@ import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.Channel;
@@ -99,11 +101,32 @@ class InlineAcknowledgementsTest {
     @Test
     void aCallWithOneAnswerIsLeftAlone() {
         Channel channel = wire;
-        var method = RaftServerProtocolServiceGrpc.getRequestVoteMethod();
+        var method = RaftServerProtocolServiceGrpc.getStartLeaderElectionMethod();
         ClientCall<?, ?> call =
                 new InlineAcknowledgements().interceptCall(method, CallOptions.DEFAULT, channel);
 
         assertThat(call).isSameAs(wire.call);
+    }
+
+    @Test
+    void anOrderToShutDownDoesNotReachRatis() {
+        List<RequestVoteReplyProto> replies = new ArrayList<>();
+        var method = RaftServerProtocolServiceGrpc.getRequestVoteMethod();
+        new InlineAcknowledgements()
+                .interceptCall(method, CallOptions.DEFAULT, wire)
+                .start(
+                        new ClientCall.Listener<>() {
+                            @Override
+                            public void onMessage(RequestVoteReplyProto reply) {
+                                replies.add(reply);
+                            }
+                        },
+                        new Metadata());
+        var refusal = RequestVoteReplyProto.newBuilder().setTerm(7).build();
+
+        wire.listening.onMessage(refusal.toBuilder().setShouldShutdown(true).build());
+
+        assertThat(replies).containsExactly(refusal);
     }
 
     /// What the connection would call; `ratis` is what happens to answers.
