@@ -4,9 +4,7 @@ import io.leme.store.apply.Applier;
 import io.leme.store.apply.ApplyObserver;
 import io.leme.store.command.Envelope;
 import io.leme.store.command.EnvelopeCodec;
-import io.leme.store.command.Result;
 import io.leme.store.consensus.LogPosition;
-import io.leme.store.mvcc.revision.RevisionEvents;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import io.leme.store.storage.rocksdb.RocksSettings;
 import java.io.IOException;
@@ -29,7 +27,7 @@ final class StateMachineFixture implements AutoCloseable {
                 new Applier(
                         directory,
                         path -> RocksBackend.open(path, RocksSettings.DEFAULT),
-                        new NoObserver());
+                        ApplyObserver.NONE);
     }
 
     Applier applier() {
@@ -54,25 +52,5 @@ final class StateMachineFixture implements AutoCloseable {
         for (Path path : all) {
             Files.delete(path);
         }
-    }
-
-    private static final class NoObserver implements ApplyObserver {
-        @Override
-        public void changed(List<RevisionEvents> revisions) {}
-
-        @Override
-        public void applied(Envelope envelope, List<Result> results) {}
-
-        @Override
-        public void leaseGranted(long id, long ttlSeconds) {}
-
-        @Override
-        public void leaseRevoked(long id) {}
-
-        @Override
-        public void compacted(long revision) {}
-
-        @Override
-        public void replaced() {}
     }
 }

@@ -9,6 +9,28 @@ import java.util.List;
 /// stored and the new state is published. Implementations only pass events on to other threads:
 /// they must not block or throw.
 public interface ApplyObserver {
+    /// For a state to which no member listens.
+    ApplyObserver NONE =
+            new ApplyObserver() {
+                @Override
+                public void changed(List<RevisionEvents> revisions) {}
+
+                @Override
+                public void applied(Envelope envelope, List<Result> results) {}
+
+                @Override
+                public void leaseGranted(long id, long ttlSeconds) {}
+
+                @Override
+                public void leaseRevoked(long id) {}
+
+                @Override
+                public void compacted(long revision) {}
+
+                @Override
+                public void replaced() {}
+            };
+
     /// Called before an entry is applied.
     default void applying() {}
 

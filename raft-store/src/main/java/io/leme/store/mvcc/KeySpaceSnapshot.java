@@ -23,6 +23,7 @@ import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.mvcc.txn.TxnCheck;
 import io.leme.store.mvcc.txn.TxnMemoryCheck;
 import io.leme.store.mvcc.txn.TxnPath;
+import io.leme.store.storage.CancellableReader;
 import io.leme.store.storage.Reader;
 import io.leme.store.storage.Snapshot;
 import java.util.ArrayList;
@@ -49,7 +50,7 @@ final class KeySpaceSnapshot {
         this.position = position;
         this.histogram = histogram;
         this.withdrawn = withdrawn;
-        this.published = new CancellableReader(snapshot, withdrawn);
+        this.published = new CancellableReader(snapshot, () -> requireNot(withdrawn));
         this.keys = new KeyReader(published, histogram);
     }
 
@@ -124,6 +125,13 @@ final class KeySpaceSnapshot {
 
     Reader rows() {
         return published;
+    }
+
+    /// Long reads fail when the state is withdrawn, because closing the storage waits for them.
+    private static void requireNot(AtomicBoolean withdrawn) {
+        if (withdrawn.get()) {
+            throw new StoreErrorException(StoreError.STOPPED);
+        }
     }
 
     private RevisionWindow revisions() {

@@ -5,8 +5,6 @@ import io.leme.store.apply.ApplyObserver;
 import io.leme.store.apply.MemberRecord;
 import io.leme.store.apply.MemberRegistry;
 import io.leme.store.apply.SoleMemberReset;
-import io.leme.store.command.Envelope;
-import io.leme.store.command.Result;
 import io.leme.store.config.ClusterSettings.MemberAddress;
 import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.config.MemberDirectory;
@@ -14,7 +12,6 @@ import io.leme.store.config.MemberDirectory.Owner;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.ratis.log.LogReset;
-import io.leme.store.mvcc.revision.RevisionEvents;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.StorageException;
 import io.leme.store.storage.UnknownFormatException;
@@ -115,7 +112,7 @@ public final class ForcedNewCluster {
         Path state = root.resolve("state");
         LogPosition entry;
         List<URI> urls;
-        try (var applier = new Applier(state, ForcedNewCluster::open, new NoObserver())) {
+        try (var applier = new Applier(state, ForcedNewCluster::open, ApplyObserver.NONE)) {
             log.inspect(applier);
             create(pending);
             entry = log.replay(applier);
@@ -163,26 +160,5 @@ public final class ForcedNewCluster {
 
     private static Backend open(Path state) {
         return RocksBackend.open(state, RocksSettings.DEFAULT);
-    }
-
-    /// Nobody waits for the entries that are applied before the member starts.
-    private static final class NoObserver implements ApplyObserver {
-        @Override
-        public void changed(List<RevisionEvents> revisions) {}
-
-        @Override
-        public void applied(Envelope envelope, List<Result> results) {}
-
-        @Override
-        public void leaseGranted(long id, long ttlSeconds) {}
-
-        @Override
-        public void leaseRevoked(long id) {}
-
-        @Override
-        public void compacted(long revision) {}
-
-        @Override
-        public void replaced() {}
     }
 }

@@ -4,6 +4,7 @@ import io.leme.store.consensus.ReplicatedState;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.ReadViewSource;
 import io.leme.store.mvcc.revision.StatePosition;
+import io.leme.store.storage.CancellableReader;
 import io.leme.store.storage.Reader;
 import io.leme.store.storage.StorageException;
 import io.leme.store.storage.Table;
@@ -93,7 +94,9 @@ public final class SnapshotArchives {
     private void sendDatabase(Receiver receiver) throws IOException {
         awaitTurn(receiver);
         try (ReadView view = views.open()) {
-            Reader rows = new PausingReader(view.rows(), receiver::requireConnected);
+            Reader rows =
+                    new CancellableReader(
+                            view.rows(), new PeriodicPause(receiver::requireConnected));
             receiver.receive(toDatabase.apply(rows), () -> rows.get(Table.META, StatePosition.KEY));
         } finally {
             turns.release();

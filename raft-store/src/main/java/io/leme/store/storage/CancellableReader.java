@@ -1,41 +1,28 @@
-package io.leme.store.mvcc;
+package io.leme.store.storage;
 
 import io.leme.store.base.Bytes;
-import io.leme.store.error.StoreError;
-import io.leme.store.error.StoreErrorException;
-import io.leme.store.storage.Cursor;
-import io.leme.store.storage.Reader;
-import io.leme.store.storage.Table;
 import java.nio.ByteBuffer;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the rows of a snapshot, for reads that may take long. They fail with STOPPED when the
-/// state is withdrawn, because closing the storage has to wait for them.
-final class CancellableReader implements Reader {
+/// Runs a check before each row, for reads that may take long. The check throws to end the read.
+public final class CancellableReader implements Reader {
     private final Reader rows;
-    private final AtomicBoolean withdrawn;
+    private final Runnable check;
 
-    CancellableReader(Reader rows, AtomicBoolean withdrawn) {
+    public CancellableReader(Reader rows, Runnable check) {
         this.rows = rows;
-        this.withdrawn = withdrawn;
+        this.check = check;
     }
 
     @Override
     public @Nullable Bytes get(Table table, Bytes key) {
-        requireNotWithdrawn();
+        check.run();
         return rows.get(table, key);
     }
 
     @Override
     public Cursor cursor(Table table, Bytes from, @Nullable Bytes until) {
         return new CancellableCursor(rows.cursor(table, from, until));
-    }
-
-    private void requireNotWithdrawn() {
-        if (withdrawn.get()) {
-            throw new StoreErrorException(StoreError.STOPPED);
-        }
     }
 
     private final class CancellableCursor implements Cursor {
@@ -47,7 +34,7 @@ final class CancellableReader implements Reader {
 
         @Override
         public boolean next() {
-            requireNotWithdrawn();
+            check.run();
             return cursor.next();
         }
 
