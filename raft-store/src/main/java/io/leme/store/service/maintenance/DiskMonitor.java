@@ -75,7 +75,7 @@ public final class DiskMonitor {
     /// still be deleted.
     private void flushIfDue(long unflushedBytes, Room room) {
         boolean due =
-                unflushedBytes > room.margins().unflushedBytes()
+                (!room.hasPlenty() && unflushedBytes > room.margins().unflushedBytes())
                         || (full && log.unflushedEntryBytes() > PURGE_STEP_BYTES);
         if (due && unflushedBytes + DiskMargins.START_BYTES < room.freeBytes()) {
             log.flushState();

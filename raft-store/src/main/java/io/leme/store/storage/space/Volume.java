@@ -42,6 +42,11 @@ public final class Volume {
             return availableBytes() - neededBytes;
         }
 
+        /// Whether the disk is so far from full that the reserve is not written yet.
+        public boolean hasPlenty() {
+            return freeBytes > PLENTY_BYTES;
+        }
+
         /// Whether so much is spare that the disk is not full again at once.
         public boolean hasMargin() {
             return spareBytes() > margins.workingBytes();
@@ -99,7 +104,7 @@ public final class Volume {
         long working = margins.workingBytes() + unflushedBytes;
         long full = margins.reserveBytes();
         Room room = new Room(directory, margins, now.freeBytes(), held, working + full);
-        long wanted = now.freeBytes() > PLENTY_BYTES ? STEP_BYTES : full;
+        long wanted = room.hasPlenty() ? STEP_BYTES : full;
         try {
             if (room.spareBytes() >= 0 && held < wanted) {
                 reserve.growTo(Math.min(wanted, held + STEP_BYTES));

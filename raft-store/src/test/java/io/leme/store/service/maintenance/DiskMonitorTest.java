@@ -134,6 +134,16 @@ class DiskMonitorTest implements LogSpace {
     }
 
     @Test
+    void withPlentyOfSpaceTheStateDecidesAloneWhenToFlush() {
+        unflushedBytes = 200 * MB;
+        dataDisk.leave(9_000 * MB);
+
+        check();
+
+        assertThat(logCalls).isEmpty();
+    }
+
+    @Test
     void rowsThatDoNotFitStayInMemory() {
         unflushedBytes = 20 * MB;
         dataDisk.leave(10 * MB);
