@@ -27,8 +27,9 @@ public final class DurableFiles {
         } catch (IOException e) {
             throw new StorageException("cannot create " + directory, e);
         }
-        // The parent of a data directory may belong to another user.
-        if (parent != null && Files.isReadable(parent)) {
+        // The parent of a data directory may belong to another user, or be on a read-only file
+        // system, which may refuse syncs. This process has created nothing there.
+        if (parent != null && Files.isReadable(parent) && Files.isWritable(parent)) {
             sync(parent);
         }
     }
