@@ -40,7 +40,7 @@ public record MemberDisks(Path log, List<Volume> volumes) {
         if (device(log).equals(device(root))) {
             return new MemberDisks(log, List.of(data));
         }
-        // Not above the log, because that directory may be the mount point.
+        // The reserve is inside the log's directory, because its parent may be on another disk.
         return new MemberDisks(log, List.of(data, Volume.open(log.toRealPath())));
     }
 

@@ -27,7 +27,7 @@ public final class SpaceQuota {
     /// With more spare bytes, requests are not counted: those in flight cannot fill the disk.
     private static final long PLENTY_BYTES = 2L << 30;
 
-    /// Of the requests that are admitted during an alarm, between two measurements.
+    /// Limit of the bytes that are admitted between two measurements during an alarm.
     private static final long MAX_BYTES_DURING_ALARM = 64 << 10;
 
     private final long quotaBytes;
@@ -42,7 +42,7 @@ public final class SpaceQuota {
     /// Disk space for admitted requests that may not be written yet. Each measurement halves it.
     private final AtomicLong admittedBytes = new AtomicLong();
 
-    /// Admitted during an alarm. Each measurement subtracts what it allows.
+    /// Bytes that were admitted during an alarm. Each measurement subtracts the limit once.
     private final AtomicLong bytesDuringAlarm = new AtomicLong();
 
     /// The size of the state when the disk was last not full, or the alarm last raised.

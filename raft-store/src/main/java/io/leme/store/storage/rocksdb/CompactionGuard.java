@@ -89,7 +89,7 @@ final class CompactionGuard implements AutoCloseable {
         FreeSpace space = FreeSpace.of(directory);
         long free = space.freeBytes();
         long floor = space.margins().compactionFloorBytes();
-        // Takes five checks to fill the disk. Without a limit, writes go to the page cache at once.
+        // At this rate, filling the disk takes five checks. Without a limit, it may take one.
         rate.setBytesPerSecond(2 * Math.clamp(free, floor, PLENTY_BYTES * 8));
         if (manual != null) {
             if (free < floor) {
@@ -124,13 +124,13 @@ final class CompactionGuard implements AutoCloseable {
         return unflushed + Math.min(most, PLENTY_BYTES / 2);
     }
 
-    /// @return false if they were paused already
+    /// @return false if compactions were paused already
     private boolean pause() {
         if (paused) {
             return false;
         }
         paused = true;
-        // Returns when they have ended and their files are deleted.
+        // Blocks until the running compactions have ended and deleted their output.
         database.abortAllCompactions();
         setAutomatic(false);
         pausedNanos = System.nanoTime();

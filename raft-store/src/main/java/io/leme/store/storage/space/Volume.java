@@ -26,7 +26,7 @@ public final class Volume {
     private final Supplier<FreeSpace> space;
     private final ReserveFile reserve;
 
-    /// What a member has of a file system and what it needs, both with the reserve.
+    /// The available and the needed space of a file system. Both include the reserve file.
     public record Room(
             Path directory,
             DiskMargins margins,
