@@ -214,8 +214,39 @@
     </subpackage>
   </subpackage>
 
+  <subpackage name="clock"/>
+
+  <!-- All that the components of a cluster with simulated nodes see of the gateway. -->
+  <subpackage name="apiclient">
+    <allow pkg="com.fasterxml.jackson"/>
+    <allow pkg="io.leme.gateway.meta"/>
+    <allow pkg="io.leme.gateway.codec"/>
+    <allow class="io.leme.gateway.authn.User"/>
+  </subpackage>
+
+  <subpackage name="informer|placement|scheduler|node" regex="true">
+    <allow pkg="com.fasterxml.jackson"/>
+    <allow pkg="io.leme.gateway.meta"/>
+    <allow pkg="io.leme.gateway.codec"/>
+    <allow class="io.leme.gateway.authn.User"/>
+    <allow class="io.leme.gateway.config.ClusterSettings"/>
+    <allow pkg="io.leme.gateway.clock"/>
+    <allow pkg="io.leme.gateway.apiclient"/>
+    <allow pkg="io.leme.gateway.informer"/>
+    <allow pkg="io.leme.gateway.placement"/>
+    <allow pkg="io.leme.gateway.scheduler"/>
+    <allow pkg="io.leme.gateway.node"/>
+  </subpackage>
+
   <!-- Controllers change objects through the registry, as clients do. -->
   <subpackage name="controller">
+    <allow class="io.leme.gateway.authn.User"/>
+    <allow pkg="io.leme.gateway.config"/>
+    <allow pkg="io.leme.gateway.clock"/>
+    <allow pkg="io.leme.gateway.apiclient"/>
+    <allow pkg="io.leme.gateway.informer"/>
+    <allow pkg="io.leme.gateway.placement"/>
+    <allow pkg="org.bouncycastle"/>
     <allow pkg="io.leme.gateway.pki"/>
     <allow pkg="com.fasterxml.jackson"/>
     <allow pkg="io.leme.gateway.meta"/>

@@ -12,6 +12,7 @@ import io.leme.gateway.server.AdvertisedAddress;
 import io.leme.gateway.server.Closer;
 import io.leme.gateway.server.GatewayServer;
 import io.leme.gateway.server.PeriodicTask;
+import io.leme.gateway.server.cluster.ClusterComponents;
 import io.leme.store.StoreServer;
 import io.leme.store.cli.MemoryDirectory;
 import io.leme.store.cli.StandardInput;
@@ -22,6 +23,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +32,9 @@ import java.util.concurrent.CompletableFuture;
 
 /// `leme up`: runs a single-member store and the gateway in this process until it is stopped.
 public final class UpCommand implements CommandRunner.Command {
+    /// How long the start waits for the nodes and for work that is left from the last run.
+    private static final Duration NODES_WAIT = Duration.ofSeconds(10);
+
     private final PrintStream out;
     private final PrintStream progressTo;
 
@@ -94,7 +99,7 @@ public final class UpCommand implements CommandRunner.Command {
                                 kubeconfig.writeTo(settings.data().kubeconfig());
                             }));
             ShutdownHook.register(closer);
-            gateway.serve();
+            serve(gateway, settings, folder, progress);
             // Scripts take a new kubeconfig as the sign that requests are served.
             endpoints.writeTo(settings.data());
             kubeconfig.writeTo(settings.data().kubeconfig());
@@ -105,6 +110,19 @@ public final class UpCommand implements CommandRunner.Command {
             closer.close();
             throw e;
         }
+    }
+
+    private static void serve(
+            GatewayServer gateway, UpSettings settings, PkiDirectory keys, StartupProgress progress)
+            throws IOException, InterruptedException {
+        if (settings.cluster().isEmpty()) {
+            gateway.serve();
+            return;
+        }
+        ClusterComponents cluster =
+                gateway.serve(settings.cluster().get().withSigner(keyPair(keys.authorityFiles())));
+        progress.stage("starting the nodes");
+        cluster.awaitIdle(NODES_WAIT);
     }
 
     private static Map<String, Integer> ports(UpSettings settings) {

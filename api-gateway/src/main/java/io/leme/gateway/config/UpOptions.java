@@ -45,7 +45,7 @@ final class UpOptions {
                                     PEER_PORT,
                                     IN_MEMORY,
                                     EXIT_ON_STDIN_CLOSE),
-                            ServingOptions.ALL.stream())
+                            Stream.concat(ClusterOptions.ALL.stream(), ServingOptions.ALL.stream()))
                     .toList();
 
     private UpOptions() {}
@@ -78,6 +78,7 @@ final class UpOptions {
                 ServingOptions.tokens(values, checks),
                 ServingOptions.controllers(values, checks),
                 inMemory,
-                values.isOn(EXIT_ON_STDIN_CLOSE));
+                values.isOn(EXIT_ON_STDIN_CLOSE),
+                ClusterOptions.settings(values, checks.problems()));
     }
 }

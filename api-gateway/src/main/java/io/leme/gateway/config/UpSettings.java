@@ -20,6 +20,7 @@ import java.util.Set;
 /// @param controllers built-in controllers that run in the gateway
 /// @param inMemory whether the data is in memory and ends with the process
 /// @param exitsWithInput whether the process ends with its standard input
+/// @param cluster controllers, scheduler and simulated nodes; empty to run none
 public record UpSettings(
         UpDataDirectory data,
         boolean dataDirectoryGiven,
@@ -30,7 +31,8 @@ public record UpSettings(
         Optional<Path> tokens,
         Set<BuiltInController> controllers,
         boolean inMemory,
-        boolean exitsWithInput) {
+        boolean exitsWithInput,
+        Optional<ClusterSettings> cluster) {
     public UpSettings {
         controllers = Set.copyOf(controllers);
     }
@@ -48,7 +50,8 @@ public record UpSettings(
                 Optional.of(tokenFile),
                 controllers,
                 inMemory,
-                exitsWithInput);
+                exitsWithInput,
+                cluster);
     }
 
     /// The request of a command line.

@@ -54,7 +54,16 @@ public final class PkiDirectory {
 
     /// The file of the CA certificate.
     public Path authorityCertificate() {
-        return folder.resolve("ca.crt");
+        return authorityFiles().certificate();
+    }
+
+    /// The certificate and the key of the CA.
+    public IdentityFiles authorityFiles() {
+        return authorityFiles(folder);
+    }
+
+    private static IdentityFiles authorityFiles(Path folder) {
+        return new IdentityFiles(folder.resolve("ca.crt"), folder.resolve("ca.key"));
     }
 
     /// Returns the identity with this name; issues a new one if it does not exist or is no longer
@@ -107,7 +116,7 @@ public final class PkiDirectory {
     }
 
     private static CertificateAuthority authority(Path folder, Instant now, SecureRandom random) {
-        IdentityFiles files = new IdentityFiles(folder.resolve("ca.crt"), folder.resolve("ca.key"));
+        IdentityFiles files = authorityFiles(folder);
         if (!Files.exists(files.certificate())) {
             var authority = CertificateAuthority.create("leme-ca", now, random);
             write(files, authority.self());

@@ -50,6 +50,7 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +75,7 @@ final class ApiWiring implements AutoCloseable {
     private final StoreConnection store;
     private final CachedObjectStores stores;
     private final BootstrapRoles roles;
+    private final InstantSource clock;
 
     private ApiWiring(
             Closer closer,
@@ -84,7 +86,9 @@ final class ApiWiring implements AutoCloseable {
             Authorizer authorizer,
             StoreConnection store,
             CachedObjectStores stores,
-            BootstrapRoles roles) {
+            BootstrapRoles roles,
+            InstantSource clock) {
+        this.clock = clock;
         this.closer = closer;
         this.schemas = schemas;
         this.catalog = catalog;
@@ -98,18 +102,22 @@ final class ApiWiring implements AutoCloseable {
 
     /// Waits for the store, then starts to serve its objects.
     ///
+    /// @param clock of the timestamps in objects
     /// @throws IOException if the store refuses the gateway or its writes
-    static ApiWiring open(GatewayServer.Settings settings, KindSchemas schemas, MemoryBudget memory)
+    static ApiWiring open(
+            GatewayServer.Settings settings,
+            KindSchemas schemas,
+            MemoryBudget memory,
+            InstantSource clock)
             throws IOException, InterruptedException {
         var closer = new Closer();
         String endpoints = String.join(",", settings.store().endpoints());
         try {
             StoreConnection store = StoreConnection.to(settings.store());
             closer.add(store);
-            var wait = new StoreRetry(endpoints);
-            wait.untilDone(store::requireWritable);
+            new StoreRetry(endpoints).untilDone(store::requireWritable);
             CachedObjectStores stores = openCaches(store, settings, memory, closer);
-            return open(store, stores, wait, settings, schemas, closer);
+            return open(store, stores, settings, schemas, clock, closer);
         } catch (InterruptedException | StartupException e) {
             closer.close();
             throw e;
@@ -137,9 +145,9 @@ final class ApiWiring implements AutoCloseable {
     private static ApiWiring open(
             StoreConnection store,
             CachedObjectStores stores,
-            StoreRetry wait,
             GatewayServer.Settings settings,
             KindSchemas schemas,
+            InstantSource clock,
             Closer closer)
             throws InterruptedException {
 
@@ -160,14 +168,15 @@ final class ApiWiring implements AutoCloseable {
                 AdmissionWiring.chain(settings.api(), lookup, quotas, authorizer, rules, random);
         BuiltInKinds.Served stored =
                 BuiltInKinds.serve(
-                        new ResourceDependencies(schemas, admission, Clock.systemUTC(), random),
+                        new ResourceDependencies(schemas, admission, clock, random),
                         stores,
                         services,
                         accountActions(lookup, callers));
         authorization.follow(stored.catalog());
-        wait.untilDone(new SystemObjectsBootstrap(stored.catalog())::run);
+        new StoreRetry(String.join(",", settings.store().endpoints()))
+                .untilDone(new SystemObjectsBootstrap(stored.catalog())::run);
         var reviews = new Reviews(authorizer, callers.authenticator());
-        catalog.setComputed(computed(reviews, store));
+        catalog.addComputed(computed(reviews, store));
         catalog.setStored(stored.catalog());
         publishKubernetesService(settings, stored.catalog(), services);
         new AuthenticationConfigMaps(stored.catalog(), Clock.systemUTC())
@@ -188,7 +197,7 @@ final class ApiWiring implements AutoCloseable {
         startControllers(settings, stored, stores, catalog, published, closer);
         RemoteServers remote = followRemote(settings, lookup, catalog, closer);
         return new ApiWiring(
-                closer, schemas, catalog, remote, callers, authorizer, store, stores, roles);
+                closer, schemas, catalog, remote, callers, authorizer, store, stores, roles, clock);
     }
 
     private static AuthenticationConfigMaps.Authorities authorities(GatewayServer.Trust trust) {
@@ -249,7 +258,7 @@ final class ApiWiring implements AutoCloseable {
             Consumer<ResourceCatalog> published,
             Closer closer) {
         Set<BuiltInController> enabled = settings.controllers();
-        closer.add(EventTtlController.start(stored.catalog(), Clock.systemUTC()));
+        closer.add(EventTtlController.start(stored.catalog(), stored.dependencies().clock()));
         closer.add(StorageProtectionController.start(stored.catalog()));
         closer.add(ReadyNodeController.start(stored.catalog()));
         closer.add(
@@ -290,6 +299,16 @@ final class ApiWiring implements AutoCloseable {
         List<Resource> computed = new ArrayList<>(reviews.resources());
         computed.add(ComponentStatuses.resource(store::fault));
         return computed;
+    }
+
+    /// Serves more resources that are not stored.
+    void add(List<Resource> computed) {
+        catalog.addComputed(computed);
+    }
+
+    /// The clock of the timestamps in objects.
+    InstantSource clock() {
+        return clock;
     }
 
     KindSchemas schemas() {

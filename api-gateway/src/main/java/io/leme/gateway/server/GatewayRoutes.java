@@ -24,7 +24,6 @@ import io.leme.gateway.meta.status.StatusDetails;
 import io.leme.gateway.meta.status.StatusReason;
 import io.leme.gateway.telemetry.RequestMetrics;
 import java.net.URI;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -60,7 +59,6 @@ final class GatewayRoutes {
             GatewayServer.Settings settings,
             RequestMetrics metrics,
             ProtobufWriter writer) {
-        var clock = Clock.systemUTC();
         var schemas = api.schemas();
         var resources =
                 new ResourceHandler(
@@ -68,7 +66,7 @@ final class GatewayRoutes {
                         new ObjectDecoder(schemas),
                         new PatchReader(schemas.builtIn()),
                         writer,
-                        clock);
+                        api.clock());
         Handler discovery =
                 new CatalogHandler<DiscoveryHandler>(
                         api::catalog,

@@ -1,11 +1,13 @@
 package io.leme.gateway.server;
 
 import io.leme.gateway.audit.LogAuditTrail;
+import io.leme.gateway.clock.ClusterClock;
 import io.leme.gateway.codec.ProtobufWriter;
 import io.leme.gateway.codec.schema.KindSchemas;
 import io.leme.gateway.codec.schema.ProtobufSchemas;
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.BuiltInController;
+import io.leme.gateway.config.ClusterSettings;
 import io.leme.gateway.config.FrontProxySettings;
 import io.leme.gateway.config.GatewaySettings.KeyPairFiles;
 import io.leme.gateway.config.GatewaySettings.StoreAccess;
@@ -21,6 +23,8 @@ import io.leme.gateway.memory.MemoryBudget;
 import io.leme.gateway.pki.Identity;
 import io.leme.gateway.pki.PemFiles;
 import io.leme.gateway.pki.PkiException;
+import io.leme.gateway.server.cluster.ClusterComponents;
+import io.leme.gateway.server.cluster.ServedApi;
 import io.leme.gateway.telemetry.MemoryMetrics;
 import io.leme.gateway.telemetry.RequestMetrics;
 import java.io.IOException;
@@ -31,6 +35,7 @@ import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -203,9 +208,29 @@ public final class GatewayServer implements AutoCloseable {
     /// @throws IOException if the store refuses the gateway
     /// @throws InterruptedException also when the gateway is closed while it waits
     public void serve() throws IOException, InterruptedException {
+        serveAt(Clock.systemUTC());
+    }
+
+    /// Like [#serve()], and then starts controllers, a scheduler and simulated nodes.
+    public ClusterComponents serve(ClusterSettings cluster)
+            throws IOException, InterruptedException {
+        var clock = new ClusterClock(Clock.systemUTC());
+        ApiWiring api = serveAt(clock);
+        var components =
+                new ClusterComponents(
+                        new ServedApi(api::catalog, api.authorizer(), schemas), clock);
+        closer.add(components);
+        api.add(components.resources());
+        components.start(cluster);
+        return components;
+    }
+
+    /// @param clock of the timestamps in objects
+    private ApiWiring serveAt(InstantSource clock) throws IOException, InterruptedException {
         starting = Thread.currentThread();
         try {
-            ApiWiring api = ApiWiring.open(settings.withPort(address().getPort()), schemas, memory);
+            ApiWiring api =
+                    ApiWiring.open(settings.withPort(address().getPort()), schemas, memory, clock);
             closer.add(api);
             closer.add(PeriodicTask.start("memory", MEMORY_SWEEP_INTERVAL, () -> sweep(api)));
             var metrics = new RequestMetrics();
@@ -220,6 +245,7 @@ public final class GatewayServer implements AutoCloseable {
             handler.set(chain);
             api.awaitReady();
             flowConfig.awaitFirstAttempt();
+            return api;
         } catch (IOException | RuntimeException e) {
             if (closed) {
                 throw (InterruptedException) new InterruptedException("closed").initCause(e);

@@ -17,7 +17,7 @@ final class ServedCatalog implements Supplier<ResourceCatalog> {
     private static final ResourceCatalog NOTHING = new ResourceCatalog(List.of());
 
     private ResourceCatalog stored = NOTHING;
-    private List<Resource> computed = List.of();
+    private final List<Resource> computed = new ArrayList<>();
     private List<Resource> remote = List.of();
     private volatile ResourceCatalog local = NOTHING;
     private volatile ResourceCatalog all = NOTHING;
@@ -32,8 +32,8 @@ final class ServedCatalog implements Supplier<ResourceCatalog> {
         return local;
     }
 
-    synchronized void setComputed(List<Resource> resources) {
-        computed = List.copyOf(resources);
+    synchronized void addComputed(List<Resource> resources) {
+        computed.addAll(resources);
         combine();
     }
 

@@ -17,7 +17,7 @@ import io.leme.gateway.meta.status.StatusReason;
 import java.util.Set;
 
 /// Authorizes requests; refuses with 403 and the message of Kubernetes.
-final class AuthorizationFilter implements Filter {
+public final class AuthorizationFilter implements Filter {
     private static final Set<String> SELECTING_VERBS = Set.of("list", "watch", "deletecollection");
 
     private final Authorizer authorizer;
@@ -29,14 +29,16 @@ final class AuthorizationFilter implements Filter {
     @Override
     public Reply handle(Exchange exchange, Handler next) {
         Action action = action(exchange.info(), exchange.request().query());
-        require(exchange.user(), action);
+        require(authorizer, exchange.user(), action);
         if (action instanceof Action.OnResource resource) {
-            exchange.setCreateCheck(() -> require(exchange.user(), resource.as("create")));
+            exchange.setCreateCheck(
+                    () -> require(authorizer, exchange.user(), resource.as("create")));
         }
         return next.handle(exchange);
     }
 
-    private void require(User user, Action action) {
+    /// @throws ApiException Forbidden if the user may not do the action
+    public static void require(Authorizer authorizer, User user, Action action) {
         Decision decision = authorizer.decide(user, action);
         switch (decision) {
             case Decision.Allowed _ -> {}

@@ -1,0 +1,21 @@
+package io.leme.gateway.config;
+
+import io.leme.gateway.config.GatewaySettings.KeyPairFiles;
+import java.time.Duration;
+import java.util.Optional;
+
+/// The settings of the controllers, the scheduler and the simulated nodes.
+///
+/// @param nodes how many simulated nodes there are to be
+/// @param podStartDelay from the binding of a pod until its containers start
+/// @param timeScale seconds of cluster time in an idle second of wall time
+/// @param signer the CA that signs certificate signing requests; empty to sign none
+public record ClusterSettings(
+        int nodes, Duration podStartDelay, long timeScale, Optional<KeyPairFiles> signer) {
+    /// A week in a second.
+    public static final long MAX_TIME_SCALE = 604_800;
+
+    public ClusterSettings withSigner(KeyPairFiles authority) {
+        return new ClusterSettings(nodes, podStartDelay, timeScale, Optional.of(authority));
+    }
+}

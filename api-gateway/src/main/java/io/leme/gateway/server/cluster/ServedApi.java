@@ -1,0 +1,30 @@
+package io.leme.gateway.server.cluster;
+
+import io.leme.gateway.apiclient.ApiTransport;
+import io.leme.gateway.authn.User;
+import io.leme.gateway.authz.Authorizer;
+import io.leme.gateway.codec.ObjectDecoder;
+import io.leme.gateway.codec.patch.PatchReader;
+import io.leme.gateway.codec.schema.KindSchemas;
+import io.leme.gateway.registry.ResourceCatalog;
+import java.util.function.Supplier;
+
+/// The parts of the gateway that requests from within the process need.
+///
+/// @param catalog the resources that are served at the moment
+public record ServedApi(
+        Supplier<ResourceCatalog> catalog,
+        Authorizer authorizer,
+        ObjectDecoder decoder,
+        PatchReader patches)
+        implements ApiTransport.Factory {
+    public ServedApi(
+            Supplier<ResourceCatalog> catalog, Authorizer authorizer, KindSchemas schemas) {
+        this(catalog, authorizer, new ObjectDecoder(schemas), new PatchReader(schemas.builtIn()));
+    }
+
+    @Override
+    public ApiTransport open(User user, String fieldManager) {
+        return new InProcessTransport(this, user, fieldManager);
+    }
+}

@@ -1,0 +1,166 @@
+package io.leme.gateway.informer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.apiclient.ApiClient;
+import io.leme.gateway.apiclient.ApiKind;
+import io.leme.gateway.apiclient.ApiRequest;
+import io.leme.gateway.apiclient.KubeObject;
+import io.leme.gateway.authn.User;
+import io.leme.gateway.meta.NamespacedName;
+import io.leme.gateway.meta.status.ApiErrors;
+import io.leme.gateway.server.cluster.ClusterFixture;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ControllerTest extends ClusterFixture {
+    private static final String POD =
+            "{metadata: {generateName: p, namespace: default},"
+                    + " spec: {containers: [{name: c, image: i}]}}";
+
+    private final List<String> synced = new CopyOnWriteArrayList<>();
+
+    @Test
+    void aSyncSeesWhatTheOneBeforeHasCreatedAndDeleted() {
+        var stale = new AtomicInteger();
+        run(context -> {
+            Informer pods = context.informer(ApiKind.POD);
+            Informer accounts = context.informer(ApiKind.SERVICE_ACCOUNT);
+            ApiClient client =
+                    context.client(User.authenticated("test", "", List.of(User.MASTERS)));
+            var self = new AtomicReference<Controller>();
+            self.set(
+                    context.controller(
+                            "toggle",
+                            4,
+                            key -> {
+                                int expected = synced.size() % 2;
+                                stale.addAndGet(pods.all().size() == expected ? 0 : 1);
+                                stale.addAndGet(accounts.all().size() == expected ? 0 : 1);
+                                if (expected == 0) {
+                                    client.create(ApiKind.POD, yaml(POD));
+                                    client.create(
+                                            ApiKind.SERVICE_ACCOUNT,
+                                            ApiKind.SERVICE_ACCOUNT.newObject("default", "a"));
+                                } else {
+                                    Stream.concat(pods.all().stream(), accounts.all().stream())
+                                            .forEach(client::delete);
+                                }
+                                synced.add(key.name());
+                                if (synced.size() < 200) {
+                                    self.get().enqueue(key);
+                                }
+                            }));
+            self.get().enqueue(new NamespacedName("", "key"));
+        });
+
+        assertThat(synced).hasSize(200);
+        assertThat(stale).hasValue(0);
+    }
+
+    @Test
+    void aFailedSyncIsRetriedWithAGrowingPause() {
+        watchConfigMaps((_, _) -> {
+            throw ApiErrors.serviceUnavailable("down");
+        });
+        create(ApiKind.CONFIG_MAP, "metadata: {name: a}");
+        assertThat(synced).hasSize(1);
+
+        advance(Duration.ofMillis(5 + 10 + 19));
+        assertThat(synced).hasSize(3);
+        advance(Duration.ofMillis(1));
+        assertThat(synced).hasSize(4);
+    }
+
+    @Test
+    void ofSeveralTimersOfAKeyTheEarliestCounts() {
+        watchConfigMaps((controller, key) -> {
+            if (synced.size() == 1) {
+                List.of(30, 10, 20)
+                        .forEach(seconds -> controller.enqueueAt(key, START.plusSeconds(seconds)));
+            }
+        });
+        create(ApiKind.CONFIG_MAP, "metadata: {name: a}");
+
+        advanceSeconds(9);
+        assertThat(synced).hasSize(1);
+        advanceSeconds(1);
+        assertThat(synced).hasSize(2);
+        advanceSeconds(60);
+        assertThat(synced).hasSize(2);
+    }
+
+    @Test
+    void aStoppedComponentNeitherSyncsNorWrites() {
+        ControllerContext context = watchConfigMaps((_, _) -> {});
+        ApiClient client = context.clientOf("root-ca-cert-publisher");
+        context.close();
+
+        create(ApiKind.CONFIG_MAP, "metadata: {name: a}");
+
+        assertThat(synced).isEmpty();
+        assertThatThrownBy(() ->
+                        client.create(
+                                ApiKind.CONFIG_MAP, ApiKind.CONFIG_MAP.newObject("default", "b")))
+                .hasMessage("the component has stopped");
+    }
+
+    @Test
+    void aControllerHasOnlyThePermissionsOfItsRole() {
+        ApiClient client = run(_ -> {}).clientOf("job-controller");
+
+        assertThatThrownBy(() ->
+                        client.create(ApiKind.SECRET, ApiKind.SECRET.newObject("default", "s")))
+                .hasMessageContaining(
+                        "system:serviceaccount:kube-system:job-controller\" cannot create");
+    }
+
+    @Test
+    void anUpdateKeepsTheManagedFieldsOfOthers() {
+        KubeObject map = create(ApiKind.CONFIG_MAP, "{metadata: {name: a}, data: {k: v}}");
+        ApiClient client = run(_ -> {}).clientOf("root-ca-cert-publisher");
+
+        client.update(map, changed -> changed.withObjectProperty("data").put("other", "w"));
+
+        ObjectNode stored = admin.send(new ApiRequest.Get(ApiKind.CONFIG_MAP, map.key(), ""));
+        assertThat(stored.findValuesAsText("manager"))
+                .containsExactlyInAnyOrder("test", "kube-controller-manager");
+    }
+
+    @Test
+    void repeatedEventsAreCountedAndAFloodIsCutOff() {
+        KubeObject map = create(ApiKind.CONFIG_MAP, "metadata: {name: a}");
+        ControllerContext context = run(_ -> {});
+        EventRecorder events = context.events(context.clientOf("job-controller"), "test");
+
+        IntStream.range(0, 40).forEach(_ -> events.warning(map, "Bad", "again"));
+        settle();
+
+        assertThat(events("a")).containsExactly("Bad: again");
+        assertThat(list(ApiKind.EVENT).getFirst().tree().path("count").asInt()).isEqualTo(25);
+    }
+
+    private ControllerContext watchConfigMaps(BiConsumer<Controller, NamespacedName> sync) {
+        return run(context -> {
+            var self = new AtomicReference<Controller>();
+            self.set(
+                    context.controller(
+                            "test",
+                            2,
+                            key -> {
+                                synced.add(key.name());
+                                sync.accept(self.get(), key);
+                            }));
+            self.get().watch(context.informer(ApiKind.CONFIG_MAP));
+        });
+    }
+}
