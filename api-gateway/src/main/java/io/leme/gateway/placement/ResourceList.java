@@ -1,0 +1,117 @@
+package io.leme.gateway.placement;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.gateway.apiclient.KubeObject;
+import io.leme.gateway.meta.format.Quantity;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.function.LongBinaryOperator;
+
+/// Amounts of resources. CPU is in thousandths of a core, everything else in whole units, rounded
+/// up. An amount that a `long` can't hold counts as the largest one that it can.
+///
+/// @param others by name: `pods`, huge pages and extended resources
+public record ResourceList(
+        long milliCpu, long memory, long ephemeralStorage, Map<String, Long> others) {
+    public static final String CPU = "cpu";
+    public static final String MEMORY = "memory";
+    public static final String EPHEMERAL_STORAGE = "ephemeral-storage";
+    public static final String PODS = "pods";
+    public static final ResourceList NONE = new ResourceList(0, 0, 0, Map.of());
+
+    private static final BigDecimal LARGEST = BigDecimal.valueOf(Long.MAX_VALUE);
+    private static final int MILLI_DIGITS = 3;
+
+    public ResourceList {
+        others = Map.copyOf(others);
+    }
+
+    /// Reads an object of quantities by resource name; an absent one has no amounts.
+    public static ResourceList of(JsonNode quantities) {
+        ResourceList list = NONE;
+        for (Map.Entry<String, JsonNode> entry : quantities.properties()) {
+            list = list.with(entry.getKey(), amount(entry.getKey(), entry.getValue()));
+        }
+        return list;
+    }
+
+    /// What a node offers to pods.
+    public static ResourceList allocatable(KubeObject node) {
+        return of(node.status().path("allocatable"));
+    }
+
+    /// A quantity in the unit of its resource; zero if it is absent.
+    public static long amount(String resource, JsonNode quantity) {
+        return Quantity.amount(quantity.asText("0"))
+                .map(exact -> resource.equals(CPU) ? exact.movePointRight(MILLI_DIGITS) : exact)
+                .map(exact -> exact.setScale(0, RoundingMode.CEILING).min(LARGEST).longValue())
+                .orElse(0L);
+    }
+
+    public long get(String resource) {
+        return switch (resource) {
+            case CPU -> milliCpu;
+            case MEMORY -> memory;
+            case EPHEMERAL_STORAGE -> ephemeralStorage;
+            default -> others.getOrDefault(resource, 0L);
+        };
+    }
+
+    public ResourceList with(String resource, long amount) {
+        return switch (resource) {
+            case CPU -> new ResourceList(amount, memory, ephemeralStorage, others);
+            case MEMORY -> new ResourceList(milliCpu, amount, ephemeralStorage, others);
+            case EPHEMERAL_STORAGE -> new ResourceList(milliCpu, memory, amount, others);
+            default -> {
+                Map<String, Long> changed = new HashMap<>(others);
+                changed.put(resource, amount);
+                yield new ResourceList(milliCpu, memory, ephemeralStorage, changed);
+            }
+        };
+    }
+
+    public ResourceList plus(ResourceList other) {
+        return combine(other, (a, b) -> a > Long.MAX_VALUE - b ? Long.MAX_VALUE : a + b);
+    }
+
+    /// No amount falls below zero.
+    public ResourceList minus(ResourceList other) {
+        return combine(other, (a, b) -> Math.max(0, a - b));
+    }
+
+    /// The larger amount of each resource.
+    public ResourceList max(ResourceList other) {
+        return combine(other, Math::max);
+    }
+
+    /// The resources of which these requests need more than is free: first CPU, memory and
+    /// ephemeral storage, then the others by name.
+    public List<String> exceeding(ResourceList free) {
+        if (others.isEmpty()
+                && milliCpu <= free.milliCpu
+                && memory <= free.memory
+                && ephemeralStorage <= free.ephemeralStorage) {
+            return List.of();
+        }
+        List<String> names = new ArrayList<>(List.of(CPU, MEMORY, EPHEMERAL_STORAGE));
+        names.addAll(new TreeSet<>(others.keySet()));
+        names.removeIf(name -> get(name) <= free.get(name));
+        return names;
+    }
+
+    private ResourceList combine(ResourceList other, LongBinaryOperator operator) {
+        Map<String, Long> combined = other.others.isEmpty() ? others : new HashMap<>(others);
+        other.others.forEach(
+                (name, amount) -> combined.put(name, operator.applyAsLong(get(name), amount)));
+        return new ResourceList(
+                operator.applyAsLong(milliCpu, other.milliCpu),
+                operator.applyAsLong(memory, other.memory),
+                operator.applyAsLong(ephemeralStorage, other.ephemeralStorage),
+                combined);
+    }
+}
