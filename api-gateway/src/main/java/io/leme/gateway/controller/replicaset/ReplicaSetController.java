@@ -1,10 +1,113 @@
 package io.leme.gateway.controller.replicaset;
 
+import io.leme.gateway.apiclient.ApiClient;
+import io.leme.gateway.apiclient.ApiKind;
+import io.leme.gateway.apiclient.KubeObject;
+import io.leme.gateway.apiclient.Pods;
+import io.leme.gateway.controller.owner.Ownership;
+import io.leme.gateway.controller.owner.PodControl;
+import io.leme.gateway.controller.owner.SlowStart;
+import io.leme.gateway.informer.Controller;
 import io.leme.gateway.informer.ControllerContext;
+import io.leme.gateway.informer.Informer;
+import io.leme.gateway.meta.status.ApiException;
+import java.util.Collections;
+import java.util.List;
 
-/// Not written yet.
+/// Creates and deletes the pods of ReplicaSets and ReplicationControllers, and writes their status.
 public final class ReplicaSetController {
-    private ReplicaSetController() {}
+    private static final int WORKERS = 5;
 
-    public static void register(ControllerContext context) {}
+    /// Bounds the creations or deletions of a sync, so that a large set follows a change of its
+    /// spec and reports its progress.
+    private static final int MAX_REQUESTS_PER_SYNC = 500;
+
+    private final ControllerContext context;
+    private final Informer sets;
+    private final Informer pods;
+    private final ApiClient client;
+    private final Ownership ownership;
+    private final PodControl podControl;
+    private final Controller controller;
+
+    private ReplicaSetController(ControllerContext context, ApiKind kind, String name) {
+        this.context = context;
+        this.sets = context.informer(kind);
+        this.pods = context.informer(ApiKind.POD);
+        this.client = context.clientOf(name);
+        this.ownership = new Ownership(client, pods);
+        this.podControl = new PodControl(client, context.events(client, name));
+        this.controller =
+                context.controller(name, WORKERS, key -> sets.get(key).ifPresent(this::sync));
+    }
+
+    public static void register(ControllerContext context) {
+        new ReplicaSetController(context, ApiKind.REPLICA_SET, "replicaset-controller").listen();
+        new ReplicaSetController(context, ApiKind.REPLICATION_CONTROLLER, "replication-controller")
+                .listen();
+    }
+
+    private void listen() {
+        var triggers = new ReplicaTriggers(context, controller, sets);
+        context.listen(sets, triggers::setChanged);
+        context.listen(pods, triggers::podChanged);
+    }
+
+    private void sync(KubeObject set) {
+        ReplicaSpec spec = ReplicaSpec.of(set);
+        ReplicaPods own = ReplicaPods.claim(ownership, set, spec.selector());
+        int missing = set.isTerminating() ? 0 : spec.replicas() - own.active().size();
+        var status = new ReplicaStatus(set, spec, context.now());
+        try {
+            if (missing > 0) {
+                create(set, Math.min(missing, MAX_REQUESTS_PER_SYNC), own);
+            } else if (missing < 0) {
+                delete(set, Math.min(-missing, MAX_REQUESTS_PER_SYNC), own);
+            }
+            if (Math.abs(missing) > MAX_REQUESTS_PER_SYNC) {
+                controller.enqueue(set.key());
+            }
+        } catch (ApiException refused) {
+            if (!PodControl.isNamespaceTerminating(refused)) {
+                status.failed(missing > 0 ? "FailedCreate" : "FailedDelete", refused);
+                report(set, status, own);
+                throw refused;
+            }
+        }
+        report(set, status, own);
+    }
+
+    private void report(KubeObject set, ReplicaStatus status, ReplicaPods own) {
+        status.count(own);
+        status.nextAvailable().ifPresent(at -> controller.enqueueAt(set.key(), at));
+        client.updateStatus(set, status.toJson());
+    }
+
+    private void create(KubeObject set, int count, ReplicaPods own) {
+        SlowStart.forEach(
+                Collections.nCopies(count, set.spec().path("template")),
+                template -> own.created(podControl.create(set, PodControl.podFrom(set, template))));
+    }
+
+    private void delete(KubeObject set, int count, ReplicaPods own) {
+        List<KubeObject> active = own.active();
+        SlowStart.forEach(
+                ScaleDownOrder.first(count, active, relatedPods(set, active), context.now()),
+                pod -> {
+                    podControl.delete(set, pod);
+                    own.deleted(pod);
+                });
+    }
+
+    /// The active pods of all sets with the same controller, such as all pods of a Deployment.
+    private List<KubeObject> relatedPods(KubeObject set, List<KubeObject> active) {
+        if (set.controller().isEmpty()) {
+            return active;
+        }
+        return sets.in(set.namespace()).stream()
+                .filter(other -> other.controller().equals(set.controller()))
+                .flatMap(other -> pods.controlledBy(other).stream())
+                .filter(Pods::isActive)
+                .toList();
+    }
 }

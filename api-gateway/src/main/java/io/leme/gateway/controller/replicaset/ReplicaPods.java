@@ -1,0 +1,60 @@
+package io.leme.gateway.controller.replicaset;
+
+import io.leme.gateway.apiclient.KubeObject;
+import io.leme.gateway.apiclient.Pods;
+import io.leme.gateway.controller.owner.Ownership;
+import io.leme.gateway.meta.selector.LabelSelector;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/// The pods of a set during a sync. It includes the sync's own creations and deletions, so that the
+/// status that follows them is not out of date at once.
+///
+/// Threads: any, because requests are sent in parallel.
+final class ReplicaPods {
+    private final Set<KubeObject> active;
+    private int terminating;
+
+    private ReplicaPods(int expectedSize) {
+        this.active = LinkedHashSet.newLinkedHashSet(expectedSize);
+    }
+
+    /// Adopts and releases only active pods, as Kubernetes does.
+    static ReplicaPods claim(Ownership ownership, KubeObject set, LabelSelector selector) {
+        List<KubeObject> claimed =
+                ownership.claim(
+                        set,
+                        pod ->
+                                Pods.isActive(pod)
+                                        ? pod.matches(selector)
+                                        : pod.isControlledBy(set));
+        var own = new ReplicaPods(claimed.size());
+        for (KubeObject pod : claimed) {
+            if (Pods.isActive(pod)) {
+                own.active.add(pod);
+            } else if (!Pods.isTerminal(pod) && pod.matches(selector)) {
+                own.terminating++;
+            }
+        }
+        return own;
+    }
+
+    synchronized List<KubeObject> active() {
+        return List.copyOf(active);
+    }
+
+    synchronized int terminating() {
+        return terminating;
+    }
+
+    synchronized void created(KubeObject pod) {
+        active.add(pod);
+    }
+
+    /// Counts the pod as terminating. If it is gone already, the next sync corrects that.
+    synchronized void deleted(KubeObject pod) {
+        active.remove(pod);
+        terminating++;
+    }
+}

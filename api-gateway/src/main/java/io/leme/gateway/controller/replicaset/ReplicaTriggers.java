@@ -1,0 +1,86 @@
+package io.leme.gateway.controller.replicaset;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.gateway.apiclient.Conditions;
+import io.leme.gateway.apiclient.KubeObject;
+import io.leme.gateway.apiclient.Pods;
+import io.leme.gateway.informer.Change;
+import io.leme.gateway.informer.Controller;
+import io.leme.gateway.informer.ControllerContext;
+import io.leme.gateway.informer.Informer;
+import java.time.Duration;
+import java.util.Optional;
+
+/// Decides which changes cause the sync of a set, and when.
+final class ReplicaTriggers {
+    /// A sync reads all pods of its set. From this size on, changes are collected for a time that
+    /// grows with the size, so that syncs take a bounded share of the processor.
+    private static final int LARGE_SET_PODS = 500;
+
+    private static final Duration DELAY_PER_POD = Duration.ofNanos(25_000);
+
+    private final ControllerContext context;
+    private final Controller controller;
+    private final Informer sets;
+
+    ReplicaTriggers(ControllerContext context, Controller controller, Informer sets) {
+        this.context = context;
+        this.controller = controller;
+        this.sets = sets;
+    }
+
+    void setChanged(Change change) {
+        if (change instanceof Change.Updated(KubeObject before, KubeObject after)
+                && before.generation() == after.generation()) {
+            schedule(after);
+        } else {
+            controller.enqueue(change.object().key());
+        }
+    }
+
+    void podChanged(Change change) {
+        KubeObject pod = change.object();
+        boolean claimMayChange = true;
+        if (change instanceof Change.Updated(KubeObject before, _)) {
+            claimMayChange =
+                    !before.controller().equals(pod.controller())
+                            || !before.labels().equals(pod.labels());
+            if (!claimMayChange && countsAlike(before, pod)) {
+                return;
+            }
+        }
+        for (KubeObject state : change.states()) {
+            state.controller()
+                    .filter(owner -> owner.is(sets.kind()))
+                    .flatMap(owner -> sets.get(state.namespace(), owner.name()))
+                    .ifPresent(this::schedule);
+        }
+        if (claimMayChange && pod.controller().isEmpty() && !(change instanceof Change.Deleted)) {
+            sets.in(pod.namespace()).stream()
+                    .filter(set -> pod.matches(ReplicaSpec.selectorOf(set)))
+                    .forEach(this::schedule);
+        }
+    }
+
+    private static boolean countsAlike(KubeObject before, KubeObject after) {
+        return before.isTerminating() == after.isTerminating()
+                && Pods.isTerminal(before) == Pods.isTerminal(after)
+                && readyTime(before).equals(readyTime(after));
+    }
+
+    private static Optional<JsonNode> readyTime(KubeObject pod) {
+        return Pods.isReady(pod)
+                ? Optional.of(Conditions.find(pod.status(), "Ready").path("lastTransitionTime"))
+                : Optional.empty();
+    }
+
+    /// The delay is cluster time, so that a faster clock can't pass a deadline in the meantime.
+    private void schedule(KubeObject set) {
+        int size = set.status().path("replicas").asInt();
+        if (size < LARGE_SET_PODS) {
+            controller.enqueue(set.key());
+        } else {
+            controller.enqueueAt(set.key(), context.now().plus(DELAY_PER_POD.multipliedBy(size)));
+        }
+    }
+}
