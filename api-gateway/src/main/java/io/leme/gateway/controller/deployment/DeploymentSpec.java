@@ -1,0 +1,64 @@
+package io.leme.gateway.controller.deployment;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.gateway.apiclient.KubeObject;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.Duration;
+import java.util.Optional;
+
+/// The spec of a Deployment, with its percentages resolved.
+///
+/// @param maxSurge zero for the strategy Recreate, like `maxUnavailable`
+/// @param progressDeadline empty if there is none
+record DeploymentSpec(
+        int replicas,
+        boolean recreates,
+        int maxSurge,
+        int maxUnavailable,
+        boolean paused,
+        int historyLimit,
+        Optional<Duration> progressDeadline) {
+    static DeploymentSpec of(KubeObject deployment) {
+        JsonNode spec = deployment.spec();
+        int replicas = spec.path("replicas").asInt();
+        boolean recreates = spec.path("strategy").path("type").asText().equals("Recreate");
+        JsonNode rolling = spec.path("strategy").path("rollingUpdate");
+        int surge = resolve(rolling.path("maxSurge"), replicas, RoundingMode.UP);
+        int unavailable = resolve(rolling.path("maxUnavailable"), replicas, RoundingMode.DOWN);
+        if (!recreates && surge == 0 && unavailable == 0) {
+            // Rounding must not leave a rollout without room to proceed.
+            unavailable = 1;
+        }
+        int deadlineSeconds = spec.path("progressDeadlineSeconds").asInt(Integer.MAX_VALUE);
+        return new DeploymentSpec(
+                replicas,
+                recreates,
+                Math.min(surge, Integer.MAX_VALUE - replicas),
+                Math.min(unavailable, replicas),
+                spec.path("paused").asBoolean(),
+                spec.path("revisionHistoryLimit").asInt(Integer.MAX_VALUE),
+                deadlineSeconds == Integer.MAX_VALUE
+                        ? Optional.empty()
+                        : Optional.of(Duration.ofSeconds(deadlineSeconds)));
+    }
+
+    int maxReplicas() {
+        return replicas + maxSurge;
+    }
+
+    int minAvailable() {
+        return replicas - maxUnavailable;
+    }
+
+    private static int resolve(JsonNode countOrPercent, int total, RoundingMode rounding) {
+        if (!countOrPercent.isTextual()) {
+            return countOrPercent.asInt();
+        }
+        return new BigDecimal(countOrPercent.asText().replace("%", ""))
+                .multiply(BigDecimal.valueOf(total, 2))
+                .setScale(0, rounding)
+                .min(BigDecimal.valueOf(Integer.MAX_VALUE))
+                .intValue();
+    }
+}
