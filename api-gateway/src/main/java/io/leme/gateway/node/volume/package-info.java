@@ -1,4 +1,5 @@
-/// Not written yet.
+/// A CSI driver whose volumes hold no data: its provisioner, its resizer and its default
+/// StorageClass. Like any external provisioner, it goes on working under kube-controller-manager.
 @NullMarked
 package io.leme.gateway.node.volume;
 
