@@ -2,9 +2,13 @@ package io.leme.gateway.controller.endpoint;
 
 import io.leme.gateway.informer.ControllerContext;
 
-/// Not written yet.
+/// Registers the controllers of EndpointSlices and Endpoints.
 public final class EndpointControllers {
     private EndpointControllers() {}
 
-    public static void register(ControllerContext context) {}
+    public static void register(ControllerContext context) {
+        new EndpointSliceController(context).watch(context);
+        new EndpointsController(context).watch(context);
+        new EndpointMirroringController(context).watch(context);
+    }
 }
