@@ -60,7 +60,7 @@ public final class Applier implements ReplicatedState, ReadViewSource, AutoClose
     /// Guards the written data together with `position`, so that both belong to the same entry.
     private final Object writeLock = new Object();
 
-    private volatile Backend backend;
+    private volatile MemTableBackend backend;
     private volatile CompactionSweeper sweeper;
     private volatile StatePosition position;
     private KeyCounter counter;
@@ -118,7 +118,7 @@ public final class Applier implements ReplicatedState, ReadViewSource, AutoClose
         }
     }
 
-    private Backend withMemTable(Backend engine) {
+    private MemTableBackend withMemTable(Backend engine) {
         return new MemTableBackend(engine, MEMTABLE_BYTES, this::refresh);
     }
 
@@ -346,8 +346,11 @@ public final class Applier implements ReplicatedState, ReadViewSource, AutoClose
     /// Frees the disk space of deleted and compacted data, while all requests are served.
     public void defragment() {
         compactionCompleted().join();
+        // Snapshots pin rows that were removed since. A full disk has no room to flush those.
+        backend.drainToEngine();
+        backend.releaseRemovedRows();
+        refresh();
         backend.flush();
-        // The published snapshot pins rows that were removed since.
         refresh();
         backend.compact();
     }

@@ -299,6 +299,11 @@ public final class MemTableBackend implements Backend {
     @Override
     public void flush() {
         drainToEngine().flush();
+        releaseRemovedRows();
+    }
+
+    /// Lets new snapshots stop pinning the rows that were removed directly in the engine.
+    public void releaseRemovedRows() {
         lock.lock();
         try {
             // While a memtable is being drained, the engine may already hold rows that belong to a
