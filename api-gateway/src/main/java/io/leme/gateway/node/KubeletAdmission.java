@@ -1,0 +1,114 @@
+package io.leme.gateway.node;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.apiclient.Conditions;
+import io.leme.gateway.apiclient.KubeObject;
+import io.leme.gateway.node.pod.PodHost;
+import io.leme.gateway.node.pod.PodResize;
+import io.leme.gateway.placement.EffectiveRequests;
+import io.leme.gateway.placement.HostPort;
+import io.leme.gateway.placement.RequiredNodeAffinity;
+import io.leme.gateway.placement.ResourceList;
+import io.leme.gateway.placement.Taint;
+import io.leme.gateway.placement.Tolerations;
+import java.util.List;
+import java.util.Optional;
+
+/// Decides whether a pod fits on its node beside the pods that were admitted before. It matters for
+/// pods that were bound without a scheduler, and for pods that grow.
+///
+/// @param neighbors the other admitted pods of the node that have not ended
+record KubeletAdmission(KubeObject pod, KubeObject node, List<KubeObject> neighbors) {
+    /// Empty if the pod is admitted.
+    Optional<PodHost.Refusal> refusal() {
+        ResourceList wanted = wanted(pod).with(ResourceList.PODS, 1);
+        // Adding up the neighbors is the costly part, and many pods request nothing.
+        boolean asks = !wanted.with(ResourceList.PODS, 0).exceeding(ResourceList.NONE).isEmpty();
+        ResourceList used =
+                (asks ? used() : ResourceList.NONE).with(ResourceList.PODS, neighbors.size());
+        return lacking(wanted, used)
+                .map(name -> new PodHost.Refusal("OutOf" + name, shortage(name, wanted, used)))
+                .or(this::mismatch);
+    }
+
+    /// Empty if the node has room for the resources in the spec.
+    Optional<PodHost.Refusal> resizeRefusal() {
+        ResourceList wanted = wanted(new KubeObject(pod.kind(), pod.copy().without("status")));
+        Optional<String> impossible = lacking(wanted, ResourceList.NONE);
+        if (impossible.isPresent()) {
+            String name = impossible.get();
+            return Optional.of(
+                    new PodHost.Refusal(
+                            "Infeasible",
+                            "Node didn't have enough capacity: %s, requested: %d, capacity: %d"
+                                    .formatted(name, wanted.get(name), allocatable().get(name))));
+        }
+        ResourceList used = used();
+        return lacking(wanted, used)
+                .map(name -> new PodHost.Refusal("Deferred", shortage(name, wanted, used)));
+    }
+
+    /// A kubelet ignores the extended resources that its node does not have at all.
+    private ResourceList wanted(KubeObject asking) {
+        ResourceList wanted = EffectiveRequests.of(asking);
+        for (String name : wanted.others().keySet()) {
+            if (name.contains("/") && !node.status().path("allocatable").has(name)) {
+                wanted = wanted.with(name, 0);
+            }
+        }
+        return wanted;
+    }
+
+    private ResourceList used() {
+        return neighbors.stream()
+                .map(KubeletAdmission::held)
+                .reduce(ResourceList.NONE, ResourceList::plus);
+    }
+
+    /// A pod whose resize is deferred holds only its old size, like one whose resize is infeasible.
+    private static ResourceList held(KubeObject neighbor) {
+        if (!Conditions.isTrue(neighbor.status(), PodResize.PENDING)) {
+            return EffectiveRequests.of(neighbor);
+        }
+        ObjectNode copy = neighbor.copy();
+        if (Conditions.find(copy.path("status"), PodResize.PENDING) instanceof ObjectNode pending) {
+            pending.put("reason", "Infeasible");
+        }
+        return EffectiveRequests.of(new KubeObject(neighbor.kind(), copy));
+    }
+
+    private ResourceList allocatable() {
+        return ResourceList.allocatable(node);
+    }
+
+    private Optional<String> lacking(ResourceList wanted, ResourceList used) {
+        return wanted.exceeding(allocatable().minus(used)).stream().findFirst();
+    }
+
+    private String shortage(String name, ResourceList wanted, ResourceList used) {
+        return "Node didn't have enough resource: %s, requested: %d, used: %d, capacity: %d"
+                .formatted(name, wanted.get(name), used.get(name), allocatable().get(name));
+    }
+
+    private Optional<PodHost.Refusal> mismatch() {
+        if (!RequiredNodeAffinity.of(pod.spec()).matches(node)) {
+            return failed("NodeAffinity", "didn't match Pod's node affinity/selector");
+        }
+        List<HostPort> ports = HostPort.of(pod.spec());
+        if (!ports.isEmpty()
+                && neighbors.stream()
+                        .anyMatch(
+                                other -> HostPort.anyConflict(ports, HostPort.of(other.spec())))) {
+            return failed("NodePorts", "didn't have free ports for the requested pod ports");
+        }
+        return Tolerations.of(pod.spec()).allowRunning(Taint.ofNode(node))
+                ? Optional.empty()
+                : failed("TaintToleration", "had taints that the pod didn't tolerate");
+    }
+
+    private static Optional<PodHost.Refusal> failed(String predicate, String why) {
+        return Optional.of(
+                new PodHost.Refusal(
+                        predicate, "Predicate " + predicate + " failed: node(s) " + why));
+    }
+}

@@ -1,0 +1,99 @@
+package io.leme.gateway.node;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.leme.gateway.apiclient.Conditions;
+import io.leme.gateway.apiclient.KubeObject;
+import io.leme.gateway.meta.KubernetesTime;
+import io.leme.gateway.placement.ResourceList;
+import java.time.Instant;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/// Computes the status of a simulated node. It adds what is absent, and keeps the capacity, the
+/// addresses and the system information that someone else has set.
+final class NodeStatuses {
+    private static final int KUBELET_PORT = 10250;
+    private static final Map<String, String> CAPACITY =
+            Map.of("cpu", "32", "memory", "128Gi", "ephemeral-storage", "1Ti", "pods", "250");
+    private static final Map<String, String> SYSTEM =
+            Map.of(
+                    "kubeletVersion", "v1.36.0+leme",
+                    "containerRuntimeVersion", "leme://simulated",
+                    "osImage", "Simulated node",
+                    "kernelVersion", "6.12.0",
+                    "operatingSystem", "linux",
+                    "architecture", "amd64");
+
+    private NodeStatuses() {}
+
+    static ObjectNode of(SimulatedNode node, AddressPool addresses, Instant now) {
+        ObjectNode status = node.object().copy().withObjectProperty("status");
+        addResources(status);
+        if (node.address().isEmpty()) {
+            ArrayNode all = status.withArrayProperty("addresses");
+            all.insertObject(0).put("type", "InternalIP").put("address", addresses.next());
+            if (!all.findValuesAsText("type").contains("Hostname")) {
+                all.addObject().put("type", "Hostname").put("address", node.name());
+            }
+        }
+        ObjectNode endpoint = status.withObject("/daemonEndpoints/kubeletEndpoint");
+        if (endpoint.path("Port").asInt() == 0) {
+            endpoint.put("Port", KUBELET_PORT);
+        }
+        addSystem(status.withObjectProperty("nodeInfo"), node.object());
+        for (NodePressure pressure : NodePressure.values()) {
+            report(status, pressure.condition(node.pressures().contains(pressure)), now);
+        }
+        report(
+                status,
+                node.isReady()
+                        ? Conditions.of(
+                                "Ready", true, "KubeletReady", "kubelet is posting ready status")
+                        : Conditions.of(
+                                "Ready", false, "KubeletNotReady", "container runtime is down"),
+                now);
+        return status;
+    }
+
+    private static void addResources(ObjectNode status) {
+        ObjectNode capacity = status.withObjectProperty("capacity");
+        ObjectNode allocatable = status.withObjectProperty("allocatable");
+        allocatable
+                .properties()
+                .forEach(each -> capacity.putIfAbsent(each.getKey(), each.getValue()));
+        CAPACITY.forEach((name, amount) -> capacity.putIfAbsent(name, TextNode.valueOf(amount)));
+        for (Map.Entry<String, JsonNode> each : capacity.properties()) {
+            String name = each.getKey();
+            if (!allocatable.has(name)
+                    || ResourceList.amount(name, allocatable.get(name))
+                            > ResourceList.amount(name, each.getValue())) {
+                allocatable.set(name, each.getValue());
+            }
+        }
+    }
+
+    private static void addSystem(ObjectNode info, KubeObject node) {
+        fill(info, "operatingSystem", node.labels().path("kubernetes.io/os").asText(""));
+        fill(info, "architecture", node.labels().path("kubernetes.io/arch").asText(""));
+        SYSTEM.forEach((field, value) -> fill(info, field, value));
+    }
+
+    private static void fill(ObjectNode info, String field, String value) {
+        if (info.path(field).asText("").isEmpty()) {
+            info.put(field, value);
+        }
+    }
+
+    /// An unchanged condition keeps its times, because the Lease is the heartbeat.
+    private static void report(ObjectNode status, ObjectNode condition, Instant now) {
+        JsonNode before = Conditions.find(status, condition.path("type").asText());
+        if (Stream.of("status", "reason")
+                .anyMatch(key -> !before.path(key).equals(condition.path(key)))) {
+            condition.put("lastHeartbeatTime", KubernetesTime.seconds(now));
+            Conditions.set(status, condition, now);
+        }
+    }
+}

@@ -1,0 +1,68 @@
+package io.leme.gateway.node;
+
+import io.leme.gateway.apiclient.KubeObject;
+import io.leme.gateway.meta.KubernetesTime;
+import io.leme.gateway.node.pod.PodEvent;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// What a node remembers of a pod between two syncs.
+///
+/// Threads: the one that syncs the pod; any may ask whether it is admitted.
+final class PodRecord {
+    private final String uid;
+    private final Instant firstSeen;
+    private Optional<Instant> deletionSeen = Optional.empty();
+    private List<PodEvent> reported = List.of();
+    private volatile boolean admitted;
+
+    PodRecord(KubeObject pod, Instant now) {
+        this.uid = pod.uid();
+        this.firstSeen = now;
+    }
+
+    boolean isOf(KubeObject pod) {
+        return uid.equals(pod.uid());
+    }
+
+    /// The pod counts as admitted before the informer has its first status.
+    void admit() {
+        admitted = true;
+    }
+
+    boolean isAdmitted() {
+        return admitted;
+    }
+
+    /// When the node has accepted the pod.
+    Instant acceptedAt(KubeObject pod) {
+        return KubernetesTime.parse(pod.status().path("startTime").asText(""))
+                .map(stored -> refine(stored, firstSeen))
+                .orElse(firstSeen);
+    }
+
+    /// When the deletion of the pod was requested.
+    Instant deletedAt(KubeObject pod, Instant now) {
+        Instant seen = deletionSeen.orElse(now);
+        deletionSeen = Optional.of(seen);
+        long grace = pod.metadata().path("deletionGracePeriodSeconds").asLong();
+        long end = pod.meta().deletionTimestamp().orElse(now).getEpochSecond();
+        return refine(
+                Instant.ofEpochSecond(Math.clamp(end - grace, 0, now.getEpochSecond())), seen);
+    }
+
+    /// A stored time has whole seconds, so a delay counted from it could end up to a second early.
+    /// The time at which the node saw the change is more exact, unless it was down then.
+    private static Instant refine(Instant stored, Instant seen) {
+        Instant latest = stored.plusSeconds(1);
+        return seen.isBefore(latest) ? seen : latest;
+    }
+
+    /// Those of the notices that did not hold at the last sync.
+    List<PodEvent> unreported(List<PodEvent> notices) {
+        List<PodEvent> fresh = notices.stream().filter(each -> !reported.contains(each)).toList();
+        reported = List.copyOf(notices);
+        return fresh;
+    }
+}

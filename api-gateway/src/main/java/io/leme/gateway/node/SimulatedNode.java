@@ -1,0 +1,106 @@
+package io.leme.gateway.node;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.gateway.apiclient.ApiClient;
+import io.leme.gateway.apiclient.KubeObject;
+import io.leme.gateway.authn.User;
+import io.leme.gateway.informer.ControllerContext;
+import io.leme.gateway.informer.EventRecorder;
+import io.leme.gateway.informer.Informer;
+import io.leme.gateway.node.pod.Stage;
+import io.leme.gateway.placement.Taint;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// A Node with the label of simulated nodes, and what its annotations tell it to do.
+record SimulatedNode(KubeObject object) {
+    private static final String STATE = Stage.PREFIX + "state";
+    private static final String PRESSURE = Stage.PREFIX + "pressure";
+    private static final String NOT_READY = "not-ready";
+    private static final String SILENT = "silent";
+
+    /// Empty if there is no such node, or if it is not simulated.
+    static Optional<SimulatedNode> find(Informer nodes, String name) {
+        return nodes.get("", name).flatMap(SimulatedNode::of);
+    }
+
+    static Optional<SimulatedNode> of(KubeObject node) {
+        return "true".equals(node.label(SimulatedNodes.LABEL))
+                ? Optional.of(new SimulatedNode(node))
+                : Optional.empty();
+    }
+
+    /// The client of the kubelet of a node.
+    static ApiClient client(ControllerContext context, String name) {
+        return context.client(User.authenticated("system:node:" + name, "", List.of(User.NODES)));
+    }
+
+    static EventRecorder events(ControllerContext context, String name) {
+        return context.events(client(context, name), "kubelet").onHost(name);
+    }
+
+    String name() {
+        return object.name();
+    }
+
+    /// Whether the node writes nothing, like one that has lost power.
+    boolean isSilent() {
+        return state().equals(SILENT);
+    }
+
+    boolean isReady() {
+        return !isSilent() && !state().equals(NOT_READY);
+    }
+
+    private String state() {
+        return object.annotation(STATE).orElse("ready");
+    }
+
+    /// Like a kubelet whose container runtime is down, a node that is not ready leaves its pods as
+    /// they are.
+    boolean runsPods() {
+        return isReady() && !address().isEmpty();
+    }
+
+    /// Empty until the status is written.
+    String address() {
+        for (JsonNode each : object.status().path("addresses")) {
+            if (each.path("type").asText("").equals("InternalIP")) {
+                return each.path("address").asText("");
+            }
+        }
+        return "";
+    }
+
+    List<NodePressure> pressures() {
+        return pressureNames().stream().flatMap(name -> NodePressure.of(name).stream()).toList();
+    }
+
+    private List<String> pressureNames() {
+        return object.annotation(PRESSURE)
+                .map(names -> Stream.of(names.split(",")).map(String::strip).toList())
+                .orElse(List.of());
+    }
+
+    /// The pressures that evict pods. One does so only once the node has its taint, because the
+    /// scheduler would put the replacements on the same node before.
+    List<NodePressure> evictingPressures() {
+        return pressures().stream()
+                .filter(pressure -> Taint.ofNode(object).contains(pressure.taint()))
+                .toList();
+    }
+
+    /// A message for each annotation with a wrong value.
+    List<String> problems() {
+        List<String> problems = new ArrayList<>();
+        if (!List.of("ready", NOT_READY, SILENT).contains(state())) {
+            problems.add("The annotation " + STATE + " must be ready, not-ready or silent");
+        }
+        if (pressures().size() < pressureNames().size()) {
+            problems.add("The annotation " + PRESSURE + " must be a list of memory, disk and pid");
+        }
+        return problems;
+    }
+}
