@@ -1,0 +1,60 @@
+package io.leme.gateway.controller.daemonset;
+
+import io.leme.gateway.apiclient.KubeObject;
+import io.leme.gateway.apiclient.Pods;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+
+/// Decides what gives each wanted node one pod, and the excluded ones none. During an update with
+/// surge a node may have two: an outdated and an updated one.
+final class DaemonPlacement {
+    private DaemonPlacement() {}
+
+    /// @param mayDelete asked once for each pod that has failed or succeeded
+    static DaemonSteps of(DaemonSetState state, BiPredicate<DaemonNode, KubeObject> mayDelete) {
+        DaemonSteps steps = DaemonSteps.none();
+        boolean surges = state.surges();
+        for (DaemonNode node : state.nodes()) {
+            List<KubeObject> remaining = node.remaining();
+            if (node.fit() == DaemonTemplate.Fit.EXCLUDED) {
+                steps.delete().addAll(remaining);
+                continue;
+            }
+            // Without surge, a pod must be gone before its successor starts.
+            if (node.isWanted() && (surges ? remaining : node.pods()).isEmpty()) {
+                steps.create().add(node.name());
+            }
+            List<KubeObject> running = new ArrayList<>();
+            for (KubeObject pod : remaining) {
+                if (!Pods.isTerminal(pod)) {
+                    running.add(pod);
+                } else if (mayDelete.test(node, pod)) {
+                    steps.delete().add(pod);
+                }
+            }
+            if (running.size() > 1) {
+                running.removeAll(
+                        surges ? keptInSurge(state, running) : List.of(running.getFirst()));
+                steps.delete().addAll(running);
+            }
+        }
+        steps.delete().addAll(state.stranded());
+        return steps;
+    }
+
+    /// The first updated pod, and the first outdated one for as long as it serves in its place.
+    private static List<KubeObject> keptInSurge(DaemonSetState state, List<KubeObject> running) {
+        Predicate<KubeObject> isUpdated = state.template()::isUpdated;
+        Optional<KubeObject> updated = running.stream().filter(isUpdated).findFirst();
+        Optional<KubeObject> outdated = running.stream().filter(isUpdated.negate()).findFirst();
+        if (updated.isEmpty() || outdated.isEmpty()) {
+            return List.of(running.getFirst());
+        }
+        return Pods.isReady(outdated.get()) && !state.isAvailable(updated.get())
+                ? List.of(updated.get(), outdated.get())
+                : List.of(updated.get());
+    }
+}
