@@ -2,9 +2,16 @@ package io.leme.gateway.controller.nodelifecycle;
 
 import io.leme.gateway.informer.ControllerContext;
 
-/// Not written yet.
+/// Adds the controllers of this package to a component.
 public final class NodeControllers {
+    /// The default of `--terminated-pod-gc-threshold`.
+    private static final int MAX_TERMINATED_PODS = 12_500;
+
     private NodeControllers() {}
 
-    public static void register(ControllerContext context) {}
+    public static void register(ControllerContext context) {
+        NodeLifecycleController.register(context);
+        TaintEvictionController.register(context);
+        PodGarbageCollector.register(context, MAX_TERMINATED_PODS);
+    }
 }
