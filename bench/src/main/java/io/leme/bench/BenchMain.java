@@ -21,6 +21,7 @@ import picocli.CommandLine.Spec;
             GatewayCommand.class,
             OverloadCommand.class,
             SoakCommand.class,
+            WorkloadsCommand.class,
             CertificatesCommand.class,
             MicroCommand.class
         })

@@ -53,7 +53,10 @@ public final class LocalGateway implements AutoCloseable {
 
     /// Starts `leme up`, a gateway with its store in the same process, on free ports of the
     /// loopback interface. Its data directory is the one of the kubeconfig.
-    public static LocalGateway startWithStore(Path directory, List<String> javaOptions)
+    ///
+    /// @param flags more options of `leme up`
+    public static LocalGateway startWithStore(
+            Path directory, List<String> javaOptions, String... flags)
             throws IOException, InterruptedException {
         Path data = directory.resolve("up");
         List<String> command =
@@ -68,6 +71,7 @@ public final class LocalGateway implements AutoCloseable {
                         "--peer-port=0",
                         "--exit-on-stdin-close",
                         "--data-dir=" + data));
+        command.addAll(List.of(flags));
         return start(command, directory, data);
     }
 

@@ -45,9 +45,23 @@ public record ProcessUsage(double cpuSeconds, long residentBytes) {
         return ticks / TICKS_PER_SECOND;
     }
 
+    /// The most resident memory that a process has had.
+    public static long peakResidentBytes(long pid) {
+        try {
+            return bytes(
+                    Files.readAllLines(Path.of("/proc", Long.toString(pid), "status")), "VmHWM:");
+        } catch (IOException e) {
+            return 0;
+        }
+    }
+
     static long residentBytes(List<String> status) {
+        return bytes(status, "VmRSS:");
+    }
+
+    private static long bytes(List<String> status, String field) {
         for (String line : status) {
-            if (line.startsWith("VmRSS:")) {
+            if (line.startsWith(field)) {
                 String kibibytes = line.replaceAll("[^0-9]", "");
                 return Long.parseLong(kibibytes) * 1024;
             }

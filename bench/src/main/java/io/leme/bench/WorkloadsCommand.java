@@ -1,0 +1,122 @@
+package io.leme.bench;
+
+import io.leme.bench.report.Spread;
+import io.leme.bench.report.TextTable;
+import io.leme.bench.workloads.DeploymentRun;
+import io.leme.bench.workloads.DeploymentRun.Times;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/// Runs `leme bench workloads`: the time until Deployments are available on simulated nodes.
+@Command(
+        name = "workloads",
+        description =
+                "Starts `leme up --nodes` on the loopback interface, creates Deployments one"
+                        + " after the other, and measures the time until each is available.",
+        mixinStandardHelpOptions = true)
+final class WorkloadsCommand implements Callable<Integer> {
+    private static final double MEBIBYTE = 1 << 20;
+
+    @Option(
+            names = "--nodes",
+            defaultValue = "3",
+            description = "simulated nodes (${DEFAULT-VALUE})")
+    private int nodes;
+
+    @Option(
+            names = "--deployments",
+            defaultValue = "20",
+            description = "Deployments in each round (${DEFAULT-VALUE})")
+    private int deployments;
+
+    @Option(
+            names = "--replicas",
+            defaultValue = "3",
+            description = "pods of each Deployment (${DEFAULT-VALUE})")
+    private int replicas;
+
+    @Option(
+            names = "--rounds",
+            defaultValue = "5",
+            description = "rounds, each on a new server (${DEFAULT-VALUE})")
+    private int rounds;
+
+    @Option(
+            names = "--java-opts",
+            defaultValue = "",
+            description = "more JVM options for the server")
+    private String javaOptions = "";
+
+    @Option(
+            names = "--directory",
+            defaultValue = "${sys:java.io.tmpdir}",
+            description = "parent directory for the server's data (${DEFAULT-VALUE})")
+    private Path directory = Path.of(".");
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (nodes < 1 || deployments < 1 || replicas < 1 || rounds < 1) {
+            throw new IllegalArgumentException(
+                    "--nodes, --deployments, --replicas and --rounds must be at least 1");
+        }
+        List<String> options =
+                javaOptions.isBlank() ? List.of() : List.of(javaOptions.strip().split(" +"));
+        var run = new DeploymentRun(nodes, deployments, replicas, options, directory);
+        List<Times> all = new ArrayList<>();
+        for (int round = 1; round <= rounds; round++) {
+            System.err.printf("round %d of %d%n", round, rounds);
+            all.add(run.run(System.err::println));
+        }
+        System.out.printf(
+                "%s; %d Deployments of %d pods on %d nodes%n%s",
+                MachineDescription.describe(),
+                deployments,
+                replicas,
+                nodes,
+                TextTable.layOut(rows(all)));
+        return 0;
+    }
+
+    private List<List<String>> rows(List<Times> all) {
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("", "median", "least", "greatest"));
+        rows.add(row("start, ms", all, Times::startMillis));
+        rows.add(row("first Deployment, ms", all, times -> times.availableMillis().getFirst()));
+        if (deployments > 1) {
+            rows.add(
+                    row(
+                            "later Deployments, ms",
+                            all.stream().flatMapToDouble(times -> millis(times).skip(1))));
+            rows.add(row("all Deployments, ms", all, times -> millis(times).sum()));
+        }
+        rows.add(row("processor time, ms", all, times -> times.cpuSeconds() * 1000));
+        rows.add(row("peak resident memory, MB", all, times -> times.peakBytes() / MEBIBYTE));
+        return rows;
+    }
+
+    private static DoubleStream millis(Times times) {
+        return times.availableMillis().stream().mapToDouble(Double::doubleValue);
+    }
+
+    private static List<String> row(String name, List<Times> all, ToDoubleFunction<Times> figure) {
+        return row(name, all.stream().mapToDouble(figure));
+    }
+
+    private static List<String> row(String name, DoubleStream values) {
+        Spread spread = Spread.of(values.toArray());
+        return List.of(
+                name, whole(spread.median()), whole(spread.least()), whole(spread.greatest()));
+    }
+
+    private static String whole(double value) {
+        return String.format(Locale.ROOT, "%,.0f", value);
+    }
+}

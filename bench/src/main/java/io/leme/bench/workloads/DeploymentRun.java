@@ -1,0 +1,87 @@
+package io.leme.bench.workloads;
+
+import io.leme.bench.cluster.DataDirectory;
+import io.leme.bench.cluster.LocalGateway;
+import io.leme.bench.cluster.ProcessUsage;
+import io.leme.bench.gateway.http.BlockingResponse;
+import io.leme.bench.gateway.http.HttpConnections;
+import io.leme.bench.gateway.http.HttpConnector;
+import io.leme.bench.gateway.http.HttpProtocol;
+import io.leme.bench.gateway.http.KubeconfigFile;
+import io.leme.bench.gateway.http.OutgoingRequest;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/// Starts a new cluster, and creates Deployments in it, each when the one before is available.
+///
+/// @param directory parent of the server's data
+public record DeploymentRun(
+        int nodes, int deployments, int replicas, List<String> javaOptions, Path directory) {
+    private static final String PATH = "/apis/apps/v1/namespaces/default/deployments";
+    private static final int TIMEOUT_SECONDS = 900;
+    private static final double NANOS_PER_MILLI = 1e6;
+
+    /// What was measured.
+    ///
+    /// @param startMillis from the start of the process until its nodes are ready
+    /// @param availableMillis of each Deployment, from sending it until all replicas are available
+    /// @param cpuSeconds of the server, with its start
+    /// @param peakBytes the most resident memory that the server had
+    public record Times(
+            double startMillis, List<Double> availableMillis, double cpuSeconds, long peakBytes) {}
+
+    public Times run(Consumer<String> progress) throws IOException, InterruptedException {
+        Path data = DataDirectory.create(directory);
+        long start = System.nanoTime();
+        try (var server = LocalGateway.startWithStore(data, javaOptions, "--nodes=" + nodes)) {
+            double startMillis = (System.nanoTime() - start) / NANOS_PER_MILLI;
+            var connector =
+                    new HttpConnector(
+                            KubeconfigFile.read(server.kubeconfig()), HttpProtocol.HTTP_2);
+            List<Double> available = new ArrayList<>();
+            for (int i = 0; i < deployments; i++) {
+                try (HttpConnections connection = connector.open(1, 2)) {
+                    available.add(deploy(connection, "web-" + i, progress));
+                }
+            }
+            long pid = server.processId();
+            return new Times(
+                    startMillis,
+                    available,
+                    ProcessUsage.of(pid).cpuSeconds(),
+                    ProcessUsage.peakResidentBytes(pid));
+        } finally {
+            DataDirectory.delete(data);
+        }
+    }
+
+    private double deploy(HttpConnections connection, String name, Consumer<String> progress)
+            throws IOException, InterruptedException {
+        long start = System.nanoTime();
+        var created = new BlockingResponse();
+        connection.send(0, OutgoingRequest.post(PATH, manifest(name)), created);
+        created.await(201);
+        var watch = new AvailabilityWatch(replicas);
+        String query =
+                "?watch=1&timeoutSeconds=%d&fieldSelector=metadata.name%%3D%s"
+                        .formatted(TIMEOUT_SECONDS, name);
+        connection.send(1, OutgoingRequest.get(PATH + query), watch);
+        long end =
+                watch.await(count ->
+                        progress.accept("%s: %d of %d available".formatted(name, count, replicas)));
+        return (end - start) / NANOS_PER_MILLI;
+    }
+
+    private String manifest(String name) {
+        return """
+        {"metadata":{"name":"%1$s"},"spec":{"replicas":%2$d,\
+        "selector":{"matchLabels":{"app":"%1$s"}},\
+        "template":{"metadata":{"labels":{"app":"%1$s"}},"spec":{"containers":[{"name":"web",\
+        "image":"web:1","resources":{"requests":{"cpu":"100m","memory":"64Mi"}}}]}}}}\
+        """
+                .formatted(name, replicas);
+    }
+}
