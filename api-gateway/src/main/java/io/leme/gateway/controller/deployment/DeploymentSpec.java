@@ -2,7 +2,7 @@ package io.leme.gateway.controller.deployment;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.gateway.apiclient.KubeObject;
-import java.math.BigDecimal;
+import io.leme.gateway.controller.owner.CountOrPercent;
 import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.Optional;
@@ -24,8 +24,9 @@ record DeploymentSpec(
         int replicas = spec.path("replicas").asInt();
         boolean recreates = spec.path("strategy").path("type").asText().equals("Recreate");
         JsonNode rolling = spec.path("strategy").path("rollingUpdate");
-        int surge = resolve(rolling.path("maxSurge"), replicas, RoundingMode.UP);
-        int unavailable = resolve(rolling.path("maxUnavailable"), replicas, RoundingMode.DOWN);
+        int surge = CountOrPercent.resolve(rolling.path("maxSurge"), replicas, RoundingMode.UP);
+        int unavailable =
+                CountOrPercent.resolve(rolling.path("maxUnavailable"), replicas, RoundingMode.DOWN);
         if (!recreates && surge == 0 && unavailable == 0) {
             // Rounding must not leave a rollout without room to proceed.
             unavailable = 1;
@@ -49,16 +50,5 @@ record DeploymentSpec(
 
     int minAvailable() {
         return replicas - maxUnavailable;
-    }
-
-    private static int resolve(JsonNode countOrPercent, int total, RoundingMode rounding) {
-        if (!countOrPercent.isTextual()) {
-            return countOrPercent.asInt();
-        }
-        return new BigDecimal(countOrPercent.asText().replace("%", ""))
-                .multiply(BigDecimal.valueOf(total, 2))
-                .setScale(0, rounding)
-                .min(BigDecimal.valueOf(Integer.MAX_VALUE))
-                .intValue();
     }
 }

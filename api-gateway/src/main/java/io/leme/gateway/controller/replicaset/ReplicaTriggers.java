@@ -4,27 +4,21 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.gateway.apiclient.Conditions;
 import io.leme.gateway.apiclient.KubeObject;
 import io.leme.gateway.apiclient.Pods;
+import io.leme.gateway.controller.owner.SyncPacing;
 import io.leme.gateway.informer.Change;
 import io.leme.gateway.informer.Controller;
 import io.leme.gateway.informer.ControllerContext;
 import io.leme.gateway.informer.Informer;
-import java.time.Duration;
 import java.util.Optional;
 
 /// Decides which changes cause the sync of a set, and when.
 final class ReplicaTriggers {
-    /// A sync reads all pods of its set. From this size on, changes are collected for a time that
-    /// grows with the size, so that syncs take a bounded share of the processor.
-    private static final int LARGE_SET_PODS = 500;
-
-    private static final Duration DELAY_PER_POD = Duration.ofNanos(25_000);
-
-    private final ControllerContext context;
+    private final SyncPacing pacing;
     private final Controller controller;
     private final Informer sets;
 
     ReplicaTriggers(ControllerContext context, Controller controller, Informer sets) {
-        this.context = context;
+        this.pacing = new SyncPacing(context, controller);
         this.controller = controller;
         this.sets = sets;
     }
@@ -74,13 +68,7 @@ final class ReplicaTriggers {
                 : Optional.empty();
     }
 
-    /// The delay is cluster time, so that a faster clock can't pass a deadline in the meantime.
     private void schedule(KubeObject set) {
-        int size = set.status().path("replicas").asInt();
-        if (size < LARGE_SET_PODS) {
-            controller.enqueue(set.key());
-        } else {
-            controller.enqueueAt(set.key(), context.now().plus(DELAY_PER_POD.multipliedBy(size)));
-        }
+        pacing.enqueue(set.key(), set.status().path("replicas").asInt());
     }
 }
