@@ -1,0 +1,75 @@
+package io.leme.gateway.controller.disruption;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.apiclient.ApiClient;
+import io.leme.gateway.apiclient.ApiKind;
+import io.leme.gateway.apiclient.Conditions;
+import io.leme.gateway.apiclient.KubeObject;
+import io.leme.gateway.apiclient.Pods;
+import io.leme.gateway.informer.Change;
+import io.leme.gateway.informer.Controller;
+import io.leme.gateway.informer.ControllerContext;
+import io.leme.gateway.informer.Informer;
+import java.time.Duration;
+import java.time.Instant;
+
+/// Resets the condition DisruptionTarget of a pod whose announced deletion has not followed, as
+/// when the component that set it has crashed.
+final class StaleDisruptionTargets {
+    private static final String CONDITION = "DisruptionTarget";
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    private final ControllerContext context;
+    private final ApiClient client;
+    private final Informer pods;
+    private final Controller controller;
+
+    private StaleDisruptionTargets(ControllerContext context, ApiClient client) {
+        this.context = context;
+        this.client = client;
+        this.pods = context.informer(ApiKind.POD);
+        this.controller =
+                context.controller(
+                        "stale-disruption-targets", 1, key -> pods.get(key).ifPresent(this::sync));
+    }
+
+    static void register(ControllerContext context, ApiClient client) {
+        var targets = new StaleDisruptionTargets(context, client);
+        context.listen(targets.pods, targets::podChanged);
+    }
+
+    /// The state before a change counts too, so that a timer that is no longer needed ends.
+    private void podChanged(Change change) {
+        if (change.states().stream().anyMatch(StaleDisruptionTargets::awaitsDeletion)) {
+            controller.enqueue(change.object().key());
+        }
+    }
+
+    /// A kubelet ends a pod without deleting it, and may take longer.
+    private static boolean awaitsDeletion(KubeObject pod) {
+        JsonNode condition = Conditions.find(pod.status(), CONDITION);
+        return condition.path("status").asText().equals("True")
+                && !condition.path("reason").asText().equals("TerminationByKubelet")
+                && Pods.isActive(pod);
+    }
+
+    private void sync(KubeObject pod) {
+        if (!awaitsDeletion(pod)) {
+            return;
+        }
+        Instant now = context.now();
+        Instant staleAt =
+                Conditions.since(pod.status(), CONDITION).orElse(Instant.EPOCH).plus(TIMEOUT);
+        if (staleAt.isAfter(now)) {
+            controller.enqueueAt(pod.key(), staleAt);
+            return;
+        }
+        ObjectNode status = pod.status().deepCopy();
+        Conditions.set(
+                status,
+                Conditions.of(CONDITION, false, "", "").put("observedGeneration", pod.generation()),
+                now);
+        client.updateStatus(pod, status);
+    }
+}
