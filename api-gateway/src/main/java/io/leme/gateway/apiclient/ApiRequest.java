@@ -10,6 +10,10 @@ import io.leme.gateway.meta.option.ApiDeleteOptions;
 public sealed interface ApiRequest {
     ApiKind kind();
 
+    default String subresource() {
+        return "";
+    }
+
     /// GET.
     record Get(ApiKind kind, NamespacedName name, String subresource) implements ApiRequest {}
 

@@ -54,6 +54,10 @@ final class InProcessTransport implements ApiTransport {
     public ObjectNode send(ApiRequest request) {
         ApiKind kind = request.kind();
         Resource resource = resource(kind);
+        if (!request.subresource().isEmpty()
+                && resource.definition().subresource(request.subresource()).isEmpty()) {
+            throw RouteErrors.notFound();
+        }
         return switch (request) {
             case ApiRequest.Get(_, var name, var subresource) -> {
                 authorize(action("get", kind, name, subresource));
