@@ -238,26 +238,38 @@
     <allow pkg="io.leme.gateway.node"/>
   </subpackage>
 
-  <!-- Controllers change objects through the registry, as clients do. -->
+  <!-- Controllers that run in every gateway use the registry, those of a cluster with nodes the API client. -->
   <subpackage name="controller">
+    <allow pkg="com.fasterxml.jackson"/>
+    <allow pkg="io.leme.gateway.meta"/>
+    <allow pkg="io.leme.gateway.codec"/>
+    <allow pkg="io.leme.gateway.pki"/>
     <allow class="io.leme.gateway.authn.User"/>
     <allow pkg="io.leme.gateway.config"/>
     <allow pkg="io.leme.gateway.clock"/>
     <allow pkg="io.leme.gateway.apiclient"/>
     <allow pkg="io.leme.gateway.informer"/>
     <allow pkg="io.leme.gateway.placement"/>
-    <allow pkg="org.bouncycastle"/>
-    <allow pkg="io.leme.gateway.pki"/>
-    <allow pkg="com.fasterxml.jackson"/>
-    <allow pkg="io.leme.gateway.meta"/>
-    <allow pkg="io.leme.gateway.codec"/>
-    <disallow pkg="io.leme.gateway.storage.etcd"/>
-    <allow pkg="io.leme.gateway.storage"/>
-    <allow pkg="io.leme.gateway.watch"/>
-    <allow pkg="io.leme.gateway.admission"/>
-    <allow pkg="io.leme.gateway.registry"/>
-    <allow pkg="io.leme.gateway.flow"/>
     <allow pkg="io.leme.gateway.controller"/>
+    <disallow pkg="io.leme.gateway.storage.etcd" local-only="true"/>
+    <allow pkg="io.leme.gateway.storage" local-only="true"/>
+    <allow pkg="io.leme.gateway.watch" local-only="true"/>
+    <allow pkg="io.leme.gateway.admission" local-only="true"/>
+    <allow pkg="io.leme.gateway.registry" local-only="true"/>
+
+    <subpackage name="garbage|flow" regex="true">
+      <disallow pkg="io.leme.gateway.storage.etcd"/>
+      <allow pkg="io.leme.gateway.storage"/>
+      <allow pkg="io.leme.gateway.watch"/>
+      <allow pkg="io.leme.gateway.admission"/>
+      <allow pkg="io.leme.gateway.registry"/>
+      <allow pkg="io.leme.gateway.flow"/>
+    </subpackage>
+
+    <subpackage name="certificate">
+      <allow pkg="org.bouncycastle"/>
+      <allow pkg="javax.crypto"/>
+    </subpackage>
   </subpackage>
 
   <!-- SubjectAccessReviews and the like, which answer a question instead of storing an object. -->
