@@ -127,8 +127,7 @@ public final class AutoscalerController {
         Optional<Instant> nextChange = Optional.empty();
         if (target.isPresent()) {
             if (!state.isDue(autoscaler, now, wallTime())
-                    && !target.get().isSettled(selected)
-                    && ScalingBehavior.of(autoscaler.spec()).allows(target.get().replicas())) {
+                    && canWait(target.get(), selected, autoscaler)) {
                 return;
             }
             nextChange =
@@ -140,6 +139,13 @@ public final class AutoscalerController {
         }
         evaluation.writeStatus();
         state.evaluated(autoscaler, wallTime(), nextChange);
+    }
+
+    /// The bounds need no metrics, so they are enforced on a target that has not settled too.
+    private static boolean canWait(
+            ScaleTarget target, List<KubeObject> pods, KubeObject autoscaler) {
+        return !target.isSettled(pods)
+                && ScalingBehavior.of(autoscaler.spec()).allows(target.replicas());
     }
 
     private List<NamespacedName> autoscalersOf(String namespace, List<KubeObject> selected) {
