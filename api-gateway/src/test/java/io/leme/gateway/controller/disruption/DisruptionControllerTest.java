@@ -76,6 +76,11 @@ class DisruptionControllerTest extends ClusterFixture {
         assertThat(summary()).endsWith("0 allowed: SyncFailed");
         assertThat(status().at("/conditions/0/message").asText())
                 .isEqualTo("found no controllers for pod \"a\"");
+
+        admin.deleteNow(get(POD, "a"));
+        createReadyPod("c", controlledBy(create(ApiKind.CONFIG_MAP, "metadata: {name: owner}")));
+        assertThat(status().at("/conditions/0/message").asText())
+                .isEqualTo("configmaps does not implement the scale subresource");
     }
 
     @Test
