@@ -22,9 +22,7 @@ import java.util.stream.Stream;
 final class EndpointMirroringController {
     private static final int MAX_ADDRESSES_PER_SUBSET = 1000;
     private static final List<String> UNMIRRORED_ANNOTATIONS =
-            List.of(
-                    "endpoints.kubernetes.io/last-change-trigger-time",
-                    "kubectl.kubernetes.io/last-applied-configuration");
+            List.of(SliceWriter.TRIGGER_TIME, "kubectl.kubernetes.io/last-applied-configuration");
 
     private final Informer services;
     private final Informer endpoints;

@@ -71,7 +71,11 @@ final class EndpointSliceController {
         List<SliceContent> wanted = new ArrayList<>();
         service.families().forEach(family -> wanted.addAll(contents(service, backends, family)));
         try {
-            writer.write(service.object(), service.inheritedLabels(), _ -> {}, wanted);
+            writer.write(
+                    service.object(),
+                    service.inheritedLabels(),
+                    annotations -> annotations.remove(SliceWriter.TRIGGER_TIME),
+                    wanted);
         } catch (ApiException refused) {
             if (!refused.is(StatusReason.CONFLICT) && !refused.is(StatusReason.NOT_FOUND)) {
                 events.warning(

@@ -136,10 +136,11 @@ final class EndpointsController {
             ObjectNode object, SelectingService service, List<EndpointSubset> subsets) {
         ObjectNode metadata = ObjectMeta.of(object).writable();
         metadata.set("labels", service.inheritedLabels().put(MANAGED_BY, MANAGER));
+        if (metadata.path("annotations") instanceof ObjectNode annotations) {
+            annotations.remove(List.of(OVER_CAPACITY, SliceWriter.TRIGGER_TIME));
+        }
         if (subsets.stream().mapToInt(EndpointSubset::size).sum() > MAX_ADDRESSES) {
             metadata.withObjectProperty("annotations").put(OVER_CAPACITY, "truncated");
-        } else if (metadata.path("annotations") instanceof ObjectNode annotations) {
-            annotations.remove(OVER_CAPACITY);
         }
         object.remove("subsets");
         EndpointSubset.truncate(subsets, MAX_ADDRESSES)

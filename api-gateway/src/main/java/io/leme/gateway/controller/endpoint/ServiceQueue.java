@@ -4,13 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.gateway.apiclient.ApiKind;
 import io.leme.gateway.apiclient.KubeObject;
 import io.leme.gateway.apiclient.Pods;
+import io.leme.gateway.controller.owner.SyncPacing;
 import io.leme.gateway.informer.Change;
 import io.leme.gateway.informer.Controller;
 import io.leme.gateway.informer.ControllerContext;
 import io.leme.gateway.informer.Informer;
 import io.leme.gateway.informer.ObjectIndex;
 import io.leme.gateway.meta.NamespacedName;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -18,19 +18,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/// The controller of a sync function over services, which are enqueued when they or their backends
-/// change.
-///
-/// A sync reads all backends of a service. The changes of a large service are therefore collected
-/// for a time that grows with its size, so that a rollout does not keep a processor busy with
-/// syncs.
+/// Calls a sync function for each service that changes, or whose backends change. A sync reads all
+/// backends, so those of a large service are paced.
 final class ServiceQueue {
     private static final int WORKERS = 2;
 
-    /// A service with at most this many backends is synced at once.
-    private static final int MAX_UNDELAYED_BACKENDS = 100;
-
-    private static final Duration DELAY_PER_BACKEND = Duration.ofNanos(200_000);
+    /// A backend costs a sync as much as reading this many pods, because it builds its endpoint.
+    private static final int COST_PER_BACKEND = 5;
 
     /// Services by the first label of their selector, which each of their pods must have.
     private static final ObjectIndex BY_SELECTOR =
@@ -40,21 +34,23 @@ final class ServiceQueue {
     private final Informer services;
     private final Informer pods;
     private final Controller controller;
+    private final SyncPacing pacing;
 
-    /// Only of services that are too large to be synced at once.
-    private final Map<NamespacedName, Duration> delays = new ConcurrentHashMap<>();
+    /// The number of backends of each service at its last sync.
+    private final Map<NamespacedName, Integer> sizes = new ConcurrentHashMap<>();
 
     ServiceQueue(ControllerContext context, String name, Consumer<NamespacedName> sync) {
         this.services = context.informer(ApiKind.SERVICE);
         this.pods = context.informer(ApiKind.POD);
         this.controller = context.controller(name, WORKERS, sync);
+        this.pacing = new SyncPacing(context, controller);
     }
 
     void watch(ControllerContext context) {
         context.listen(
                 services,
                 change -> {
-                    delays.remove(change.object().key());
+                    sizes.remove(change.object().key());
                     controller.enqueue(change.object().key());
                 });
         context.listen(
@@ -87,12 +83,7 @@ final class ServiceQueue {
     }
 
     void enqueue(NamespacedName service) {
-        Duration delay = delays.get(service);
-        if (delay == null) {
-            controller.enqueue(service);
-        } else {
-            controller.enqueueAfterWallTime(service, delay);
-        }
+        pacing.enqueue(service, COST_PER_BACKEND * sizes.getOrDefault(service, 0));
     }
 
     /// Reads the backends for a sync, sorted by name.
@@ -101,11 +92,9 @@ final class ServiceQueue {
         List<KubeObject> backends = pods.select(object.namespace(), service.selector());
         backends.removeIf(pod -> !SelectingService.isBackend(pod));
         backends.sort(Comparator.comparing(KubeObject::name));
-        if (backends.size() > MAX_UNDELAYED_BACKENDS) {
-            delays.put(object.key(), DELAY_PER_BACKEND.multipliedBy(backends.size()));
-        }
-        if (backends.size() <= MAX_UNDELAYED_BACKENDS || services.get(object.key()).isEmpty()) {
-            delays.remove(object.key());
+        sizes.put(object.key(), backends.size());
+        if (services.get(object.key()).isEmpty()) {
+            sizes.remove(object.key());
         }
         return backends;
     }

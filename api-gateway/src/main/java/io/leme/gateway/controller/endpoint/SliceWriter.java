@@ -17,6 +17,10 @@ import java.util.function.Consumer;
 
 /// Keeps the EndpointSlices that carry the name of one controller in their label `managed-by`.
 final class SliceWriter {
+
+    /// Kubernetes sets this annotation at each write, so its value is wrong after a write of ours.
+    static final String TRIGGER_TIME = "endpoints.kubernetes.io/last-change-trigger-time";
+
     private static final String SERVICE_NAME = "kubernetes.io/service-name";
     private static final String MANAGED_BY = "endpointslice.kubernetes.io/managed-by";
 

@@ -176,6 +176,18 @@ class EndpointControllersTest extends ClusterFixture {
     }
 
     @Test
+    void aTriggerTimeOfKubernetesIsRemoved() {
+        service(SELECTING);
+        String stale = "metadata: {annotations: {%s: old}}".formatted(SliceWriter.TRIGGER_TIME);
+
+        patch(ENDPOINTS, "web", stale);
+        patch(ENDPOINT_SLICE, slice().name(), stale);
+
+        assertThat(get(ENDPOINTS, "web").meta().annotations()).isEmpty();
+        assertThat(slice().meta().annotations()).isEmpty();
+    }
+
+    @Test
     void whatIsDeletedOrRefusedIsWrittenAgain() {
         service(SELECTING);
         pod(1, "");
