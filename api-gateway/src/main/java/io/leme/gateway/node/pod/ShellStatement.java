@@ -18,7 +18,10 @@ record ShellStatement(List<String> words, boolean failureEnds) {
 
     /// From here on it is not certain what runs.
     private static final Pattern BRANCH =
-            Pattern.compile("^(?:if|for|while|until|case|function)\\b|^[({]|\\(\\)|<<|\\|\\|");
+            Pattern.compile("^(?:if|for|while|until|case|function)\\b|(?<!\\S)[({]|\\(\\)|<<");
+
+    /// Before `&&`, these are conditions and not steps.
+    private static final Pattern TEST = Pattern.compile("test |\\[|! |grep ");
 
     private static final Pattern ENDLESS_LOOP = Pattern.compile("while +(?:true|:|sleep .*)");
     private static final Pattern LOOP_EXIT = Pattern.compile("\\b(?:break|exit|return)\\b");
@@ -30,32 +33,36 @@ record ShellStatement(List<String> words, boolean failureEnds) {
     ///
     /// @param errexit whether the shell was started with `-e`
     static List<ShellStatement> parse(String script, boolean errexit) {
-        String plain =
-                OPAQUE.matcher(script)
-                        .replaceAll(part ->
-                                part.group().startsWith("#") || part.group().equals("\\\n")
-                                        ? ""
-                                        : "_")
-                        .strip();
+        String plain = OPAQUE.matcher(script).replaceAll(part -> mask(part.group())).strip();
         List<ShellStatement> statements = new ArrayList<>();
         boolean strict = errexit;
         for (Matcher each = STATEMENT.matcher(plain); each.find(); ) {
             String text = each.group(1).strip().replaceFirst("^exec +", "");
-            if (BRANCH.matcher(text).find()) {
+            boolean chained = each.group(2) != null;
+            if (BRANCH.matcher(text).find() || (chained && TEST.matcher(text).lookingAt())) {
                 boolean endless =
                         ENDLESS_LOOP.matcher(text).matches()
                                 && !LOOP_EXIT.matcher(plain).find(each.end());
                 statements.add(endless ? PAUSE : UNKNOWN);
                 break;
             }
+            // A command is taken to succeed, so its alternative does not run.
+            List<String> words = List.of(text.split("\\|\\|", -1)[0].split("\\s+"));
             if (!text.isEmpty()) {
-                List<String> words = List.of(text.split("\\s+"));
                 boolean last = each.end() >= plain.length() - 1;
-                statements.add(new ShellStatement(words, strict || last || each.group(2) != null));
-                strict |= text.startsWith("set ") && isErrexit(words.get(1));
+                boolean fatal = (strict || last || chained) && !text.contains("||");
+                statements.add(new ShellStatement(words, fatal));
+                strict |=
+                        words.getFirst().equals("set")
+                                && words.stream().anyMatch(ShellStatement::isErrexit);
             }
         }
         return statements;
+    }
+
+    /// Drops comments and line continuations, and makes other opaque text one plain character.
+    private static String mask(String opaque) {
+        return opaque.startsWith("#") || opaque.equals("\\\n") ? "" : "_";
     }
 
     static boolean isErrexit(String option) {
