@@ -45,7 +45,7 @@ record ContainerSpec(KubeObject pod, Role role, JsonNode json) {
 
     <T> Optional<T> stage(Stage<T> stage) {
         return stage.ofContainer(pod, name())
-                .or(() -> role == Role.MAIN ? stage.ofPod(pod) : Optional.empty());
+                .or(() -> role == Role.MAIN ? stage.of(pod) : Optional.empty());
     }
 
     /// Whether the container runs again after this exit code.

@@ -60,17 +60,23 @@ public record Stage<T>(String name, String expected, Function<String, Optional<T
     private static Stage<BigDecimal> quantity(String name) {
         return new Stage<>(
                 name,
-                "a quantity that is not negative",
-                text -> Quantity.amount(text).filter(amount -> amount.signum() >= 0));
+                "a quantity such as 250m or 1Gi",
+                text ->
+                        Quantity.amount(text)
+                                .filter(amount ->
+                                        amount.signum() >= 0
+                                                && amount.compareTo(
+                                                                BigDecimal.valueOf(Long.MAX_VALUE))
+                                                        <= 0));
     }
 
     private static Optional<Integer> count(String text) {
         return text.matches("[0-9]{1,9}") ? Optional.of(Integer.valueOf(text)) : Optional.empty();
     }
 
-    /// The value that is given for all of `spec.containers`; empty if it is absent or wrong.
-    public Optional<T> ofPod(KubeObject pod) {
-        return read(pod, "");
+    /// The value that is given without the name of a container; empty if it is absent or wrong.
+    public Optional<T> of(KubeObject object) {
+        return read(object, "");
     }
 
     /// The value that is given for this container by name; empty if it is absent or wrong.
