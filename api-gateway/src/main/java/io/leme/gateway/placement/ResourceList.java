@@ -84,6 +84,12 @@ public record ResourceList(
         return combine(other, (a, b) -> Math.max(0, a - b));
     }
 
+    /// Whether an amount is the largest possible one, so that a sum may have been cut off.
+    public boolean isCapped() {
+        return Math.max(milliCpu, Math.max(memory, ephemeralStorage)) == Long.MAX_VALUE
+                || others.containsValue(Long.MAX_VALUE);
+    }
+
     /// The larger amount of each resource.
     public ResourceList max(ResourceList other) {
         return combine(other, Math::max);

@@ -1,10 +1,30 @@
 package io.leme.gateway.scheduler;
 
+import io.leme.gateway.apiclient.ApiClient;
+import io.leme.gateway.authn.User;
 import io.leme.gateway.informer.ControllerContext;
+import io.leme.gateway.scheduler.volume.StorageObjects;
+import java.util.List;
 
-/// Not written yet.
+/// Wires the scheduler.
 public final class Scheduler {
+    /// The `schedulerName` of its pods, and the source of its events.
+    static final String NAME = "default-scheduler";
+
     private Scheduler() {}
 
-    public static void register(ControllerContext context) {}
+    public static void register(ControllerContext context) {
+        ApiClient client =
+                context.client(User.authenticated("system:kube-scheduler", "", List.of()));
+        StorageObjects storage = StorageObjects.of(context);
+        var inbox = new SchedulerInbox();
+        var loop =
+                new SchedulingLoop(
+                        context,
+                        storage,
+                        inbox,
+                        new PodBinder(context, client, storage, inbox),
+                        new FailureWriter(context, client, inbox));
+        inbox.listen(context, storage, loop::wake);
+    }
 }

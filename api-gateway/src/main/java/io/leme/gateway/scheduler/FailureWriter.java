@@ -1,0 +1,169 @@
+package io.leme.gateway.scheduler;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.apiclient.ApiClient;
+import io.leme.gateway.apiclient.ApiKind;
+import io.leme.gateway.apiclient.Conditions;
+import io.leme.gateway.apiclient.KubeObject;
+import io.leme.gateway.apiclient.Pods;
+import io.leme.gateway.informer.Controller;
+import io.leme.gateway.informer.ControllerContext;
+import io.leme.gateway.informer.EventRecorder;
+import io.leme.gateway.informer.Informer;
+import io.leme.gateway.meta.NamespacedName;
+import io.leme.gateway.meta.status.ApiException;
+import io.leme.gateway.meta.status.StatusReason;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// Writes why a pod was not scheduled into its status and an event, and deletes the victims of its
+/// preemption. Of several failures of a pod that wait to be written, only the last is.
+///
+/// Threads: any.
+final class FailureWriter {
+    private static final int WORKERS = 4;
+    private static final int MAX_EVENT_CHARS = 1024;
+
+    private final ControllerContext context;
+    private final ApiClient client;
+    private final SchedulerInbox inbox;
+    private final Informer pods;
+    private final EventRecorder events;
+    private final Controller controller;
+    private final Map<NamespacedName, Failure> unwritten = new ConcurrentHashMap<>();
+
+    private record Failure(
+            String uid,
+            String reason,
+            String message,
+            String nominatedNode,
+            List<KubeObject> victims) {}
+
+    FailureWriter(ControllerContext context, ApiClient client, SchedulerInbox inbox) {
+        this.context = context;
+        this.client = client;
+        this.inbox = inbox;
+        this.pods = context.informer(ApiKind.POD);
+        this.events = context.events(client, Scheduler.NAME);
+        this.controller = context.controller("scheduler-failures", WORKERS, this::sync);
+    }
+
+    /// @param nominatedNode empty if there is none
+    /// @param victims if there are any, the inbox is told how their deletion has ended
+    void unschedulable(
+            KubeObject pod, String message, String nominatedNode, List<KubeObject> victims) {
+        unwritten.put(
+                pod.key(),
+                new Failure(pod.uid(), "Unschedulable", message, nominatedNode, victims));
+        controller.enqueue(pod.key());
+    }
+
+    void error(KubeObject pod, String message) {
+        unwritten.put(pod.key(), new Failure(pod.uid(), "SchedulerError", message, "", List.of()));
+        controller.enqueue(pod.key());
+    }
+
+    /// Drops a failure that is not written yet, because the pod has found a node.
+    void cancel(NamespacedName pod) {
+        unwritten.remove(pod);
+    }
+
+    private void sync(NamespacedName key) {
+        Failure failure = unwritten.get(key);
+        if (failure == null) {
+            return;
+        }
+        Optional<KubeObject> pod =
+                pods.get(key)
+                        .filter(found ->
+                                found.uid().equals(failure.uid())
+                                        && Pods.nodeName(found).isEmpty());
+        pod.ifPresent(found -> writeStatus(found, failure));
+        unwritten.remove(key, failure);
+        if (pod.isPresent() && !failure.victims().isEmpty()) {
+            inbox.add(deleteVictims(pod.get(), failure));
+        }
+    }
+
+    /// The update has the pod's resource version as a precondition, so it can't hit a bound pod.
+    private void writeStatus(KubeObject pod, Failure failure) {
+        ObjectNode status =
+                withCondition(
+                        pod,
+                        Conditions.of("PodScheduled", false, failure.reason(), failure.message()));
+        if (failure.nominatedNode().isEmpty()) {
+            status.remove("nominatedNodeName");
+        } else {
+            status.put("nominatedNodeName", failure.nominatedNode());
+        }
+        if (client.updateStatus(pod, status).resourceVersion() != pod.resourceVersion()) {
+            String message = failure.message();
+            events.warning(
+                    pod,
+                    "FailedScheduling",
+                    message.length() <= MAX_EVENT_CHARS
+                            ? message
+                            : message.substring(0, MAX_EVENT_CHARS - " ...".length()) + " ...");
+        }
+    }
+
+    private ObjectNode withCondition(KubeObject pod, ObjectNode condition) {
+        ObjectNode status = pod.copy().withObjectProperty("status");
+        Conditions.set(status, observed(pod, condition), context.now());
+        return status;
+    }
+
+    private static ObjectNode observed(KubeObject pod, ObjectNode condition) {
+        condition.putNull("lastProbeTime");
+        return pod.generation() == 0
+                ? condition
+                : condition.put("observedGeneration", pod.generation());
+    }
+
+    private SchedulerInbox.Notice deleteVictims(KubeObject pod, Failure failure) {
+        try {
+            for (KubeObject victim : failure.victims()) {
+                if (!victim.isTerminating() && delete(victim)) {
+                    events.normal(
+                            victim,
+                            "Preempted",
+                            "Preempted by pod "
+                                    + pod.uid()
+                                    + " on node "
+                                    + failure.nominatedNode());
+                }
+            }
+            context.awaitWrites();
+        } catch (ApiException refused) {
+            return new SchedulerInbox.WriteFailed(
+                    pod.key(), pod.uid(), "preemption: " + refused.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return new SchedulerInbox.VictimsDeleted(pod.key(), pod.uid());
+    }
+
+    /// @return false if the victim was gone already
+    private boolean delete(KubeObject victim) {
+        ObjectNode condition =
+                Conditions.of(
+                        Preemption.CONDITION,
+                        true,
+                        Preemption.REASON,
+                        Scheduler.NAME + ": preempting to accommodate a higher priority pod");
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        Conditions.set(patch.putObject("status"), observed(victim, condition), context.now());
+        try {
+            client.patch(victim, "status", patch);
+        } catch (ApiException failure) {
+            if (failure.is(StatusReason.NOT_FOUND)) {
+                return false;
+            }
+            throw failure;
+        }
+        return client.delete(victim);
+    }
+}

@@ -1,0 +1,105 @@
+package io.leme.gateway.scheduler;
+
+import io.leme.gateway.apiclient.ApiKind;
+import io.leme.gateway.apiclient.Conditions;
+import io.leme.gateway.apiclient.KubeObject;
+import io.leme.gateway.informer.ControllerContext;
+import io.leme.gateway.informer.Informer;
+import io.leme.gateway.scheduler.filter.FilterChain;
+import io.leme.gateway.scheduler.filter.NodeRejection;
+import io.leme.gateway.scheduler.filter.Obstacle;
+import io.leme.gateway.scheduler.model.ClusterModel;
+import io.leme.gateway.scheduler.model.NodeInfo;
+import io.leme.gateway.scheduler.model.PendingPod;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/// Finds the node on which the removal of pods of lower priority makes room for a pod with the
+/// least harm.
+///
+/// Threads: the scheduling loop.
+final class Preemption {
+    static final String CONDITION = "DisruptionTarget";
+    static final String REASON = "PreemptionByScheduler";
+
+    private static final String PREFIX = "preemption: ";
+    private static final String NEVER = PREFIX + "not eligible due to preemptionPolicy=Never.";
+    private static final String NOT_HELPFUL = "Preemption is not helpful for scheduling";
+    private static final NodeRejection NO_VICTIMS =
+            NodeRejection.unresolvable(
+                    Obstacle.ROOM, "No preemption victims found for incoming pod");
+
+    /// The search ends with candidates on a tenth of the nodes, but on at least this many.
+    private static final int MIN_CANDIDATES = 100;
+
+    private final ClusterModel model;
+    private final Informer pods;
+    private final Informer budgets;
+    private final RandomGenerator random;
+
+    sealed interface Plan {}
+
+    record Possible(NodeInfo node, List<KubeObject> victims) implements Plan {}
+
+    record Impossible(String why, boolean keepsNomination) implements Plan {}
+
+    Preemption(ControllerContext context, ClusterModel model) {
+        this.model = model;
+        this.pods = context.informer(ApiKind.POD);
+        this.budgets = context.informer(ApiKind.DISRUPTION_BUDGET);
+        this.random = context.random();
+    }
+
+    /// @param nodes those on which preemption may help
+    Plan plan(PendingPod pod, FilterChain filters, List<NodeInfo> nodes) {
+        if (pod.object().spec().path("preemptionPolicy").asText().equals("Never")) {
+            return new Impossible(NEVER, true);
+        }
+        if (model.nomination(pod.key())
+                .filter(nodes::contains)
+                .filter(node -> hasLeavingVictim(node, pod))
+                .isPresent()) {
+            return new Impossible(
+                    PREFIX + "not eligible due to a terminating pod on the nominated node.", true);
+        }
+        var diagnosis = new Diagnosis(model.nodes().size());
+        diagnosis.add(NOT_HELPFUL, model.nodes().size() - nodes.size());
+        return candidates(pod, filters, nodes, diagnosis).stream()
+                .min(VictimSet.LEAST_HARM)
+                .<Plan>map(best -> new Possible(best.node(), best.objects()))
+                .orElseGet(() -> new Impossible(PREFIX + diagnosis.message(), false));
+    }
+
+    private List<VictimSet> candidates(
+            PendingPod pod, FilterChain filters, List<NodeInfo> nodes, Diagnosis diagnosis) {
+        int enough = Math.max(MIN_CANDIDATES, nodes.size() / 10);
+        int start = nodes.isEmpty() ? 0 : random.nextInt(nodes.size());
+        var selection = new VictimSelection(filters, pods, budgets);
+        List<VictimSet> found = new ArrayList<>();
+        boolean budgetsCanBeKept = false;
+        for (int i = 0; i < nodes.size() && !(budgetsCanBeKept && found.size() >= enough); i++) {
+            NodeInfo node = nodes.get((start + i) % nodes.size());
+            NodeRejection rejection =
+                    node.hasPodBelow(pod.priority())
+                            ? selection.checkWithoutLowerPods(node)
+                            : NO_VICTIMS;
+            if (rejection != null) {
+                diagnosis.add(node, rejection);
+                continue;
+            }
+            VictimSet victims = selection.fewestOn(node);
+            found.add(victims);
+            budgetsCanBeKept |= victims.budgetViolations() == 0;
+        }
+        return found;
+    }
+
+    private boolean hasLeavingVictim(NodeInfo node, PendingPod pod) {
+        return node.pods().stream()
+                .filter(other -> other.terminating() && other.priority() < pod.priority())
+                .flatMap(other -> pods.get(other.key()).stream())
+                .map(other -> Conditions.find(other.status(), CONDITION))
+                .anyMatch(condition -> condition.path("reason").asText().equals(REASON));
+    }
+}

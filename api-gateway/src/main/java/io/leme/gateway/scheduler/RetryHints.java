@@ -1,0 +1,61 @@
+package io.leme.gateway.scheduler;
+
+import io.leme.gateway.informer.Informer;
+import io.leme.gateway.scheduler.filter.NodeFitFilter;
+import io.leme.gateway.scheduler.filter.NodeRejection;
+import io.leme.gateway.scheduler.filter.Obstacle;
+import io.leme.gateway.scheduler.model.AffinityTerm;
+import io.leme.gateway.scheduler.model.ClusterModel;
+import io.leme.gateway.scheduler.model.NodeInfo;
+import io.leme.gateway.scheduler.model.PendingPod;
+import io.leme.gateway.scheduler.model.PodFootprint;
+import java.util.function.Predicate;
+
+/// Says which waiting pods the coming or going of another pod could help. A changed pod counts as
+/// its old state going and its new state coming.
+record RetryHints(Informer namespaces) {
+    Predicate<QueuedPod> afterArrival(PodFootprint other) {
+        return queued -> queued.isBlockedBy(Obstacle.TOPOLOGY) && counts(queued.pod, other);
+    }
+
+    Predicate<QueuedPod> afterDeparture(ClusterModel.Placement departed) {
+        PodFootprint other = departed.pod();
+        boolean hadVolumes = !other.claims().isEmpty() || !other.disks().isEmpty();
+        return queued ->
+                (queued.isBlockedBy(Obstacle.ROOM) && mayHaveRoom(queued.pod, departed))
+                        || (queued.isBlockedBy(Obstacle.VOLUMES) && hadVolumes)
+                        || (queued.isBlockedBy(Obstacle.TOPOLOGY)
+                                && (counts(queued.pod, other)
+                                        || repels(queued.pod.footprint(), other)
+                                        || repels(other, queued.pod.footprint())));
+    }
+
+    /// Whether the pod fits the node now, or preemption could now make it fit.
+    private static boolean mayHaveRoom(PendingPod pod, ClusterModel.Placement departed) {
+        NodeInfo node = departed.node();
+        NodeRejection rejection = new NodeFitFilter(pod).check(node);
+        if (rejection == null || !rejection.preemptionMayHelp()) {
+            return rejection == null;
+        }
+        // The last victim may be gone although other pods have taken its place.
+        boolean isNominated = node.nominated().contains(pod.footprint());
+        return (isNominated && node.pods().stream().noneMatch(PodFootprint::terminating))
+                || (departed.pod().priority() >= pod.priority()
+                        && node.hasPodBelow(pod.priority()));
+    }
+
+    private boolean counts(PendingPod pod, PodFootprint other) {
+        return pod.spreadConstraints().stream()
+                        .anyMatch(each -> each.required() && each.pods().contains(other))
+                || selects(pod.footprint(), AffinityTerm.Kind.REQUIRED_AFFINITY, other);
+    }
+
+    private boolean repels(PodFootprint pod, PodFootprint other) {
+        return selects(pod, AffinityTerm.Kind.REQUIRED_ANTI_AFFINITY, other);
+    }
+
+    private boolean selects(PodFootprint pod, AffinityTerm.Kind kind, PodFootprint other) {
+        return pod.affinityTerms().stream()
+                .anyMatch(term -> term.kind() == kind && term.selects(other, namespaces));
+    }
+}

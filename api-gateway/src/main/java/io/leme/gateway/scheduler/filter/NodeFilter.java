@@ -1,0 +1,16 @@
+package io.leme.gateway.scheduler.filter;
+
+import io.leme.gateway.scheduler.model.NodeInfo;
+import io.leme.gateway.scheduler.model.PodFootprint;
+import org.jspecify.annotations.Nullable;
+
+/// Decides for one pod which nodes it can run on.
+public interface NodeFilter {
+    /// @return null if the node passes
+    @Nullable NodeRejection check(NodeInfo node);
+
+    /// Tells a filter that has counted pods across nodes to suppose one more or one less.
+    ///
+    /// @param delta 1 or -1
+    default void suppose(PodFootprint other, NodeInfo node, int delta) {}
+}

@@ -1,0 +1,26 @@
+package io.leme.gateway.scheduler.model;
+
+import io.leme.gateway.apiclient.KubeObject;
+import io.leme.gateway.placement.ResourceList;
+import io.leme.gateway.placement.Taint;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// What the scheduler's filters read of a Node object.
+public record NodeProperties(
+        Map<String, String> labels,
+        List<Taint> taints,
+        boolean unschedulable,
+        ResourceList allocatable) {
+    static final NodeProperties ABSENT =
+            new NodeProperties(Map.of(), List.of(), true, ResourceList.NONE);
+
+    static NodeProperties of(KubeObject node) {
+        return new NodeProperties(
+                new HashMap<>(PodFootprint.labelsOf(node)),
+                Taint.ofNode(node),
+                node.spec().path("unschedulable").asBoolean(),
+                ResourceList.allocatable(node));
+    }
+}
