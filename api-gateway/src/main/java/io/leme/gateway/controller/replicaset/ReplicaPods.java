@@ -3,7 +3,10 @@ package io.leme.gateway.controller.replicaset;
 import io.leme.gateway.apiclient.KubeObject;
 import io.leme.gateway.apiclient.Pods;
 import io.leme.gateway.controller.owner.Ownership;
+import io.leme.gateway.meta.KubernetesTime;
 import io.leme.gateway.meta.selector.LabelSelector;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -14,6 +17,7 @@ import java.util.Set;
 /// Threads: any, because requests are sent in parallel.
 final class ReplicaPods {
     private final Set<KubeObject> active;
+    private final List<KubeObject> terminal = new ArrayList<>();
     private int terminating;
 
     private ReplicaPods(int expectedSize) {
@@ -33,7 +37,9 @@ final class ReplicaPods {
         for (KubeObject pod : claimed) {
             if (Pods.isActive(pod)) {
                 own.active.add(pod);
-            } else if (!Pods.isTerminal(pod) && pod.matches(selector)) {
+            } else if (Pods.isTerminal(pod)) {
+                own.terminal.add(pod);
+            } else if (pod.matches(selector)) {
                 own.terminating++;
             }
         }
@@ -46,6 +52,14 @@ final class ReplicaPods {
 
     synchronized int terminating() {
         return terminating;
+    }
+
+    /// How many pods were created in the second of `now` and have ended already.
+    long endedAtOnce(Instant now) {
+        String second = KubernetesTime.seconds(now);
+        return terminal.stream()
+                .filter(pod -> second.equals(pod.metadata().path("creationTimestamp").textValue()))
+                .count();
     }
 
     synchronized void created(KubeObject pod) {

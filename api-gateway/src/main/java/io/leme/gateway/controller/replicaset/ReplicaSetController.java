@@ -11,6 +11,8 @@ import io.leme.gateway.informer.Controller;
 import io.leme.gateway.informer.ControllerContext;
 import io.leme.gateway.informer.Informer;
 import io.leme.gateway.meta.status.ApiException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
 
@@ -21,6 +23,10 @@ public final class ReplicaSetController {
     /// Bounds the creations or deletions of a sync, so that a large set follows a change of its
     /// spec and reports its progress.
     private static final int MAX_REQUESTS_PER_SYNC = 500;
+
+    /// Pods that their node rejects are replaced without end. Kubernetes is slowed to this rate by
+    /// the limit of its client; here nothing else would keep them from filling the store.
+    private static final int MAX_FAILED_PODS_PER_SECOND = 20;
 
     private final ControllerContext context;
     private final Informer sets;
@@ -57,7 +63,12 @@ public final class ReplicaSetController {
         ReplicaSpec spec = ReplicaSpec.of(set);
         ReplicaPods own = ReplicaPods.claim(ownership, set, spec.selector());
         int missing = set.isTerminating() ? 0 : spec.replicas() - own.active().size();
-        var status = new ReplicaStatus(set, spec, context.now());
+        Instant now = context.now();
+        if (missing > 0 && own.endedAtOnce(now) >= MAX_FAILED_PODS_PER_SECOND) {
+            controller.enqueueAt(set.key(), now.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1));
+            missing = 0;
+        }
+        var status = new ReplicaStatus(set, spec, now);
         try {
             if (missing > 0) {
                 create(set, Math.min(missing, MAX_REQUESTS_PER_SYNC), own);

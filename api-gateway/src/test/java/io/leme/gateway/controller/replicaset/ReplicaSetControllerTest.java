@@ -77,6 +77,18 @@ class ReplicaSetControllerTest extends ClusterFixture {
     }
 
     @Test
+    void podsThatFailAtOnceAreReplacedAtABoundedRate() {
+        createSet(1);
+        for (int i = 0; i < 20; i++) {
+            patchStatus(POD, activePods().getFirst(), "phase: Failed");
+        }
+        assertThat(activePods()).isEmpty();
+
+        advanceSeconds(1);
+        assertThat(activePods()).hasSize(1);
+    }
+
+    @Test
     void anOrphanIsAdoptedAndAPodWithOtherLabelsIsReleased() {
         createPod("stray", "app: web");
         createSet(1);
