@@ -5,12 +5,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Map;
 
-/// Writes JSON text with the bytes that Go's `encoding/json` writes for the same maps. It is for
-/// values without fractions that Kubernetes compares or hashes as bytes.
+/// Writes JSON text with the escapes of Go's `encoding/json`, for values that Kubernetes compares
+/// or hashes as bytes.
 public final class GoJson {
     private GoJson() {}
 
-    /// Compact, with sorted keys, and with `<`, `>` and `&` escaped.
+    /// Compact, with the keys in their order, and with `<`, `>` and `&` escaped.
     public static byte[] of(JsonNode value) {
         var text = new StringBuilder();
         append(value, text);
@@ -21,7 +21,7 @@ public final class GoJson {
         String separator = "";
         if (value.isObject()) {
             text.append('{');
-            for (var field : value.propertyStream().sorted(Map.Entry.comparingByKey()).toList()) {
+            for (Map.Entry<String, JsonNode> field : value.properties()) {
                 appendString(field.getKey(), text.append(separator));
                 append(field.getValue(), text.append(':'));
                 separator = ",";

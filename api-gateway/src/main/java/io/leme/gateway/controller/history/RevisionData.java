@@ -1,16 +1,16 @@
 package io.leme.gateway.controller.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.apiclient.KubeObject;
 import io.leme.gateway.codec.GoJson;
 import io.leme.gateway.codec.JsonEquality;
-import io.leme.gateway.codec.JsonText;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.TreeMap;
 
 /// The field `data` of a revision: a strategic merge patch that replaces the pod template.
 public final class RevisionData {
@@ -38,16 +38,24 @@ public final class RevisionData {
         return template;
     }
 
-    static ObjectNode of(JsonNode template) {
+    static JsonNode of(JsonNode template) {
         ObjectNode data = JsonNodeFactory.instance.objectNode();
         ObjectNode patch = data.putObject("spec").putObject("template").put(DIRECTIVE, "replace");
         template.properties().forEach(field -> patch.set(field.getKey(), field.getValue()));
-        try {
-            // Sorts the keys, which the gateway stores in the order in which they arrive.
-            return JsonText.parseStored(GoJson.of(data));
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
+        return sorted(data);
+    }
+
+    /// Go writes the keys of a map in order, and the gateway stores them as they arrive.
+    private static JsonNode sorted(JsonNode value) {
+        if (value instanceof ArrayNode list) {
+            return list.arrayNode().addAll(list.valueStream().map(RevisionData::sorted).toList());
         }
+        if (value instanceof ObjectNode object) {
+            Map<String, JsonNode> fields = new TreeMap<>();
+            object.forEachEntry((name, field) -> fields.put(name, sorted(field)));
+            return object.objectNode().setAll(fields);
+        }
+        return value;
     }
 
     static boolean holds(KubeObject revision, JsonNode template) {
@@ -56,7 +64,7 @@ public final class RevisionData {
 
     /// The hash that Kubernetes puts into the name of a StatefulSet's revision: 32 bits of FNV-1
     /// over the data and the decimal collision count.
-    static String hash(ObjectNode data, int collisionCount) {
+    static String hash(JsonNode data, int collisionCount) {
         int hash = fnv1(FNV_OFFSET, GoJson.of(data));
         hash = fnv1(hash, Integer.toString(collisionCount).getBytes(StandardCharsets.US_ASCII));
         var text = new StringBuilder();

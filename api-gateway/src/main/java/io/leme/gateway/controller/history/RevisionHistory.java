@@ -130,7 +130,7 @@ public final class RevisionHistory {
 
     private ObjectNode newRevision(KubeObject set, long number, int collisionCount) {
         JsonNode template = set.spec().path("template");
-        ObjectNode data = RevisionData.of(template);
+        JsonNode data = RevisionData.of(template);
         String hash = RevisionData.hash(data, collisionCount);
         String prefix = set.name().substring(0, Math.min(set.name().length(), MAX_PREFIX));
         ObjectNode revision =
