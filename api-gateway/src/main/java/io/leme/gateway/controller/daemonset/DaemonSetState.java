@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.apiclient.KubeObject;
 import io.leme.gateway.apiclient.Pods;
+import io.leme.gateway.controller.owner.CountOrPercent;
+import java.math.RoundingMode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -73,18 +75,13 @@ record DaemonSetState(
 
     /// Whether an update starts the new pod of a node before it deletes the old one.
     boolean surges() {
-        return limit("maxSurge", 1) > 0;
+        return isRolling() && limit("maxSurge", 1) > 0;
     }
 
     /// A limit of the rolling update in pods; a percentage of `total` is rounded up.
-    long limit(String field, long total) {
+    int limit(String field, int total) {
         JsonNode limit = set.spec().at("/updateStrategy/rollingUpdate").path(field);
-        if (!isRolling()) {
-            return 0;
-        }
-        return limit.isTextual()
-                ? Math.ceilDiv(Long.parseLong(limit.asText().replace("%", "")) * total, 100)
-                : limit.asLong(0);
+        return CountOrPercent.resolve(limit, total, RoundingMode.CEILING);
     }
 
     /// Of several pods on a node, the first one counts.
