@@ -30,6 +30,8 @@ final class HeartbeatMonitor {
     private static final int GRACE_CHECKS = 10;
     private static final int STARTUP_GRACE_CHECKS = 12;
 
+    static final Duration GRACE = PERIOD.multipliedBy(GRACE_CHECKS);
+
     private final Consumer<String> onSilence;
     private final Controller checks;
 
@@ -46,6 +48,12 @@ final class HeartbeatMonitor {
         context.listen(context.informer(ApiKind.NODE), this::nodeChanged);
         context.listen(context.informer(ApiKind.LEASE), this::leaseChanged);
         checks.enqueueAfterWallTime(CHECK, PERIOD);
+    }
+
+    /// Ends the grace period of a node, until its next heartbeat.
+    void expire(String node) {
+        checksLeft.replace(node, -1);
+        onSilence.accept(node);
     }
 
     boolean isSilent(String node) {

@@ -63,6 +63,7 @@ final class NodeLifecycleController {
     static void register(ControllerContext context) {
         var lifecycle = new NodeLifecycleController(context);
         lifecycle.heartbeats.watch(context);
+        SilencedNodes.register(context, lifecycle.heartbeats);
         context.listen(lifecycle.nodes, lifecycle::nodeChanged);
     }
 

@@ -2,8 +2,9 @@
 /// and taints, taint eviction deletes the pods that do not tolerate these, and the pod garbage
 /// collector removes the pods that no kubelet will remove.
 ///
-/// Heartbeats are watched in wall time; tolerations and the wait for a deleted node run in cluster
-/// time. As in Kubernetes, all three waits begin anew when the controllers start.
+/// Heartbeats are watched in wall time. Tolerations, the wait for a deleted node, and the grace
+/// period of a simulated node that is told to be silent run in cluster time. As in Kubernetes, all
+/// these waits begin anew when the controllers start.
 @NullMarked
 package io.leme.gateway.controller.nodelifecycle;
 

@@ -76,6 +76,24 @@ class NodeLifecycleControllerTest extends NodeLifecycleFixture {
     }
 
     @Test
+    void theGracePeriodOfASimulatedNodeThatIsToldToBeSilentRunsInClusterTime() {
+        String silent = "metadata: {annotations: {simulation.leme.io/state: silent}}";
+        patch(ApiKind.NODE, "a", "metadata: {labels: {simulation.leme.io/node: 'true'}}");
+        patch(ApiKind.NODE, "a", silent);
+        patch(ApiKind.NODE, "b", silent);
+        clock.skip(Duration.ofSeconds(49));
+        settle();
+        assertThat(list(ApiKind.NODE)).allMatch(NodeHealth::isReady);
+
+        clock.skip(Duration.ofSeconds(1));
+        settle();
+
+        assertThat(list(ApiKind.NODE))
+                .extracting(NodeHealth::readiness)
+                .containsExactly("Unknown", "True");
+    }
+
+    @Test
     void taintsFollowTheConditionsAtOnceAndThoseOfOthersStay() {
         setTaints("a", "{key: own, effect: NoSchedule}");
         patch(ApiKind.NODE, "a", "spec: {unschedulable: true}");

@@ -1,0 +1,58 @@
+package io.leme.gateway.controller.nodelifecycle;
+
+import io.leme.gateway.apiclient.ApiKind;
+import io.leme.gateway.apiclient.KubeObject;
+import io.leme.gateway.informer.Controller;
+import io.leme.gateway.informer.ControllerContext;
+import io.leme.gateway.informer.Informer;
+import io.leme.gateway.meta.NamespacedName;
+import java.time.Instant;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// Counts the grace period in cluster time for the simulated nodes that an annotation tells to be
+/// silent. No heartbeat can come from them, so a test with a faster clock need not wait for one.
+final class SilencedNodes {
+    private final ControllerContext context;
+    private final HeartbeatMonitor heartbeats;
+    private final Informer nodes;
+    private final Controller controller;
+    private final Map<NamespacedName, Instant> since = new ConcurrentHashMap<>();
+
+    private SilencedNodes(ControllerContext context, HeartbeatMonitor heartbeats) {
+        this.context = context;
+        this.heartbeats = heartbeats;
+        this.nodes = context.informer(ApiKind.NODE);
+        this.controller = context.controller("silenced-nodes", 1, this::sync);
+    }
+
+    static void register(ControllerContext context, HeartbeatMonitor heartbeats) {
+        var silenced = new SilencedNodes(context, heartbeats);
+        context.listen(
+                silenced.nodes,
+                change -> {
+                    if (change.states().stream().anyMatch(SilencedNodes::isSilenced)) {
+                        silenced.controller.enqueue(change.object().key());
+                    }
+                });
+    }
+
+    private static boolean isSilenced(KubeObject node) {
+        return node.annotation("simulation.leme.io/state").orElse("").equals("silent")
+                && "true".equals(node.label("simulation.leme.io/node"));
+    }
+
+    private void sync(NamespacedName key) {
+        if (nodes.get(key).filter(SilencedNodes::isSilenced).isEmpty()) {
+            since.remove(key);
+            return;
+        }
+        Instant now = context.now();
+        Instant due = since.computeIfAbsent(key, _ -> now).plus(HeartbeatMonitor.GRACE);
+        if (now.isBefore(due)) {
+            controller.enqueueAt(key, due);
+        } else {
+            heartbeats.expire(key.name());
+        }
+    }
+}
