@@ -8,7 +8,7 @@ import io.leme.gateway.node.pod.PodResize;
 import io.leme.gateway.placement.EffectiveRequests;
 import io.leme.gateway.placement.HostPort;
 import io.leme.gateway.placement.RequiredNodeAffinity;
-import io.leme.gateway.placement.ResourceList;
+import io.leme.gateway.placement.ResourceVector;
 import io.leme.gateway.placement.Taint;
 import io.leme.gateway.placement.Tolerations;
 import java.util.List;
@@ -21,11 +21,12 @@ import java.util.Optional;
 record KubeletAdmission(KubeObject pod, KubeObject node, List<KubeObject> neighbors) {
     /// Empty if the pod is admitted.
     Optional<PodHost.Refusal> refusal() {
-        ResourceList wanted = wanted(pod).with(ResourceList.PODS, 1);
+        ResourceVector wanted = wanted(pod).with(ResourceVector.PODS, 1);
         // Adding up the neighbors is the costly part, and many pods request nothing.
-        boolean asks = !wanted.with(ResourceList.PODS, 0).exceeding(ResourceList.NONE).isEmpty();
-        ResourceList used =
-                (asks ? used() : ResourceList.NONE).with(ResourceList.PODS, neighbors.size());
+        boolean asks =
+                !wanted.with(ResourceVector.PODS, 0).exceeding(ResourceVector.NONE).isEmpty();
+        ResourceVector used =
+                (asks ? used() : ResourceVector.NONE).with(ResourceVector.PODS, neighbors.size());
         return lacking(wanted, used)
                 .map(name -> new PodHost.Refusal("OutOf" + name, shortage(name, wanted, used)))
                 .or(this::mismatch);
@@ -33,8 +34,8 @@ record KubeletAdmission(KubeObject pod, KubeObject node, List<KubeObject> neighb
 
     /// Empty if the node has room for the resources in the spec.
     Optional<PodHost.Refusal> resizeRefusal() {
-        ResourceList wanted = wanted(new KubeObject(pod.kind(), pod.copy().without("status")));
-        Optional<String> impossible = lacking(wanted, ResourceList.NONE);
+        ResourceVector wanted = wanted(new KubeObject(pod.kind(), pod.copy().without("status")));
+        Optional<String> impossible = lacking(wanted, ResourceVector.NONE);
         if (impossible.isPresent()) {
             String name = impossible.get();
             return Optional.of(
@@ -43,14 +44,14 @@ record KubeletAdmission(KubeObject pod, KubeObject node, List<KubeObject> neighb
                             "Node didn't have enough capacity: %s, requested: %d, capacity: %d"
                                     .formatted(name, wanted.get(name), allocatable().get(name))));
         }
-        ResourceList used = used();
+        ResourceVector used = used();
         return lacking(wanted, used)
                 .map(name -> new PodHost.Refusal("Deferred", shortage(name, wanted, used)));
     }
 
     /// A kubelet ignores the extended resources that its node does not have at all.
-    private ResourceList wanted(KubeObject asking) {
-        ResourceList wanted = EffectiveRequests.of(asking);
+    private ResourceVector wanted(KubeObject asking) {
+        ResourceVector wanted = EffectiveRequests.of(asking);
         for (String name : wanted.others().keySet()) {
             if (name.contains("/") && !node.status().path("allocatable").has(name)) {
                 wanted = wanted.with(name, 0);
@@ -59,14 +60,14 @@ record KubeletAdmission(KubeObject pod, KubeObject node, List<KubeObject> neighb
         return wanted;
     }
 
-    private ResourceList used() {
+    private ResourceVector used() {
         return neighbors.stream()
                 .map(KubeletAdmission::held)
-                .reduce(ResourceList.NONE, ResourceList::plus);
+                .reduce(ResourceVector.NONE, ResourceVector::plus);
     }
 
     /// A pod whose resize is deferred holds only its old size, like one whose resize is infeasible.
-    private static ResourceList held(KubeObject neighbor) {
+    private static ResourceVector held(KubeObject neighbor) {
         if (!Conditions.isTrue(neighbor.status(), PodResize.PENDING)) {
             return EffectiveRequests.of(neighbor);
         }
@@ -77,15 +78,15 @@ record KubeletAdmission(KubeObject pod, KubeObject node, List<KubeObject> neighb
         return EffectiveRequests.of(new KubeObject(neighbor.kind(), copy));
     }
 
-    private ResourceList allocatable() {
-        return ResourceList.allocatable(node);
+    private ResourceVector allocatable() {
+        return ResourceVector.allocatable(node);
     }
 
-    private Optional<String> lacking(ResourceList wanted, ResourceList used) {
+    private Optional<String> lacking(ResourceVector wanted, ResourceVector used) {
         return wanted.exceeding(allocatable().minus(used)).stream().findFirst();
     }
 
-    private String shortage(String name, ResourceList wanted, ResourceList used) {
+    private String shortage(String name, ResourceVector wanted, ResourceVector used) {
         return "Node didn't have enough resource: %s, requested: %d, used: %d, capacity: %d"
                 .formatted(name, wanted.get(name), used.get(name), allocatable().get(name));
     }

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.leme.gateway.apiclient.Conditions;
 import io.leme.gateway.apiclient.KubeObject;
 import io.leme.gateway.meta.KubernetesTime;
-import io.leme.gateway.placement.ResourceList;
+import io.leme.gateway.placement.ResourceVector;
 import java.time.Instant;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -68,8 +68,8 @@ final class NodeStatuses {
         for (Map.Entry<String, JsonNode> each : capacity.properties()) {
             String name = each.getKey();
             if (!allocatable.has(name)
-                    || ResourceList.amount(name, allocatable.get(name))
-                            > ResourceList.amount(name, each.getValue())) {
+                    || ResourceVector.amount(name, allocatable.get(name))
+                            > ResourceVector.amount(name, each.getValue())) {
                 allocatable.set(name, each.getValue());
             }
         }

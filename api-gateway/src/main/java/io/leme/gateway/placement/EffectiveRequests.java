@@ -14,16 +14,16 @@ import java.util.Map;
 public final class EffectiveRequests {
     private EffectiveRequests() {}
 
-    public static ResourceList of(KubeObject pod) {
-        return of(pod, ResourceList.NONE);
+    public static ResourceVector of(KubeObject pod) {
+        return of(pod, ResourceVector.NONE);
     }
 
     /// @param defaults the CPU and memory to count for each container that does not name them
-    public static ResourceList of(KubeObject pod, ResourceList defaults) {
-        ResourceList running = ResourceList.NONE;
-        ResourceList peak = ResourceList.NONE;
+    public static ResourceVector of(KubeObject pod, ResourceVector defaults) {
+        ResourceVector running = ResourceVector.NONE;
+        ResourceVector peak = ResourceVector.NONE;
         for (JsonNode container : pod.spec().path("initContainers")) {
-            ResourceList total =
+            ResourceVector total =
                     running.plus(ofContainer(pod, container, "initContainerStatuses", defaults));
             peak = peak.max(total);
             // A sidecar keeps running beside all containers that start after it.
@@ -33,21 +33,21 @@ public final class EffectiveRequests {
             running = running.plus(ofContainer(pod, container, "containerStatuses", defaults));
         }
         peak = peak.max(running);
-        ResourceList podLevel = requests(pod, pod.spec(), pod.status());
+        ResourceVector podLevel = requests(pod, pod.spec(), pod.status());
         for (Map.Entry<String, JsonNode> named : requestsIn(pod.spec()).properties()) {
             peak = peak.with(named.getKey(), podLevel.get(named.getKey()));
         }
-        return peak.plus(ResourceList.of(pod.spec().path("overhead")));
+        return peak.plus(ResourceVector.of(pod.spec().path("overhead")));
     }
 
-    private static ResourceList ofContainer(
-            KubeObject pod, JsonNode container, String statuses, ResourceList defaults) {
+    private static ResourceVector ofContainer(
+            KubeObject pod, JsonNode container, String statuses, ResourceVector defaults) {
         JsonNode status = MissingNode.getInstance();
         for (JsonNode each : pod.status().path(statuses)) {
             status = each.path("name").equals(container.path("name")) ? each : status;
         }
-        ResourceList requests = requests(pod, container, status);
-        for (String resource : List.of(ResourceList.CPU, ResourceList.MEMORY)) {
+        ResourceVector requests = requests(pod, container, status);
+        for (String resource : List.of(ResourceVector.CPU, ResourceVector.MEMORY)) {
             if (requests.get(resource) == 0 && !requestsIn(container).has(resource)) {
                 requests = requests.with(resource, defaults.get(resource));
             }
@@ -55,14 +55,14 @@ public final class EffectiveRequests {
         return requests;
     }
 
-    private static ResourceList requests(KubeObject pod, JsonNode spec, JsonNode status) {
-        ResourceList desired = ResourceList.of(requestsIn(spec));
+    private static ResourceVector requests(KubeObject pod, JsonNode spec, JsonNode status) {
+        ResourceVector desired = ResourceVector.of(requestsIn(spec));
         if (!status.has("resources")) {
             return desired;
         }
-        ResourceList held =
-                ResourceList.of(requestsIn(status))
-                        .max(ResourceList.of(status.path("allocatedResources")));
+        ResourceVector held =
+                ResourceVector.of(requestsIn(status))
+                        .max(ResourceVector.of(status.path("allocatedResources")));
         JsonNode resize = Conditions.find(pod.status(), "PodResizePending");
         return resize.path("reason").asText().equals("Infeasible") ? held : held.max(desired);
     }

@@ -69,7 +69,7 @@ class PlacementRulesTest {
                         """);
 
         assertThat(EffectiveRequests.of(pod))
-                .isEqualTo(new ResourceList(3010, 2048, 0, Map.of("a/b", 1L)));
+                .isEqualTo(new ResourceVector(3010, 2048, 0, Map.of("a/b", 1L)));
     }
 
     @Test
@@ -84,14 +84,14 @@ class PlacementRulesTest {
                           containerStatuses: [{name: a, resources: {requests: {memory: 20}}}]
                         """);
 
-        assertThat(EffectiveRequests.of(pod)).isEqualTo(new ResourceList(4000, 20, 0, Map.of()));
+        assertThat(EffectiveRequests.of(pod)).isEqualTo(new ResourceVector(4000, 20, 0, Map.of()));
     }
 
     @Test
     void hugeAmountsDoNotOverflow() throws IOException {
-        var huge = ResourceList.of(YAML.readTree("{cpu: 8E}"));
+        var huge = ResourceVector.of(YAML.readTree("{cpu: 8E}"));
 
-        assertThat(huge.plus(huge).exceeding(ResourceList.NONE)).containsExactly("cpu");
+        assertThat(huge.plus(huge).exceeding(ResourceVector.NONE)).containsExactly("cpu");
     }
 
     @Test

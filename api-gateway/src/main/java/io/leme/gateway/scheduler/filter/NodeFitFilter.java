@@ -1,7 +1,7 @@
 package io.leme.gateway.scheduler.filter;
 
 import io.leme.gateway.placement.HostPort;
-import io.leme.gateway.placement.ResourceList;
+import io.leme.gateway.placement.ResourceVector;
 import io.leme.gateway.placement.Taint;
 import io.leme.gateway.scheduler.model.NodeInfo;
 import io.leme.gateway.scheduler.model.PendingPod;
@@ -43,7 +43,7 @@ public record NodeFitFilter(PendingPod pod) implements NodeFilter {
     }
 
     private @Nullable NodeRejection checkResources(NodeInfo node) {
-        ResourceList requests = pod.footprint().requests();
+        ResourceVector requests = pod.footprint().requests();
         List<String> lacking = requests.exceeding(node.free());
         if (lacking.isEmpty() && !node.hasMaxPods()) {
             return null;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.gateway.apiclient.KubeObject;
 import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.placement.HostPort;
-import io.leme.gateway.placement.ResourceList;
+import io.leme.gateway.placement.ResourceVector;
 import io.leme.gateway.placement.Taint;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,9 +30,9 @@ public final class NodeInfo {
     private Map<String, Long> imageBytes = Map.of();
     private boolean exists;
     private long maxPods;
-    private ResourceList requested = ResourceList.NONE;
-    private ResourceList scoredRequested = ResourceList.NONE;
-    private ResourceList free = ResourceList.NONE;
+    private ResourceVector requested = ResourceVector.NONE;
+    private ResourceVector scoredRequested = ResourceVector.NONE;
+    private ResourceVector free = ResourceVector.NONE;
 
     NodeInfo(String name) {
         this.name = name;
@@ -59,20 +59,20 @@ public final class NodeInfo {
         return properties.unschedulable();
     }
 
-    public ResourceList allocatable() {
+    public ResourceVector allocatable() {
         return properties.allocatable();
     }
 
-    public ResourceList requested() {
+    public ResourceVector requested() {
         return requested;
     }
 
     /// The sum of [PodFootprint#scoredRequests].
-    public ResourceList scoredRequested() {
+    public ResourceVector scoredRequested() {
         return scoredRequested;
     }
 
-    public ResourceList free() {
+    public ResourceVector free() {
         return free;
     }
 
@@ -136,16 +136,16 @@ public final class NodeInfo {
         exists = node.isPresent();
         properties = node.map(NodeProperties::of).orElse(NodeProperties.ABSENT);
         imageBytes = node.map(NodeInfo::imagesOf).orElse(Map.of());
-        maxPods = allocatable().get(ResourceList.PODS);
+        maxPods = allocatable().get(ResourceVector.PODS);
         free = allocatable().minus(requested);
         return exists != existed || !properties.equals(before);
     }
 
-    private ResourceList sum(Function<PodFootprint, ResourceList> amounts) {
-        return pods().stream().map(amounts).reduce(ResourceList.NONE, ResourceList::plus);
+    private ResourceVector sum(Function<PodFootprint, ResourceVector> amounts) {
+        return pods().stream().map(amounts).reduce(ResourceVector.NONE, ResourceVector::plus);
     }
 
-    private void setRequested(ResourceList exact, ResourceList scored) {
+    private void setRequested(ResourceVector exact, ResourceVector scored) {
         requested = exact;
         scoredRequested = scored;
         free = allocatable().minus(exact);

@@ -1,7 +1,7 @@
 package io.leme.gateway.scheduler.model;
 
 import io.leme.gateway.apiclient.KubeObject;
-import io.leme.gateway.placement.ResourceList;
+import io.leme.gateway.placement.ResourceVector;
 import io.leme.gateway.placement.Taint;
 import java.util.HashMap;
 import java.util.List;
@@ -12,15 +12,15 @@ public record NodeProperties(
         Map<String, String> labels,
         List<Taint> taints,
         boolean unschedulable,
-        ResourceList allocatable) {
+        ResourceVector allocatable) {
     static final NodeProperties ABSENT =
-            new NodeProperties(Map.of(), List.of(), true, ResourceList.NONE);
+            new NodeProperties(Map.of(), List.of(), true, ResourceVector.NONE);
 
     static NodeProperties of(KubeObject node) {
         return new NodeProperties(
                 new HashMap<>(PodFootprint.labelsOf(node)),
                 Taint.ofNode(node),
                 node.spec().path("unschedulable").asBoolean(),
-                ResourceList.allocatable(node));
+                ResourceVector.allocatable(node));
     }
 }

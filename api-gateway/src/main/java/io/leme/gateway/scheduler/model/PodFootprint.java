@@ -6,7 +6,7 @@ import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.selector.LabelSelector;
 import io.leme.gateway.placement.EffectiveRequests;
 import io.leme.gateway.placement.HostPort;
-import io.leme.gateway.placement.ResourceList;
+import io.leme.gateway.placement.ResourceVector;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,14 +23,14 @@ public record PodFootprint(
         Map<String, String> labels,
         int priority,
         boolean terminating,
-        ResourceList requests,
-        ResourceList scoredRequests,
+        ResourceVector requests,
+        ResourceVector scoredRequests,
         List<HostPort> hostPorts,
         List<NamespacedName> claims,
         List<InlineDisk> disks,
         List<AffinityTerm> affinityTerms) {
-    private static final ResourceList SCORED_DEFAULTS =
-            new ResourceList(100, 200L * 1024 * 1024, 0, Map.of());
+    private static final ResourceVector SCORED_DEFAULTS =
+            new ResourceVector(100, 200L * 1024 * 1024, 0, Map.of());
 
     public static PodFootprint of(KubeObject pod) {
         return new PodFootprint(

@@ -1,6 +1,6 @@
 package io.leme.gateway.scheduler.score;
 
-import io.leme.gateway.placement.ResourceList;
+import io.leme.gateway.placement.ResourceVector;
 import io.leme.gateway.scheduler.model.NodeInfo;
 import io.leme.gateway.scheduler.model.PodFootprint;
 import java.util.List;
@@ -11,12 +11,12 @@ final class ResourceScores {
 
     /// Prefers nodes of which the largest share stays free.
     static long[] leastAllocated(PodFootprint pod, List<NodeInfo> nodes) {
-        ResourceList requests = pod.scoredRequests();
+        ResourceVector requests = pod.scoredRequests();
         return NodeRanking.each(
                 nodes,
                 node -> {
-                    ResourceList size = node.allocatable();
-                    ResourceList used = node.scoredRequested();
+                    ResourceVector size = node.allocatable();
+                    ResourceVector used = node.scoredRequested();
                     long cpu = freePoints(used.milliCpu(), requests.milliCpu(), size.milliCpu());
                     long memory = freePoints(used.memory(), requests.memory(), size.memory());
                     boolean hasBoth = size.milliCpu() > 0 && size.memory() > 0;
@@ -27,7 +27,7 @@ final class ResourceScores {
     /// Prefers nodes on which the pod brings the used shares of CPU and memory closer together. A
     /// node whose balance stays the same gets 75 points.
     static long[] balancedAllocation(PodFootprint pod, List<NodeInfo> nodes) {
-        ResourceList requests = pod.requests();
+        ResourceVector requests = pod.requests();
         if (requests.milliCpu() == 0 && requests.memory() == 0) {
             return NodeRanking.none();
         }
@@ -38,7 +38,7 @@ final class ResourceScores {
                         half
                                 + (half
                                                 + balance(node, requests)
-                                                - balance(node, ResourceList.NONE))
+                                                - balance(node, ResourceVector.NONE))
                                         / 2);
     }
 
@@ -47,8 +47,8 @@ final class ResourceScores {
         return free <= 0 ? 0 : (long) (free * NodeRanking.MAX_SCORE / size);
     }
 
-    private static long balance(NodeInfo node, ResourceList added) {
-        ResourceList size = node.allocatable();
+    private static long balance(NodeInfo node, ResourceVector added) {
+        ResourceVector size = node.allocatable();
         if (size.milliCpu() == 0 || size.memory() == 0) {
             return NodeRanking.MAX_SCORE;
         }

@@ -5,7 +5,7 @@ import io.leme.gateway.apiclient.ApiKind;
 import io.leme.gateway.apiclient.KubeObject;
 import io.leme.gateway.informer.ControllerContext;
 import io.leme.gateway.informer.Informer;
-import io.leme.gateway.placement.ResourceList;
+import io.leme.gateway.placement.ResourceVector;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -69,6 +69,6 @@ public record StorageObjects(
     }
 
     static long bytes(JsonNode quantity) {
-        return ResourceList.amount("storage", quantity);
+        return ResourceVector.amount("storage", quantity);
     }
 }

@@ -16,24 +16,24 @@ import java.util.function.LongBinaryOperator;
 /// up. An amount that a `long` can't hold counts as the largest one that it can.
 ///
 /// @param others by name: `pods`, huge pages and extended resources
-public record ResourceList(
+public record ResourceVector(
         long milliCpu, long memory, long ephemeralStorage, Map<String, Long> others) {
     public static final String CPU = "cpu";
     public static final String MEMORY = "memory";
     public static final String EPHEMERAL_STORAGE = "ephemeral-storage";
     public static final String PODS = "pods";
-    public static final ResourceList NONE = new ResourceList(0, 0, 0, Map.of());
+    public static final ResourceVector NONE = new ResourceVector(0, 0, 0, Map.of());
 
     private static final BigDecimal LARGEST = BigDecimal.valueOf(Long.MAX_VALUE);
     private static final int MILLI_DIGITS = 3;
 
-    public ResourceList {
+    public ResourceVector {
         others = Map.copyOf(others);
     }
 
     /// Reads an object of quantities by resource name; an absent one has no amounts.
-    public static ResourceList of(JsonNode quantities) {
-        ResourceList list = NONE;
+    public static ResourceVector of(JsonNode quantities) {
+        ResourceVector list = NONE;
         for (Map.Entry<String, JsonNode> entry : quantities.properties()) {
             list = list.with(entry.getKey(), amount(entry.getKey(), entry.getValue()));
         }
@@ -41,7 +41,7 @@ public record ResourceList(
     }
 
     /// What a node offers to pods.
-    public static ResourceList allocatable(KubeObject node) {
+    public static ResourceVector allocatable(KubeObject node) {
         return of(node.status().path("allocatable"));
     }
 
@@ -62,25 +62,25 @@ public record ResourceList(
         };
     }
 
-    public ResourceList with(String resource, long amount) {
+    public ResourceVector with(String resource, long amount) {
         return switch (resource) {
-            case CPU -> new ResourceList(amount, memory, ephemeralStorage, others);
-            case MEMORY -> new ResourceList(milliCpu, amount, ephemeralStorage, others);
-            case EPHEMERAL_STORAGE -> new ResourceList(milliCpu, memory, amount, others);
+            case CPU -> new ResourceVector(amount, memory, ephemeralStorage, others);
+            case MEMORY -> new ResourceVector(milliCpu, amount, ephemeralStorage, others);
+            case EPHEMERAL_STORAGE -> new ResourceVector(milliCpu, memory, amount, others);
             default -> {
                 Map<String, Long> changed = new HashMap<>(others);
                 changed.put(resource, amount);
-                yield new ResourceList(milliCpu, memory, ephemeralStorage, changed);
+                yield new ResourceVector(milliCpu, memory, ephemeralStorage, changed);
             }
         };
     }
 
-    public ResourceList plus(ResourceList other) {
+    public ResourceVector plus(ResourceVector other) {
         return combine(other, (a, b) -> a > Long.MAX_VALUE - b ? Long.MAX_VALUE : a + b);
     }
 
     /// No amount falls below zero.
-    public ResourceList minus(ResourceList other) {
+    public ResourceVector minus(ResourceVector other) {
         return combine(other, (a, b) -> Math.max(0, a - b));
     }
 
@@ -91,13 +91,13 @@ public record ResourceList(
     }
 
     /// The larger amount of each resource.
-    public ResourceList max(ResourceList other) {
+    public ResourceVector max(ResourceVector other) {
         return combine(other, Math::max);
     }
 
     /// The resources of which these requests need more than is free: first CPU, memory and
     /// ephemeral storage, then the others by name.
-    public List<String> exceeding(ResourceList free) {
+    public List<String> exceeding(ResourceVector free) {
         if (others.isEmpty()
                 && milliCpu <= free.milliCpu
                 && memory <= free.memory
@@ -110,11 +110,11 @@ public record ResourceList(
         return names;
     }
 
-    private ResourceList combine(ResourceList other, LongBinaryOperator operator) {
+    private ResourceVector combine(ResourceVector other, LongBinaryOperator operator) {
         Map<String, Long> combined = other.others.isEmpty() ? others : new HashMap<>(others);
         other.others.forEach(
                 (name, amount) -> combined.put(name, operator.applyAsLong(get(name), amount)));
-        return new ResourceList(
+        return new ResourceVector(
                 operator.applyAsLong(milliCpu, other.milliCpu),
                 operator.applyAsLong(memory, other.memory),
                 operator.applyAsLong(ephemeralStorage, other.ephemeralStorage),
