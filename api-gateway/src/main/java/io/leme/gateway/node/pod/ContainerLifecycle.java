@@ -4,6 +4,7 @@ import io.leme.gateway.apiclient.KubeObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -67,7 +68,7 @@ final class ContainerLifecycle {
     void restart() {
         report.terminate(spec.isService() ? ExitStatus.COMPLETED : ExitStatus.SIGTERM, step.now());
         report.awaitRestart();
-        step.events().add(killing("Container %s definition changed, will be restarted"));
+        step.events().add(restarting("definition changed"));
         tryStart(0);
     }
 
@@ -101,19 +102,14 @@ final class ContainerLifecycle {
         RunPlan.ProbeFailure failure = plan.probeFailure();
         Instant failed = failure.grace().begin();
         if (stop.isEmpty() && failed.isBefore(exit.at()) && step.reached(failed)) {
-            step.notices()
-                    .add(unhealthy(failure.probe().equals("startup") ? "Startup" : "Liveness"));
-            step.notices()
-                    .add(
-                            killing(
-                                    "Container %s failed "
-                                            + failure.probe()
-                                            + " probe, will be restarted"));
+            String probe = failure.probe().toLowerCase(Locale.ROOT);
+            step.notices().add(unhealthy(failure.probe()));
+            step.notices().add(restarting("failed " + probe + " probe"));
             return earlier(exit, plan.stoppedIn(failure.grace()));
         }
         if (stop.isPresent() && stop.get().begin().isBefore(exit.at())) {
             interrupted = true;
-            step.notices().add(killing("Stopping container %s"));
+            step.notices().add(killing("Stopping container " + spec.name()));
             return earlier(exit, plan.stoppedIn(stop.get()));
         }
         return exit;
@@ -206,9 +202,12 @@ final class ContainerLifecycle {
         return warning("Unhealthy", probe + " probe failed: simulated failure");
     }
 
-    /// @param format takes the name of the container
-    private PodEvent killing(String format) {
-        return PodEvent.normal(spec.fieldPath(), "Killing", format.replace("%s", spec.name()));
+    private PodEvent restarting(String cause) {
+        return killing("Container " + spec.name() + " " + cause + ", will be restarted");
+    }
+
+    private PodEvent killing(String message) {
+        return PodEvent.normal(spec.fieldPath(), "Killing", message);
     }
 
     private PodEvent warning(String reason, String message) {

@@ -18,7 +18,7 @@ final class RunPlan {
 
     /// A probe that has the container stopped.
     ///
-    /// @param probe `startup` or `liveness`
+    /// @param probe `Startup` or `Liveness`
     record ProbeFailure(String probe, GracePeriod grace) {}
 
     /// @param earlierRuns asked only if the stages are limited to the first runs
@@ -60,10 +60,10 @@ final class RunPlan {
     ProbeFailure probeFailure() {
         Instant givenUp = startup.fails(start);
         if (givenUp.isBefore(started())) {
-            return failure("startup", startup, givenUp);
+            return failure("Startup", startup, givenUp);
         }
         ProbeSchedule liveness = probe("livenessProbe");
-        return failure("liveness", liveness, liveness.fails(after(Stage.LIVE_FOR, Delays.ENDLESS)));
+        return failure("Liveness", liveness, liveness.fails(after(Stage.LIVE_FOR, Delays.ENDLESS)));
     }
 
     private ProbeFailure failure(String name, ProbeSchedule schedule, Instant at) {
