@@ -183,9 +183,22 @@ record JsonToProtobuf(JsonCursor in, WireBuffer out, Map<MessageSchema, FieldTab
             return;
         }
         int start = out.open(field.getNumber());
-        out.header(1, in.position() - from);
-        out.raw(in.text(), from, in.position());
+        if (field.getContainingType().getName().equals("ControllerRevision")) {
+            out.bytes(1, withGoEscapes(Arrays.copyOfRange(in.text(), from, in.position())));
+        } else {
+            out.header(1, in.position() - from);
+            out.raw(in.text(), from, in.position());
+        }
         out.close(start);
+    }
+
+    /// Controllers compare the data of a revision byte by byte with what Go's encoder writes.
+    private static byte[] withGoEscapes(byte[] text) {
+        try {
+            return GoJson.of(JsonText.parseAny(text));
+        } catch (IOException broken) {
+            throw ApiErrors.internal("stored data is not JSON: " + broken.getMessage());
+        }
     }
 
     private void openApiSchema(FieldDescriptor field, byte[] text) {
