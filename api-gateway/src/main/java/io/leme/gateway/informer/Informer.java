@@ -92,6 +92,13 @@ public final class Informer {
         return found;
     }
 
+    /// Waits until all listeners have been told of the states that [#get] has returned so far.
+    public void awaitListeners() {
+        synchronized (listeners) {
+            // The lock is held while a change is reported.
+        }
+    }
+
     PendingWrites pending() {
         return pending;
     }
