@@ -2,10 +2,10 @@ package io.leme.gateway.registry.kind.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.codec.cron.CronExpression;
 import io.leme.gateway.meta.ObjectMeta;
 import io.leme.gateway.meta.status.FieldError;
 import io.leme.gateway.registry.kind.rules.KindRules;
-import io.leme.gateway.registry.kind.validation.CronSchedule;
 import io.leme.gateway.registry.kind.validation.ValidatedField;
 import java.time.DateTimeException;
 import java.time.ZoneId;
@@ -51,7 +51,7 @@ public final class CronJobRules implements KindRules {
         ValidatedField schedule = spec.at("schedule");
         ValidatedField zone = spec.at("timeZone");
         if (schedule.isNonEmpty()) {
-            CronSchedule.problem(schedule.text()).ifPresent(schedule::invalid);
+            CronExpression.problem(schedule.text()).ifPresent(schedule::invalid);
         }
         if (schedule.text().contains("TZ")) {
             schedule.invalid(
