@@ -4,6 +4,7 @@ import io.leme.gateway.apiclient.ApiClient;
 import io.leme.gateway.apiclient.ApiKind;
 import io.leme.gateway.apiclient.KubeObject;
 import io.leme.gateway.controller.owner.SlowStart;
+import io.leme.gateway.controller.owner.SyncPacing;
 import io.leme.gateway.informer.Controller;
 import io.leme.gateway.informer.ControllerContext;
 import io.leme.gateway.informer.EventRecorder;
@@ -37,8 +38,9 @@ public final class JobController {
 
     public static void register(ControllerContext context) {
         var self = new JobController(context);
-        self.controller.watch(self.jobs);
-        self.podControl.watch(context, self.controller, self.jobs);
+        var triggers = new JobTriggers(self.jobs, new SyncPacing(context, self.controller));
+        context.listen(self.jobs, triggers::jobChanged);
+        context.listen(context.informer(ApiKind.POD), triggers::podChanged);
         OrphanedJobPods.register(context, self.client);
         FinishedJobCleaner.register(context);
     }

@@ -76,7 +76,7 @@ record JobOutcome(boolean succeeded, String reason, String message) {
         }
         return progress.pods().stream()
                 .filter(pod -> !Pods.isTerminal(pod.object()))
-                .mapToLong(JobPod::restarts)
+                .mapToLong(pod -> JobPod.restarts(pod.object()))
                 .sum();
     }
 

@@ -89,8 +89,8 @@ record JobPod(KubeObject object, JobSpec spec) {
         return 1L + earlierFailures() + earlierIgnoredFailures();
     }
 
-    int restarts() {
-        return containerStatuses().mapToInt(each -> each.path("restartCount").asInt()).sum();
+    static int restarts(KubeObject pod) {
+        return containerStatuses(pod).mapToInt(each -> each.path("restartCount").asInt()).sum();
     }
 
     /// When the last container ended; failing that, when the pod ceased to be ready, was deleted,
@@ -109,7 +109,7 @@ record JobPod(KubeObject object, JobSpec spec) {
         if (!Pods.isTerminal(object)) {
             return Optional.empty();
         }
-        return containerStatuses()
+        return containerStatuses(object)
                 .map(each -> each.at("/state/terminated/finishedAt").asText(""))
                 .flatMap(time -> KubernetesTime.parse(time).stream())
                 .max(Comparator.naturalOrder());
@@ -120,9 +120,9 @@ record JobPod(KubeObject object, JobSpec spec) {
         return object.meta().deletionTimestamp().map(end -> end.minusSeconds(graceSeconds));
     }
 
-    private Stream<JsonNode> containerStatuses() {
+    private static Stream<JsonNode> containerStatuses(KubeObject pod) {
         return Stream.of("initContainerStatuses", "containerStatuses")
-                .flatMap(list -> object.status().path(list).valueStream());
+                .flatMap(list -> pod.status().path(list).valueStream());
     }
 
     private int number(String annotation, int otherwise) {

@@ -6,8 +6,6 @@ import io.leme.gateway.apiclient.ApiClient;
 import io.leme.gateway.apiclient.KubeObject;
 import io.leme.gateway.controller.owner.Ownership;
 import io.leme.gateway.controller.owner.PodControl;
-import io.leme.gateway.informer.Controller;
-import io.leme.gateway.informer.ControllerContext;
 import io.leme.gateway.informer.EventRecorder;
 import io.leme.gateway.informer.Informer;
 import io.leme.gateway.meta.ObjectMeta;
@@ -32,13 +30,9 @@ final class JobPodControl {
         this.pods = pods;
     }
 
-    void watch(ControllerContext context, Controller controller, Informer jobs) {
-        ownership.watch(context, controller, jobs, JobPodControl::selector);
-    }
-
     /// The pods of a job. Those that it adopts are tracked from now on.
     List<KubeObject> claim(KubeObject job) {
-        LabelSelector selector = selector(job);
+        LabelSelector selector = Jobs.selector(job);
         Set<String> orphans =
                 pods.orphans(job.namespace()).stream()
                         .map(KubeObject::uid)
@@ -101,9 +95,5 @@ final class JobPodControl {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         patch.putObject("metadata").putArray(key).add(JobPod.FINALIZER);
         return patch;
-    }
-
-    private static LabelSelector selector(KubeObject job) {
-        return LabelSelector.ofObject(job.spec().path("selector"));
     }
 }

@@ -2,6 +2,7 @@ package io.leme.gateway.controller.job;
 
 import io.leme.gateway.apiclient.Conditions;
 import io.leme.gateway.apiclient.KubeObject;
+import io.leme.gateway.meta.selector.LabelSelector;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -23,6 +24,10 @@ public final class Jobs {
 
     public static boolean isFinished(KubeObject job) {
         return finalCondition(job).isPresent();
+    }
+
+    static LabelSelector selector(KubeObject job) {
+        return LabelSelector.ofObject(job.spec().path("selector"));
     }
 
     static boolean isManagedByOther(KubeObject job) {
