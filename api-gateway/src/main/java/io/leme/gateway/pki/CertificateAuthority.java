@@ -5,6 +5,7 @@ import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
@@ -72,7 +73,7 @@ public final class CertificateAuthority {
         } catch (IOException | GeneralSecurityException e) {
             throw new PkiException("the authority's certificate can't be made", e);
         }
-        var certificate = sign(builder, keys, random);
+        var certificate = sign(builder, keys.getPrivate(), random);
         return new CertificateAuthority(new Identity(certificate, keys.getPrivate()), random);
     }
 
@@ -104,8 +105,7 @@ public final class CertificateAuthority {
         } catch (IOException | GeneralSecurityException e) {
             throw new PkiException("a certificate for " + profile.commonName() + " failed", e);
         }
-        var signer = new KeyPair(self.certificate().getPublicKey(), self.key());
-        return new Identity(sign(builder, signer, random), keys.getPrivate());
+        return new Identity(sign(builder, self.key(), random), keys.getPrivate());
     }
 
     private static JcaX509v3CertificateBuilder builder(
@@ -117,20 +117,24 @@ public final class CertificateAuthority {
             SecureRandom random) {
         return new JcaX509v3CertificateBuilder(
                 issuer,
-                new BigInteger(SERIAL_NUMBER_BITS, random).add(BigInteger.ONE),
+                serialNumber(random),
                 Date.from(now.minus(BACKDATED)),
                 Date.from(now.plus(validity)),
                 subject,
                 key);
     }
 
-    private static X509Certificate sign(
-            JcaX509v3CertificateBuilder builder, KeyPair signer, SecureRandom random) {
+    static BigInteger serialNumber(SecureRandom random) {
+        return new BigInteger(SERIAL_NUMBER_BITS, random).add(BigInteger.ONE);
+    }
+
+    static X509Certificate sign(
+            JcaX509v3CertificateBuilder builder, PrivateKey signer, SecureRandom random) {
+        String algorithm =
+                signer.getAlgorithm().equals("RSA") ? "SHA256withRSA" : "SHA256withECDSA";
         try {
             var content =
-                    new JcaContentSignerBuilder("SHA256withECDSA")
-                            .setSecureRandom(random)
-                            .build(signer.getPrivate());
+                    new JcaContentSignerBuilder(algorithm).setSecureRandom(random).build(signer);
             return new JcaX509CertificateConverter().getCertificate(builder.build(content));
         } catch (OperatorCreationException | GeneralSecurityException e) {
             throw new PkiException("a certificate can't be signed", e);

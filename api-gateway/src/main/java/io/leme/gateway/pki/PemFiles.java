@@ -134,7 +134,7 @@ public final class PemFiles {
     /// Maps elliptic curve keys to the algorithm `EC`. By default they are looked up as `ECDSA`
     /// where BouncyCastle is registered as a provider, as the official Kubernetes client does, and
     /// the JDK's TLS ignores such keys.
-    private static JcaPEMKeyConverter converter() {
+    static JcaPEMKeyConverter converter() {
         return new JcaPEMKeyConverter()
                 .setAlgorithmMapping(X9ObjectIdentifiers.id_ecPublicKey, "EC");
     }

@@ -8,8 +8,8 @@
 /// that has expired, expires soon or lacks a requested name is replaced under the same authority.
 /// The authority itself is never replaced, because every client that trusts it would be locked out.
 ///
-/// Used by `cli` and `server` for the certificates of the store and the gateway, and by `authn` for
-/// the authorities of client certificates.
+/// Used by `cli` and `server` for the certificates of the store and the gateway, by `authn` for the
+/// authorities of client certificates, and by `controller.certificate` to sign requests.
 @NullMarked
 package io.leme.gateway.pki;
 

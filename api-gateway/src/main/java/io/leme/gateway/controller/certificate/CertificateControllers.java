@@ -1,12 +1,24 @@
 package io.leme.gateway.controller.certificate;
 
+import io.leme.gateway.apiclient.ApiClient;
 import io.leme.gateway.config.GatewaySettings.KeyPairFiles;
 import io.leme.gateway.informer.ControllerContext;
 import java.util.Optional;
 
-/// Not written yet.
+/// Registers the controllers of this package.
 public final class CertificateControllers {
     private CertificateControllers() {}
 
-    public static void register(ControllerContext context, Optional<KeyPairFiles> signer) {}
+    /// @param signer the CA that signs; without one, approved requests stay unsigned
+    public static void register(ControllerContext context, Optional<KeyPairFiles> signer) {
+        ApiClient client = context.clientOf("certificate-controller");
+        CsrApprover.register(context, client);
+        signer.ifPresent(authority -> CsrSigner.register(context, client, authority));
+        CsrCleaner.register(context, client);
+        BootstrapSigner.register(context);
+        BootstrapTokenCleaner.register(context);
+        AccountTokenSecrets.register(context);
+        ClusterInfoPublisher.register(context);
+        KubeadmObjects.register(context);
+    }
 }

@@ -1,0 +1,75 @@
+package io.leme.gateway.controller.certificate;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.apiclient.ApiClient;
+import io.leme.gateway.apiclient.ApiKind;
+import io.leme.gateway.config.GatewaySettings.KeyPairFiles;
+import io.leme.gateway.informer.ControllerContext;
+import io.leme.gateway.informer.Informer;
+import io.leme.gateway.meta.NamespacedName;
+import io.leme.gateway.pki.CertificateRequest;
+import io.leme.gateway.pki.Identity;
+import io.leme.gateway.pki.PemFiles;
+import io.leme.gateway.pki.PkiException;
+import io.leme.gateway.pki.RequestSigner;
+import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.InstantSource;
+
+/// Signs the approved requests for the built-in signers, or marks them as failed.
+record CsrSigner(
+        Informer requests, ApiClient client, KeyPairFiles authority, InstantSource wallClock) {
+    private static final Duration MIN_LIFETIME = Duration.ofMinutes(10);
+    private static final Duration MAX_LIFETIME = Duration.ofDays(365);
+
+    static void register(ControllerContext context, ApiClient client, KeyPairFiles authority) {
+        Informer requests = context.informer(ApiKind.SIGNING_REQUEST);
+        var self = new CsrSigner(requests, client, authority, context.clock().wallTimers());
+        context.controller("csr-signer", 1, self::sync).watch(requests);
+    }
+
+    private void sync(NamespacedName key) {
+        requests.get(key)
+                .map(Csr::new)
+                .filter(csr -> csr.is(Csr.APPROVED) && !csr.is(Csr.FAILED) && !csr.isIssued())
+                .ifPresent(csr ->
+                        csr.signer()
+                                .ifPresent(signer ->
+                                        client.updateStatus(csr.object(), answer(csr, signer))));
+    }
+
+    private ObjectNode answer(Csr csr, BuiltInSigner signer) {
+        CertificateRequest request;
+        try {
+            request = csr.request();
+        } catch (PkiException invalid) {
+            return failed(csr, String.valueOf(invalid.getMessage()));
+        }
+        return signer.problem(request, csr.usages())
+                .map(problem -> failed(csr, problem))
+                .orElseGet(() ->
+                        csr.copyOfStatus()
+                                .put(
+                                        "certificate",
+                                        Base64Text.encode(PemFiles.text(sign(csr, request)))));
+    }
+
+    private static ObjectNode failed(Csr csr, String problem) {
+        return csr.statusWith(Csr.FAILED, "SignerValidationFailure", problem);
+    }
+
+    /// Reads the authority each time, because most clusters never sign anything.
+    private X509Certificate sign(Csr csr, CertificateRequest request) {
+        var identity =
+                new Identity(
+                        PemFiles.certificates(authority.certificate()).getFirst(),
+                        PemFiles.privateKey(authority.key()));
+        long asked = csr.object().spec().path("expirationSeconds").asLong(Long.MAX_VALUE);
+        Duration lifetime =
+                Duration.ofSeconds(
+                        Math.clamp(asked, MIN_LIFETIME.toSeconds(), MAX_LIFETIME.toSeconds()));
+        return new RequestSigner(identity, new SecureRandom())
+                .sign(request, csr.usages(), wallClock.instant(), lifetime);
+    }
+}

@@ -1,0 +1,107 @@
+package io.leme.gateway.pki;
+
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Date;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+
+/// Issues certificates for the keys of others, with the periods of validity that Kubernetes gives.
+public final class RequestSigner {
+    private static final Duration BACKDATED = Duration.ofMinutes(5);
+
+    /// A shorter lifetime is counted from now, a longer one from the backdated start.
+    private static final Duration SHORT_LIFETIME = Duration.ofHours(8);
+
+    private static final Map<String, Integer> KEY_USAGES =
+            Map.of(
+                    "digital signature", KeyUsage.digitalSignature,
+                    "key encipherment", KeyUsage.keyEncipherment);
+    private static final Map<String, KeyPurposeId> PURPOSES =
+            Map.of(
+                    "server auth", KeyPurposeId.id_kp_serverAuth,
+                    "client auth", KeyPurposeId.id_kp_clientAuth);
+
+    private final Identity authority;
+    private final SecureRandom random;
+
+    public RequestSigner(Identity authority, SecureRandom random) {
+        this.authority = authority;
+        this.random = random;
+    }
+
+    /// The certificate is never that of an authority, and does not outlast that of its issuer.
+    ///
+    /// @param usages by their names in Kubernetes: `client auth`, `server auth` or both, and any of
+    ///   `digital signature` and `key encipherment`
+    /// @throws PkiException if the authority has expired
+    public X509Certificate sign(
+            CertificateRequest request, List<String> usages, Instant now, Duration lifetime) {
+        X509Certificate issuer = authority.certificate();
+        Instant issuerEnd = issuer.getNotAfter().toInstant();
+        if (!now.isBefore(issuerEnd)) {
+            throw new PkiException("the authority expired on " + issuerEnd);
+        }
+        Instant start = now.minus(BACKDATED);
+        Instant end = (lifetime.compareTo(SHORT_LIFETIME) < 0 ? now : start).plus(lifetime);
+        var builder =
+                new JcaX509v3CertificateBuilder(
+                        issuer,
+                        CertificateAuthority.serialNumber(random),
+                        Date.from(start),
+                        Date.from(end.isBefore(issuerEnd) ? end : issuerEnd),
+                        request.subject(),
+                        request.key());
+        try {
+            addExtensions(builder, request, usages);
+        } catch (IOException | GeneralSecurityException e) {
+            throw new PkiException("a certificate for " + request.commonName() + " failed", e);
+        }
+        return CertificateAuthority.sign(builder, authority.key(), random);
+    }
+
+    private void addExtensions(
+            JcaX509v3CertificateBuilder builder, CertificateRequest request, List<String> usages)
+            throws IOException, GeneralSecurityException {
+        int bits =
+                usages.stream()
+                        .mapToInt(usage -> KEY_USAGES.getOrDefault(usage, 0))
+                        .reduce(0, (a, b) -> a | b);
+        if (bits != 0) {
+            builder.addExtension(Extension.keyUsage, true, new KeyUsage(bits));
+        }
+        KeyPurposeId[] purposes =
+                usages.stream()
+                        .distinct()
+                        .map(PURPOSES::get)
+                        .filter(Objects::nonNull)
+                        .toArray(KeyPurposeId[]::new);
+        builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
+        builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
+        builder.addExtension(
+                Extension.authorityKeyIdentifier,
+                false,
+                new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(authority.certificate()));
+        if (!request.names().isEmpty()) {
+            // RFC 5280 wants the extension critical if the subject is empty.
+            builder.addExtension(
+                    Extension.subjectAlternativeName,
+                    request.subject().size() == 0,
+                    new GeneralNames(request.names().toArray(GeneralName[]::new)));
+        }
+    }
+}
