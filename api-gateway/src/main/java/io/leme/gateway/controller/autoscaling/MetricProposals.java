@@ -14,7 +14,11 @@ import java.util.Map;
 ///
 /// @param current the replicas in the spec of the target
 record MetricProposals(
-        PodUsage usage, List<KubeObject> pods, int current, ScalingBehavior behavior, Instant now) {
+        TargetUsage usage,
+        List<KubeObject> pods,
+        int current,
+        ScalingBehavior behavior,
+        Instant now) {
 
     /// @param metric an entry of `spec.metrics`
     MetricOutcome of(JsonNode metric) {
@@ -47,7 +51,7 @@ record MetricProposals(
         boolean wholePods = resource.container().isEmpty();
         boolean absolute = source.path("target").has("averageValue");
         try {
-            PodUsage.Samples samples = usage.of(resource, pods, now);
+            TargetUsage.Samples samples = usage.of(resource, pods, now);
             UsageTarget target = UsageTarget.of(source.path("target"), resource, pods);
             ObjectNode observed = source.deepCopy();
             observed.set("current", currentValue(resource, target, samples.measured()));
@@ -90,7 +94,7 @@ record MetricProposals(
 
     /// Pods without a valid sample are assumed to speak against the change that the others ask for.
     /// The size changes only if the direction holds even so.
-    private int replicas(UsageTarget target, PodUsage.Samples samples) {
+    private int replicas(UsageTarget target, TargetUsage.Samples samples) {
         double measuredRatio = target.ratio(samples.measured());
         Map<KubeObject, Long> assumed = new HashMap<>(samples.measured());
         if (measuredRatio > 1) {

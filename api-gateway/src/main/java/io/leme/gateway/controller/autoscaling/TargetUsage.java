@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /// The PodMetrics of a target's pods. They are read once, when the first metric needs them.
-final class PodUsage {
+final class TargetUsage {
     /// For this long after its start, the CPU usage of a pod may be that of its start-up.
     private static final Duration CPU_INITIALIZATION = Duration.ofMinutes(5);
 
@@ -40,7 +40,7 @@ final class PodUsage {
     record Samples(
             Map<KubeObject, Long> measured, List<KubeObject> unready, List<KubeObject> missing) {}
 
-    PodUsage(ApiClient client, String namespace, LabelSelector selector) {
+    TargetUsage(ApiClient client, String namespace, LabelSelector selector) {
         this.client = client;
         this.namespace = namespace;
         this.selector = selector;
