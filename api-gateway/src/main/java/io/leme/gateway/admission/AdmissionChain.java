@@ -23,6 +23,15 @@ public record AdmissionChain(List<AdmissionPlugin> plugins) {
         plugins.forEach(plugin -> plugin.validate(request));
     }
 
+    /// Mutates and validates a request with the operation `CONNECT`.
+    public void connect(AdmissionRequest request) {
+        var handling =
+                new AdmissionChain(
+                        plugins.stream().filter(AdmissionPlugin::handlesConnect).toList());
+        handling.mutate(request);
+        handling.validate(request);
+    }
+
     public void writeAbandoned(AdmissionRequest request) {
         plugins.forEach(plugin -> plugin.writeAbandoned(request));
     }

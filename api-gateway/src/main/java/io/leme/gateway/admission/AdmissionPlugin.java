@@ -20,6 +20,11 @@ public interface AdmissionPlugin {
     /// @throws io.leme.gateway.meta.status.ApiException to reject it
     default void validate(AdmissionRequest request) {}
 
+    /// Whether the plugin also sees the operation `CONNECT`.
+    default boolean handlesConnect() {
+        return false;
+    }
+
     /// Called when a validated request was not written after all.
     default void writeAbandoned(AdmissionRequest request) {}
 }

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// A write that is about to happen.
+/// A write, or a connection to a pod or a node, that is about to happen.
 ///
 /// @param operation which verb
 /// @param resource type of the object
@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
 /// @param namespace empty for cluster-scoped types
 /// @param name empty while a name is still to be generated
 /// @param subresource empty for the main resource
-/// @param object the new state; null for deletions; mutating plugins may change it
-/// @param oldObject the present state; null for creations; never changed
+/// @param object the new state, or the options of a connection; null for deletions; mutating
+///   plugins may change it
+/// @param oldObject the present state; null for creations and connections; never changed
 /// @param requester the authenticated user
 /// @param dryRun whether nothing will be written
 /// @param warnings takes texts for `Warning` headers
@@ -39,7 +40,8 @@ public record AdmissionRequest(
     public enum Operation {
         CREATE,
         UPDATE,
-        DELETE
+        DELETE,
+        CONNECT
     }
 
     /// A request whose warnings are dropped, and that has no options.

@@ -6,6 +6,11 @@ package io.leme.gateway.admission;
 /// @param plugin sees all other requests
 public record ClientRequests(AdmissionPlugin plugin) implements AdmissionPlugin {
     @Override
+    public boolean handlesConnect() {
+        return plugin.handlesConnect();
+    }
+
+    @Override
     public void mutate(AdmissionRequest request, MutationRounds rounds) {
         if (isOfClient(request)) {
             plugin.mutate(request, rounds);

@@ -72,6 +72,7 @@ public final class StandaloneGateway {
                 credentials.identity(),
                 credentials.trust(),
                 settings.controllers(),
-                settings.api());
+                settings.api(),
+                settings.kubelets());
     }
 }

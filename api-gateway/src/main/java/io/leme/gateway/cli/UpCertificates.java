@@ -77,6 +77,13 @@ public record UpCertificates(
                 "service-accounts", CertificateProfile.client("leme-service-accounts"));
     }
 
+    /// The gateway's client certificate for kubelets, with the name that kubeadm gives it. It is
+    /// issued when it is first needed, so that no start waits for it.
+    static IdentityFiles kubeletClient(PkiDirectory keys) {
+        return keys.identity(
+                "kubelet-client", CertificateProfile.client("kube-apiserver-kubelet-client"));
+    }
+
     /// Adds the names and the address of the service `kubernetes`, by which pods reach the gateway.
     static List<String> withServiceNames(List<String> hosts, ServiceNetwork services) {
         Stream<String> names =

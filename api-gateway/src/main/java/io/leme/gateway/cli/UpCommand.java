@@ -5,6 +5,7 @@ import io.leme.gateway.config.GatewaySettings.KeyPairFiles;
 import io.leme.gateway.config.GatewaySettings.StoreAccess;
 import io.leme.gateway.config.GatewaySettings.TokenKeyFiles;
 import io.leme.gateway.config.UpSettings;
+import io.leme.gateway.config.access.KubeletSettings;
 import io.leme.gateway.pki.AtomicFiles;
 import io.leme.gateway.pki.IdentityFiles;
 import io.leme.gateway.pki.PkiDirectory;
@@ -80,7 +81,9 @@ public final class UpCommand implements CommandRunner.Command {
             var store = EmbeddedStore.start(settings, keys, url(settings, settings.clientPort()));
             closer.add(store);
             progress.stage("starting the gateway");
-            var gateway = GatewayServer.open(gateway(settings, keys, proxy, store), schemas.join());
+            var gateway =
+                    GatewayServer.open(
+                            gateway(settings, folder, keys, proxy, store), schemas.join());
             closer.add(gateway);
 
             var endpoints =
@@ -149,7 +152,11 @@ public final class UpCommand implements CommandRunner.Command {
     }
 
     private static GatewayServer.Settings gateway(
-            UpSettings settings, UpCertificates keys, FrontProxyKeys proxy, StoreServer store) {
+            UpSettings settings,
+            PkiDirectory folder,
+            UpCertificates keys,
+            FrontProxyKeys proxy,
+            StoreServer store) {
         return new GatewayServer.Settings(
                 new InetSocketAddress(settings.host(), settings.gatewayPort()),
                 new StoreAccess(
@@ -164,7 +171,8 @@ public final class UpCommand implements CommandRunner.Command {
                         Optional.of(keys.authority()),
                         Optional.of(proxy.settings())),
                 settings.controllers(),
-                ApiSettings.CLUSTER);
+                ApiSettings.CLUSTER,
+                KubeletSettings.ofCluster(() -> keyPair(UpCertificates.kubeletClient(folder))));
     }
 
     static KeyPairFiles keyPair(IdentityFiles files) {

@@ -29,6 +29,7 @@ final class GatewayOptions {
                             TokenOptions.ALL,
                             OpenIdOptions.ALL,
                             FrontProxyOptions.ALL,
+                            KubeletOptions.ALL,
                             ServingOptions.CALLERS_AND_CONTROLLERS,
                             List.of(DATA_DIR, VERBOSITY))
                     .flatMap(List::stream)
@@ -69,6 +70,7 @@ final class GatewayOptions {
                 dataDirectory(values),
                 ServingOptions.controllers(values, checks),
                 api,
+                KubeletOptions.settings(values, checks),
                 values.number(VERBOSITY) >= DEBUG_VERBOSITY,
                 notices);
     }

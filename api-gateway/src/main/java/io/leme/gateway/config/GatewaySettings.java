@@ -1,5 +1,6 @@
 package io.leme.gateway.config;
 
+import io.leme.gateway.config.access.KubeletSettings;
 import io.leme.gateway.config.option.OptionValues;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import java.util.Set;
 /// @param frontProxy certificate for aggregated API servers; empty for the one in `dataDirectory`
 /// @param dataDirectory holds the generated keys and certificates
 /// @param api what the API allows and provides
+/// @param kubelets how the gateway connects to them
 /// @param debug whether to log more
 /// @param notices lines for the log
 public record GatewaySettings(
@@ -37,6 +39,7 @@ public record GatewaySettings(
         Path dataDirectory,
         Set<BuiltInController> controllers,
         ApiSettings api,
+        KubeletSettings kubelets,
         boolean debug,
         List<String> notices) {
     public GatewaySettings {

@@ -1,5 +1,6 @@
 package io.leme.gateway.http;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,6 +66,37 @@ public sealed interface Reply {
         public Stream with(String name, String value) {
             return new Stream(code, appended(fields, name, value), source);
         }
+    }
+
+    /// A reply that switches an HTTP/1.1 connection to another protocol.
+    ///
+    /// @param session speaks that protocol after the header has been sent
+    record Upgrade(List<HttpField> fields, Session session) implements Reply {
+        private static final int SWITCHING_PROTOCOLS = 101;
+
+        public Upgrade {
+            fields = List.copyOf(fields);
+        }
+
+        @Override
+        public int code() {
+            return SWITCHING_PROTOCOLS;
+        }
+
+        @Override
+        public Upgrade with(String name, String value) {
+            return new Upgrade(appended(fields, name, value), session);
+        }
+    }
+
+    /// Uses an upgraded connection, on the thread of the request.
+    interface Session extends AutoCloseable {
+        /// The connection is closed when this method returns.
+        void run(DuplexStream client) throws IOException, InterruptedException;
+
+        /// Releases what the session holds. Called also if it has never run.
+        @Override
+        default void close() {}
     }
 
     /// Writes the body of a chunked reply or a stream, on the thread of the request.

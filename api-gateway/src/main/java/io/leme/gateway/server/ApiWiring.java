@@ -67,7 +67,6 @@ final class ApiWiring implements AutoCloseable {
     private static final Duration CACHE_WAIT = Duration.ofMillis(10);
 
     private final Closer closer;
-    private final KindSchemas schemas;
     private final ServedCatalog catalog;
     private final RemoteServers remote;
     private final AuthenticationWiring callers;
@@ -75,11 +74,10 @@ final class ApiWiring implements AutoCloseable {
     private final StoreConnection store;
     private final CachedObjectStores stores;
     private final BootstrapRoles roles;
-    private final InstantSource clock;
+    private final ResourceDependencies dependencies;
 
     private ApiWiring(
             Closer closer,
-            KindSchemas schemas,
             ServedCatalog catalog,
             RemoteServers remote,
             AuthenticationWiring callers,
@@ -87,10 +85,9 @@ final class ApiWiring implements AutoCloseable {
             StoreConnection store,
             CachedObjectStores stores,
             BootstrapRoles roles,
-            InstantSource clock) {
-        this.clock = clock;
+            ResourceDependencies dependencies) {
+        this.dependencies = dependencies;
         this.closer = closer;
-        this.schemas = schemas;
         this.catalog = catalog;
         this.remote = remote;
         this.callers = callers;
@@ -197,7 +194,15 @@ final class ApiWiring implements AutoCloseable {
         startControllers(settings, stored, stores, catalog, published, closer);
         RemoteServers remote = followRemote(settings, lookup, catalog, closer);
         return new ApiWiring(
-                closer, schemas, catalog, remote, callers, authorizer, store, stores, roles, clock);
+                closer,
+                catalog,
+                remote,
+                callers,
+                authorizer,
+                store,
+                stores,
+                roles,
+                stored.dependencies());
     }
 
     private static AuthenticationConfigMaps.Authorities authorities(GatewayServer.Trust trust) {
@@ -308,11 +313,15 @@ final class ApiWiring implements AutoCloseable {
 
     /// The clock of the timestamps in objects.
     InstantSource clock() {
-        return clock;
+        return dependencies.clock();
+    }
+
+    AdmissionChain admission() {
+        return dependencies.admission();
     }
 
     KindSchemas schemas() {
-        return schemas;
+        return dependencies.schemas();
     }
 
     CachedObjectStores caches() {

@@ -6,6 +6,9 @@ import io.leme.gateway.codec.patch.PatchReader;
 import io.leme.gateway.http.CatalogHandler;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Routes;
+import io.leme.gateway.http.connect.Backends;
+import io.leme.gateway.http.connect.ConnectHandler;
+import io.leme.gateway.http.connect.ContainerSimulation;
 import io.leme.gateway.http.discovery.DiscoveryHandler;
 import io.leme.gateway.http.discovery.IssuerDiscovery;
 import io.leme.gateway.http.discovery.RootPathsHandler;
@@ -28,6 +31,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// The paths of the gateway and their handlers.
 final class GatewayRoutes {
@@ -58,7 +62,8 @@ final class GatewayRoutes {
             ReadinessChecks checks,
             GatewayServer.Settings settings,
             RequestMetrics metrics,
-            ProtobufWriter writer) {
+            ProtobufWriter writer,
+            Optional<ContainerSimulation> simulation) {
         var schemas = api.schemas();
         var resources =
                 new ResourceHandler(
@@ -96,7 +101,10 @@ final class GatewayRoutes {
                 "/",
                 new CatalogHandler<RootPathsHandler>(
                         api::catalog, (catalog, _) -> new RootPathsHandler(catalog, paths)));
-        return new ForwardingHandler(api.remote(), api::isLocal, new Routes(resources, others));
+        var backends = Backends.of(settings.kubelets(), new KubeletTls(settings.kubelets()));
+        var connections =
+                new ConnectHandler(api::catalog, api.admission(), backends, simulation, resources);
+        return new ForwardingHandler(api.remote(), api::isLocal, new Routes(connections, others));
     }
 
     /// The roots of the handlers, and the single health checks below them.

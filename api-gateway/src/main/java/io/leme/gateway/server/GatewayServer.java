@@ -12,6 +12,7 @@ import io.leme.gateway.config.FrontProxySettings;
 import io.leme.gateway.config.GatewaySettings.KeyPairFiles;
 import io.leme.gateway.config.GatewaySettings.StoreAccess;
 import io.leme.gateway.config.GatewaySettings.TokenKeyFiles;
+import io.leme.gateway.config.access.KubeletSettings;
 import io.leme.gateway.controller.flow.FlowConfigController;
 import io.leme.gateway.flow.FlowControl;
 import io.leme.gateway.http.Handler;
@@ -95,15 +96,28 @@ public final class GatewayServer implements AutoCloseable {
     /// @param trust credentials that callers are checked against
     /// @param controllers built-in controllers that run in this gateway
     /// @param api what the API allows and provides
+    /// @param kubelets how the gateway connects to them
     public record Settings(
             InetSocketAddress listen,
             StoreAccess store,
             KeyPairFiles identity,
             Trust trust,
             Set<BuiltInController> controllers,
-            ApiSettings api) {
+            ApiSettings api,
+            KubeletSettings kubelets) {
         public Settings {
             controllers = Set.copyOf(controllers);
+        }
+
+        /// With the standard settings for kubelets.
+        public Settings(
+                InetSocketAddress listen,
+                StoreAccess store,
+                KeyPairFiles identity,
+                Trust trust,
+                Set<BuiltInController> controllers,
+                ApiSettings api) {
+            this(listen, store, identity, trust, controllers, api, KubeletSettings.STANDARD);
         }
 
         /// With the standard settings of the API.
@@ -124,7 +138,8 @@ public final class GatewayServer implements AutoCloseable {
                     identity,
                     trust,
                     controllers,
-                    api);
+                    api,
+                    kubelets);
         }
     }
 
@@ -208,14 +223,14 @@ public final class GatewayServer implements AutoCloseable {
     /// @throws IOException if the store refuses the gateway
     /// @throws InterruptedException also when the gateway is closed while it waits
     public void serve() throws IOException, InterruptedException {
-        serveAt(Clock.systemUTC());
+        serveAt(Clock.systemUTC(), false);
     }
 
     /// Like [#serve()], and then starts controllers, a scheduler and simulated nodes.
     public ClusterComponents serve(ClusterSettings cluster)
             throws IOException, InterruptedException {
         var clock = new ClusterClock(Clock.systemUTC());
-        ApiWiring api = serveAt(clock);
+        ApiWiring api = serveAt(clock, true);
         var components =
                 new ClusterComponents(
                         new ServedApi(api::catalog, api.authorizer(), schemas), clock);
@@ -226,7 +241,9 @@ public final class GatewayServer implements AutoCloseable {
     }
 
     /// @param clock of the timestamps in objects
-    private ApiWiring serveAt(InstantSource clock) throws IOException, InterruptedException {
+    /// @param simulates whether requests reach simulated containers
+    private ApiWiring serveAt(InstantSource clock, boolean simulates)
+            throws IOException, InterruptedException {
         starting = Thread.currentThread();
         try {
             ApiWiring api =
@@ -240,7 +257,7 @@ public final class GatewayServer implements AutoCloseable {
                             FlowControl.STANDARD_SEATS, FlowControl.STANDARD_WAIT, metrics.flows());
             var flowConfig = FlowConfigController.start(api.catalog(), flows, Clock.systemUTC());
             closer.add(flowConfig);
-            Handler chain = chain(api, flows, metrics);
+            Handler chain = chain(api, flows, metrics, simulates);
             checks.attach(api);
             handler.set(chain);
             api.awaitReady();
@@ -261,13 +278,19 @@ public final class GatewayServer implements AutoCloseable {
         memory.requests().disconnectStalled();
     }
 
-    private Handler chain(ApiWiring api, FlowControl flows, RequestMetrics metrics) {
+    private Handler chain(
+            ApiWiring api, FlowControl flows, RequestMetrics metrics, boolean simulates) {
         var deadlines = new RequestDeadlineFilter();
         closer.add(deadlines);
         var writer = new ProtobufWriter(schemas.builtIn());
         return HandlerChain.around(
                 GatewayRoutes.of(
-                        api, checks, settings.withPort(address().getPort()), metrics, writer),
+                        api,
+                        checks,
+                        settings.withPort(address().getPort()),
+                        metrics,
+                        writer,
+                        simulates ? Optional.of(SimulationAdapter.of(api)) : Optional.empty()),
                 new HandlerChain.Parts(
                         api.authenticator(),
                         api.authorizer(),

@@ -331,7 +331,7 @@ class GatewayOptionsTest {
                                 "--requestheader-username-headers=X-Remote-User",
                                 "--requestheader-group-headers",
                                 "X-Remote-Group",
-                                "--kubelet-timeout=1s")
+                                "--max-connection-bytes-per-sec=1")
                         .notices();
 
         assertThat(notices)
@@ -341,7 +341,7 @@ class GatewayOptionsTest {
                                 .contains("--requestheader-username-headers")
                                 .contains("--requestheader-group-headers"))
                 .anySatisfy(
-                        notice -> assertThat(notice).startsWith("No effect of --kubelet-timeout"));
+                        notice -> assertThat(notice).startsWith("No effect of --max-connection"));
     }
 
     private static GatewaySettings gateway(String... arguments) {

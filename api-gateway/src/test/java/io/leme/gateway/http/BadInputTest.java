@@ -490,7 +490,7 @@ class BadInputTest {
         return switch (reply) {
             case Reply.Full(_, _, byte[] body) -> new String(body, StandardCharsets.UTF_8);
             case Reply.Chunked _ -> "pieces";
-            case Reply.Stream _ -> "a stream";
+            case Reply.Stream _, Reply.Upgrade _ -> "a stream";
         };
     }
 }

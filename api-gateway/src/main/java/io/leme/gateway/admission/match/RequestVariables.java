@@ -52,7 +52,8 @@ public record RequestVariables(
         json.put("operation", request.operation().name());
         request.requester().writeTo(json.putObject("userInfo"));
         json.put("dryRun", request.dryRun());
-        json.set("options", request.options().get());
+        boolean connects = request.operation() == AdmissionRequest.Operation.CONNECT;
+        json.set("options", connects ? NullNode.getInstance() : request.options().get());
         return json;
     }
 

@@ -66,7 +66,7 @@ record KubeletPods(ObjectLookup objects) {
                             "can only delete pods with spec.nodeName set to itself");
                 }
             }
-            case UPDATE ->
+            case UPDATE, CONNECT ->
                     throw request.refusal(
                             "unexpected operation \"UPDATE\", node %s can only create and delete"
                                             .formatted(GoText.quoted(request.node()))

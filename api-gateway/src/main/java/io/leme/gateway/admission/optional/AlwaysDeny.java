@@ -7,6 +7,11 @@ import io.leme.gateway.meta.status.ApiErrors;
 /// Refuses all writes, for tests.
 public final class AlwaysDeny implements AdmissionPlugin {
     @Override
+    public boolean handlesConnect() {
+        return true;
+    }
+
+    @Override
     public void mutate(AdmissionRequest request) {
         validate(request);
     }

@@ -26,8 +26,8 @@ public final class CertificateSigningRequests implements AdmissionPlugin {
                     object.set(SPEC, request.oldObject().path(SPEC).deepCopy());
                 }
             }
-            case DELETE -> {
-                // Deletions have no `spec`.
+            case DELETE, CONNECT -> {
+                // These have no `spec`.
             }
         }
     }

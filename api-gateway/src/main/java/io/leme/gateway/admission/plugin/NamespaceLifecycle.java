@@ -31,7 +31,7 @@ public final class NamespaceLifecycle implements AdmissionPlugin {
         switch (request.operation()) {
             case CREATE -> requireActiveNamespace(request);
             case DELETE -> rejectSystemNamespace(request);
-            case UPDATE -> {
+            case UPDATE, CONNECT -> {
                 // Objects in a terminating namespace may still be updated: their finalizers have to
                 // be removed.
             }

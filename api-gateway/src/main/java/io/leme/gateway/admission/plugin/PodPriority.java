@@ -38,8 +38,8 @@ public final class PodPriority implements AdmissionPlugin {
         switch (request.operation()) {
             case CREATE -> resolve(pod);
             case UPDATE -> keep(pod, request.oldObject());
-            case DELETE -> {
-                // Deletions have no priority.
+            case DELETE, CONNECT -> {
+                // These have no priority.
             }
         }
     }

@@ -45,6 +45,11 @@ public final class MutatingPolicies implements AdmissionPlugin {
     }
 
     @Override
+    public boolean handlesConnect() {
+        return true;
+    }
+
+    @Override
     public void mutate(AdmissionRequest request, MutationRounds rounds) {
         ObjectNode object = request.object();
         List<BoundPolicy<Mutations>> policies = index.of(request);

@@ -50,6 +50,11 @@ public final class ValidatingPolicies implements AdmissionPlugin {
     }
 
     @Override
+    public boolean handlesConnect() {
+        return true;
+    }
+
+    @Override
     public void validate(AdmissionRequest request) {
         List<BoundPolicy<List<PolicyValidation>>> policies = index.of(request);
         if (policies.isEmpty()) {

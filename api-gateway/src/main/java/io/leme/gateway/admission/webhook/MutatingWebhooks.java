@@ -30,6 +30,11 @@ public final class MutatingWebhooks implements AdmissionPlugin {
     }
 
     @Override
+    public boolean handlesConnect() {
+        return true;
+    }
+
+    @Override
     public void mutate(AdmissionRequest request, MutationRounds rounds) {
         List<AdmissionWebhook> webhooks = configurations.of(request);
         if (webhooks.isEmpty()) {

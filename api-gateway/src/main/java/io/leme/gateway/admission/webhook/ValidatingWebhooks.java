@@ -32,6 +32,11 @@ public final class ValidatingWebhooks implements AdmissionPlugin {
     private record Question(AdmissionWebhook webhook, RequestVariables variables) {}
 
     @Override
+    public boolean handlesConnect() {
+        return true;
+    }
+
+    @Override
     public void validate(AdmissionRequest request) {
         List<Question> questions = new ArrayList<>();
         for (AdmissionWebhook webhook : configurations.of(request)) {

@@ -45,11 +45,13 @@ final class ArmeriaService implements HttpService {
     private final Executor workers;
     private final RequestPool memory;
     private final WebSocketStreams webSockets;
+    private final ConnectionUpgrades upgrades;
     private final Set<Reply.Source> openStreams = ConcurrentHashMap.newKeySet();
     private final Map<EventLoop, WatchWriteScheduler> writeSchedulers = new ConcurrentHashMap<>();
     private volatile boolean stopping;
 
-    ArmeriaService(Handler handler, Executor workers, RequestPool memory) {
+    ArmeriaService(Handler handler, Executor workers, RequestPool memory, int maxUpgrades) {
+        this.upgrades = new ConnectionUpgrades(maxUpgrades);
         this.memory = memory;
         this.handler = handler;
         this.workers = workers;
@@ -94,6 +96,7 @@ final class ArmeriaService implements HttpService {
     void stopStreams() {
         stopping = true;
         openStreams.forEach(Reply.Source::stop);
+        upgrades.stop();
     }
 
     /// Response to requests that arrive while connections are being closed: clients should retry.
@@ -133,6 +136,11 @@ final class ArmeriaService implements HttpService {
                 call.awaitSent(Reply.Chunked.BYTES_WHILE_SENT);
             }
             case Reply.Stream stream -> answerStream(call, stream);
+            case Reply.Upgrade upgrade -> {
+                call.memory().settle(0);
+                upgrades.run(call, upgrade)
+                        .ifPresent(refusal -> answer(call, StatusReply.json(refusal.status())));
+            }
         }
     }
 

@@ -6,7 +6,8 @@ import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
 
 /// Runs requests by priority and fairness, and names their flow schema and priority level in the
-/// response. A watch holds its seat until it is established.
+/// response. A watch holds its seat until it is established. Requests for kubelets and pods need
+/// none, as in kube-apiserver.
 final class FlowControlFilter implements Filter {
     /// Plain text, as in Kubernetes: clients look only at the code and at `Retry-After`.
     private static final Reply REFUSED =
@@ -21,6 +22,9 @@ final class FlowControlFilter implements Filter {
 
     @Override
     public Reply handle(Exchange exchange, Handler next) {
+        if (exchange.info().isConnect()) {
+            return next.handle(exchange);
+        }
         return flows.run(
                         exchange.user(),
                         AuthorizationFilter.action(exchange.info()),

@@ -30,7 +30,7 @@ final class GzipFilter implements Filter {
                             .with("content-encoding", "gzip")
                             .with("vary", "Accept-Encoding");
             case Reply.Chunked pieces -> pieces;
-            case Reply.Stream stream -> stream;
+            case Reply.Stream _, Reply.Upgrade _ -> reply;
         };
     }
 

@@ -28,7 +28,7 @@ final class MemoryFilter implements Filter {
         if (exchange.info() instanceof RequestInfo.OfResource) {
             memory.charge(REQUEST_BYTES);
         }
-        return exchange.info().isReading()
+        return exchange.info().isReading() || exchange.info().isConnect()
                 ? charged(next.handle(exchange), memory)
                 : write(exchange, next, memory);
     }

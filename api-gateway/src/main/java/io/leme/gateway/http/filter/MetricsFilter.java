@@ -56,9 +56,12 @@ final class MetricsFilter implements Filter {
         return new RequestMetrics.Labels(verb(info), "", "", "", "", "");
     }
 
-    /// Verbs as kube-apiserver reports them: the HTTP method, except for lists, watches and
-    /// collection deletes.
+    /// Verbs as kube-apiserver reports them: the HTTP method, except for lists, watches, collection
+    /// deletes and connections.
     private static String verb(RequestInfo.OfResource info) {
+        if (info.isConnect()) {
+            return "CONNECT";
+        }
         return switch (info.verb()) {
             case "create" -> "POST";
             case "update" -> "PUT";

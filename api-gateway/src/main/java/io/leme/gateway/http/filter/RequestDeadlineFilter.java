@@ -12,7 +12,7 @@ import java.time.Duration;
 /// at most.
 ///
 /// Threads: a timer thread interrupts the request's thread, whose blocking call then fails, and the
-/// response is 504. Watches have timeouts of their own and are exempt.
+/// response is 504. Long-running requests, such as watches and logs, are exempt.
 public final class RequestDeadlineFilter implements Filter, AutoCloseable {
     private static final Duration LONGEST = Duration.ofSeconds(60);
 

@@ -8,16 +8,16 @@ import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
 
-/// The body of an aggregated API server's answer, passed on as it arrives.
+/// The body of another server's answer, passed on as it arrives.
 ///
 /// Threads: written by that of the request; any may stop it.
-final class ForwardedBody implements Reply.Source {
+public final class ForwardedBody implements Reply.Source {
     private static final int MOST_BYTES = 64 * 1024;
 
     private final InputStream body;
     private volatile boolean stopped;
 
-    ForwardedBody(InputStream body) {
+    public ForwardedBody(InputStream body) {
         this.body = body;
     }
 

@@ -78,7 +78,13 @@ final class ResourcePaths {
         add(collection, whole, LIST, POST, DELETECOLLECTION);
         add(item, whole, GET, PUT, DELETE, PATCH);
         for (Subresource each : definition.subresources()) {
-            add(item + "/" + each.name(), each, GET, PUT, POST, PATCH);
+            String path = item + "/" + each.name();
+            if (ConnectPaths.describes(each)) {
+                new ConnectPaths(definition, each, components)
+                        .addTo(paths, root(groupVersion) + path);
+            } else {
+                add(path, each, GET, PUT, POST, PATCH);
+            }
         }
         add(everywhere, whole, LIST);
         if (!custom) {

@@ -13,18 +13,20 @@ import java.util.stream.Collectors;
 /// The decoded query parameters of a request.
 public final class Query implements QueryParameters {
     /// The query of a request without parameters.
-    public static final Query EMPTY = new Query(Map.of());
+    public static final Query EMPTY = new Query(Map.of(), "");
 
     private final Map<String, List<String>> values;
+    private final String received;
 
-    private Query(Map<String, List<String>> values) {
+    private Query(Map<String, List<String>> values, String received) {
+        this.received = received;
         this.values = values;
     }
 
     /// Parses `a=1&b=2`; a name without `=` has an empty value. As in Go, parameters with an
     /// invalid escape or a semicolon are dropped.
     public static Query parse(String text) {
-        return new Query(new RequestUri("", "", "", "", text).parameters());
+        return new Query(new RequestUri("", "", "", "", text).parameters(), text);
     }
 
     @Override
@@ -36,6 +38,11 @@ public final class Query implements QueryParameters {
     public Optional<String> first(String name) {
         List<String> texts = values.get(name);
         return texts == null ? Optional.empty() : Optional.of(texts.getFirst());
+    }
+
+    /// The text that the client has sent.
+    public String received() {
+        return received;
     }
 
     /// The parameters as the query of a URL.
@@ -55,6 +62,6 @@ public final class Query implements QueryParameters {
     public Query with(String name, String value) {
         Map<String, List<String>> more = new LinkedHashMap<>(values);
         more.put(name, List.of(value));
-        return new Query(more);
+        return new Query(more, received);
     }
 }

@@ -12,7 +12,16 @@ public sealed interface RequestInfo {
 
     /// Whether the response may last as long as the client stays connected.
     default boolean isLongRunning() {
-        return verb().equals("watch");
+        return verb().equals("watch") || isConnect();
+    }
+
+    /// Whether the subresource is one that a kubelet or a pod answers.
+    default boolean isConnect() {
+        return this instanceof OfResource resource
+                && switch (resource.subresource()) {
+                    case "attach", "exec", "log", "portforward", "proxy" -> true;
+                    default -> false;
+                };
     }
 
     /// Whether the request only reads.
@@ -30,8 +39,8 @@ public sealed interface RequestInfo {
     /// @param resource plural name as in the path
     /// @param name of the object, empty for a collection; also set if a field selector selects it
     /// @param subresource empty for the object itself
-    /// @param depth number of path segments from the resource on; paths with more than 3 are not
-    ///   served
+    /// @param depth number of path segments from the resource on; only proxies serve paths with
+    ///   more than 3
     record OfResource(
             String path,
             String verb,

@@ -69,6 +69,20 @@ final class KindRowBuilder {
         }
     }
 
+    /// @param written `NAME=KIND`, with a kind of the core group
+    void connects(String... written) {
+        for (String each : written) {
+            String[] parts = each.split("=");
+            List<String> verbs =
+                    parts[0].equals("proxy")
+                            ? List.of("create", "delete", "get", "patch", "update")
+                            : List.of("create", "get");
+            definition.subresource(
+                    new ResourceDefinition.Subresource(
+                            parts[0], new GroupVersionKind("", "v1", parts[1]), verbs));
+        }
+    }
+
     void scale() {
         definition.subresource(
                 new ResourceDefinition.Subresource("scale", SCALE, List.of(STATUS_VERBS)));

@@ -1,0 +1,41 @@
+package io.leme.gateway.config.access;
+
+import io.leme.gateway.config.GatewaySettings;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// How the gateway connects to kubelets.
+///
+/// @param identity gives the client certificate for each connection; empty for none
+/// @param authority CA of the kubelets' certificates; empty to verify none, as in kube-apiserver
+/// @param addressTypes of a node's addresses, the preferred one first
+/// @param timeout for opening a connection; zero for none
+public record KubeletSettings(
+        Optional<Supplier<GatewaySettings.KeyPairFiles>> identity,
+        Optional<Path> authority,
+        List<String> addressTypes,
+        Duration timeout) {
+    /// The defaults of kube-apiserver.
+    public static final KubeletSettings STANDARD =
+            new KubeletSettings(
+                    Optional.empty(),
+                    Optional.empty(),
+                    List.of("Hostname", "InternalDNS", "InternalIP", "ExternalDNS", "ExternalIP"),
+                    Duration.ofSeconds(5));
+
+    public KubeletSettings {
+        addressTypes = List.copyOf(addressTypes);
+    }
+
+    /// The settings of `leme up`, which prefers addresses to names, as kubeadm does.
+    public static KubeletSettings ofCluster(Supplier<GatewaySettings.KeyPairFiles> identity) {
+        return new KubeletSettings(
+                Optional.of(identity),
+                Optional.empty(),
+                List.of("InternalIP", "ExternalIP", "Hostname"),
+                STANDARD.timeout);
+    }
+}

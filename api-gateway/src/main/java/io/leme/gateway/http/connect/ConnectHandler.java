@@ -1,0 +1,125 @@
+package io.leme.gateway.http.connect;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.admission.AdmissionChain;
+import io.leme.gateway.admission.AdmissionRequest;
+import io.leme.gateway.admission.Requester;
+import io.leme.gateway.http.Exchange;
+import io.leme.gateway.http.Handler;
+import io.leme.gateway.http.Reply;
+import io.leme.gateway.http.request.RequestInfo;
+import io.leme.gateway.meta.GroupVersionResource;
+import io.leme.gateway.meta.NamespacedName;
+import io.leme.gateway.meta.status.RouteErrors;
+import io.leme.gateway.registry.Resource;
+import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.gateway.registry.ResourceDefinition;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// Handles the requests for kubelets and pods, and hands all others on.
+public final class ConnectHandler implements Handler {
+    private static final int SUBRESOURCE_DEPTH = 3;
+
+    private final Supplier<ResourceCatalog> catalog;
+    private final AdmissionChain admission;
+    private final PodStreams streams;
+    private final Proxies proxies;
+    private final Handler others;
+
+    /// @param simulation empty if this gateway simulates no nodes
+    public ConnectHandler(
+            Supplier<ResourceCatalog> catalog,
+            AdmissionChain admission,
+            Backends backends,
+            Optional<ContainerSimulation> simulation,
+            Handler others) {
+        var targets = new ObjectTargets(catalog, backends, simulation);
+        this.catalog = catalog;
+        this.admission = admission;
+        this.streams = new PodStreams(targets);
+        this.proxies = new Proxies(targets, backends);
+        this.others = others;
+    }
+
+    @Override
+    public Reply handle(Exchange exchange) {
+        if (!(exchange.info() instanceof RequestInfo.OfResource info) || !info.isConnect()) {
+            return others.handle(exchange);
+        }
+        var resource = new GroupVersionResource(info.group(), info.version(), info.resource());
+        Optional<ResourceDefinition.Subresource> served =
+                catalog.get()
+                        .find(resource)
+                        .map(Resource::definition)
+                        .filter(definition -> hasPath(definition, info))
+                        .flatMap(definition -> definition.subresource(info.subresource()));
+        if (served.isEmpty()) {
+            return others.handle(exchange);
+        }
+        exchange.markServed();
+        requireMethod(exchange.request().method(), info.subresource());
+        var name = new NamespacedName(info.namespace(), info.name());
+        return switch (info.subresource()) {
+            case "log" -> streams.log(name, exchange.request());
+            case "proxy" -> {
+                ObjectNode options = admit(exchange, resource, name, served.get());
+                yield proxies.pass(
+                        info, ProxyRequest.of(exchange, options.path("path").asText("")));
+            }
+            default -> {
+                // A WebSocket begins with a GET, which must not be enough to run a command.
+                if (!info.verb().equals("create")) {
+                    exchange.requireCreateAllowed();
+                }
+                ObjectNode options = admit(exchange, resource, name, served.get());
+                yield streams.connect(info.subresource(), name, options, exchange.request());
+            }
+        };
+    }
+
+    private static boolean hasPath(ResourceDefinition definition, RequestInfo.OfResource info) {
+        return info.group().isEmpty()
+                && definition.namespaced() != info.namespace().isEmpty()
+                && (info.depth() == SUBRESOURCE_DEPTH || info.subresource().equals("proxy"));
+    }
+
+    private static void requireMethod(String method, String subresource) {
+        List<String> allowed =
+                switch (subresource) {
+                    case "log" -> List.of("GET");
+                    case "proxy" ->
+                            List.of("GET", "POST", "PUT", "PATCH", "DELETE", "HEAD", "OPTIONS");
+                    default -> List.of("GET", "POST");
+                };
+        if (!allowed.contains(method)) {
+            throw RouteErrors.methodNotAllowed();
+        }
+    }
+
+    /// @return the options, as mutating admission has left them
+    private ObjectNode admit(
+            Exchange exchange,
+            GroupVersionResource resource,
+            NamespacedName name,
+            ResourceDefinition.Subresource subresource) {
+        ObjectNode options = ConnectOptions.of(subresource, exchange);
+        admission.connect(
+                new AdmissionRequest(
+                        AdmissionRequest.Operation.CONNECT,
+                        resource,
+                        subresource.kind(),
+                        name.namespace(),
+                        name.name(),
+                        subresource.name(),
+                        options,
+                        null,
+                        Requester.of(exchange.user()),
+                        false,
+                        exchange::warn,
+                        JsonNodeFactory.instance::objectNode));
+        return options;
+    }
+}

@@ -1,0 +1,89 @@
+package io.leme.gateway.http.session;
+
+import io.leme.gateway.http.DuplexStream;
+import io.leme.gateway.http.wire.BytePipe;
+import io.leme.gateway.http.wire.ChunkOutputStream;
+import io.leme.gateway.http.wire.WebSocketConnection;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// A WebSocket whose messages begin with the number of a channel: as a byte, or as a digit before
+/// base64.
+///
+/// Threads: one runs [#receive]; any may write and close.
+final class ChannelSocket implements AutoCloseable {
+    private static final int BUFFER_BYTES = 32 * 1024;
+
+    /// The channel whose messages name a channel that the client has closed.
+    private static final int CLOSE = 255;
+
+    private final WebSocketConnection socket;
+    private final boolean base64;
+    private final Map<Integer, BytePipe> inputs = new ConcurrentHashMap<>();
+
+    ChannelSocket(DuplexStream client, boolean base64) {
+        this.socket = new WebSocketConnection(client);
+        this.base64 = base64;
+    }
+
+    /// What the client sends on a channel. Messages of channels without an input are dropped.
+    BytePipe in(int channel) {
+        return inputs.computeIfAbsent(channel, _ -> new BytePipe(BUFFER_BYTES));
+    }
+
+    OutputStream out(int channel) {
+        return new ChunkOutputStream(chunk -> send(channel, chunk));
+    }
+
+    void send(int channel, byte[] data) throws IOException {
+        if (base64) {
+            socket.sendText((char) ('0' + channel) + Base64.getEncoder().encodeToString(data));
+            return;
+        }
+        byte[] message = new byte[data.length + 1];
+        message[0] = (byte) channel;
+        System.arraycopy(data, 0, message, 1, data.length);
+        socket.send(message);
+    }
+
+    /// Reads messages until the client closes, which ends all inputs.
+    void receive() throws IOException {
+        try {
+            for (byte[] message = socket.receive(); message != null; message = socket.receive()) {
+                if (message.length > 1) {
+                    deliver(message);
+                }
+            }
+        } finally {
+            inputs.values().forEach(BytePipe::finish);
+        }
+    }
+
+    private void deliver(byte[] message) throws IOException {
+        int channel = Byte.toUnsignedInt(message[0]) - (base64 ? '0' : 0);
+        BytePipe input = inputs.get(channel == CLOSE ? Byte.toUnsignedInt(message[1]) : channel);
+        if (input == null) {
+            return;
+        }
+        if (channel == CLOSE) {
+            input.finish();
+            return;
+        }
+        byte[] data = Arrays.copyOfRange(message, 1, message.length);
+        try {
+            input.put(base64 ? Base64.getDecoder().decode(data) : data);
+        } catch (IllegalArgumentException e) {
+            throw new IOException("a message is not base64", e);
+        }
+    }
+
+    @Override
+    public void close() {
+        inputs.values().forEach(BytePipe::finish);
+        socket.close();
+    }
+}

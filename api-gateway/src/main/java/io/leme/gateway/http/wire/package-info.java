@@ -1,0 +1,11 @@
+/// HTTP/1.1, WebSocket and SPDY/3.1 on blocking streams of bytes. Netty's codecs parse and write
+/// the frames.
+///
+/// Each connection has one thread that reads it. All buffers are bounded: a slow consumer stops
+/// that thread, and so the peer.
+///
+/// Called by `http.session` and `http.connect`.
+@NullMarked
+package io.leme.gateway.http.wire;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,65 @@
+package io.leme.gateway.node.stream;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// The environment variables of a container: those with a value, and those from fields of the pod.
+final class ContainerEnvironment {
+    private static final Pattern REFERENCE = Pattern.compile("\\$\\$|\\$\\(([^)]+)\\)");
+    private static final Pattern MAP_ENTRY =
+            Pattern.compile("metadata\\.(labels|annotations)\\['(.+)'\\]");
+
+    /// References can double a value with each variable.
+    private static final int MAX_EXPANDED_CHARS = 256 * 1024;
+
+    private final Map<String, String> variables = new LinkedHashMap<>();
+    private int expandedChars;
+
+    private ContainerEnvironment() {}
+
+    static Map<String, String> of(PodContainer container) {
+        var environment = new ContainerEnvironment();
+        Map<String, String> variables = environment.variables;
+        variables.put("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
+        variables.put("HOSTNAME", container.hostname());
+        variables.put("HOME", "/root");
+        for (JsonNode each : container.spec().path("env")) {
+            String name = each.path("name").asText();
+            String field = each.at("/valueFrom/fieldRef/fieldPath").asText("");
+            if (!field.isEmpty()) {
+                variables.put(name, field(container.pod(), field));
+            } else if (!each.has("valueFrom")) {
+                variables.put(name, environment.expand(each.path("value").asText("")));
+            }
+        }
+        return variables;
+    }
+
+    private static String field(ObjectNode pod, String path) {
+        Matcher entry = MAP_ENTRY.matcher(path);
+        JsonNode value =
+                entry.matches()
+                        ? pod.path("metadata").path(entry.group(1)).path(entry.group(2))
+                        : pod.at("/" + path.replace('.', '/'));
+        return value.isArray() ? String.join(",", value.findValuesAsText("ip")) : value.asText("");
+    }
+
+    /// Replaces `$(NAME)` with an earlier variable, as kubelets do.
+    private String expand(String value) {
+        return REFERENCE
+                .matcher(value)
+                .replaceAll(found -> {
+                    String name = found.group(1);
+                    String text = name == null ? "$" : variables.getOrDefault(name, found.group());
+                    if (expandedChars + text.length() > MAX_EXPANDED_CHARS) {
+                        return Matcher.quoteReplacement(found.group());
+                    }
+                    expandedChars += text.length();
+                    return Matcher.quoteReplacement(text);
+                });
+    }
+}

@@ -1,0 +1,44 @@
+package io.leme.gateway.node.stream;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.meta.NamespacedName;
+import io.leme.gateway.meta.ObjectMeta;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// Follows containers through later states of their pods.
+///
+/// Those who wait look again at a fixed interval of wall time. A timer in cluster time would let a
+/// client that follows a log move the cluster's clock.
+///
+/// @param pods finds a pod in the cache
+/// @param clock cluster time
+record CurrentPods(Function<NamespacedName, Optional<ObjectNode>> pods, InstantSource clock) {
+    static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+
+    /// Empty if the pod is deleted, or another one has its name.
+    Optional<ObjectNode> current(ObjectNode pod) {
+        ObjectMeta meta = ObjectMeta.of(pod);
+        return pods.apply(NamespacedName.of(meta))
+                .filter(found -> ObjectMeta.of(found).uid().equals(meta.uid()))
+                .map(found -> version(found) < version(pod) ? pod : found);
+    }
+
+    /// The cache may be behind the state that a request has read.
+    private static long version(ObjectNode pod) {
+        return pod.at("/metadata/resourceVersion").asLong(0);
+    }
+
+    Optional<PodContainer> current(PodContainer container) {
+        return current(container.pod()).map(pod -> new PodContainer(pod, container.name()));
+    }
+
+    /// Whether the container has neither ended nor restarted.
+    boolean isStillRunning(PodContainer container) {
+        return current(container)
+                .filter(now -> now.isRunning() && now.runId().equals(container.runId()))
+                .isPresent();
+    }
+}

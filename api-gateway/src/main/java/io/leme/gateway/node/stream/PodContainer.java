@@ -1,0 +1,71 @@
+package io.leme.gateway.node.stream;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.meta.ObjectMeta;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// A container, as one state of its pod describes it.
+record PodContainer(ObjectNode pod, String name) {
+    private static final List<String> SPECS =
+            List.of("containers", "initContainers", "ephemeralContainers");
+    private static final List<String> STATUSES =
+            List.of("containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses");
+
+    /// The containers of a pod, the main ones first.
+    static List<PodContainer> allOf(ObjectNode pod) {
+        return entries(pod.path("spec"), SPECS)
+                .map(each -> new PodContainer(pod, each.path("name").asText()))
+                .toList();
+    }
+
+    private static Stream<JsonNode> entries(JsonNode parent, List<String> lists) {
+        return lists.stream().flatMap(list -> parent.path(list).valueStream());
+    }
+
+    ObjectMeta meta() {
+        return ObjectMeta.of(pod);
+    }
+
+    JsonNode spec() {
+        return find(pod.path("spec"), SPECS);
+    }
+
+    /// Missing until the node has reported the container.
+    JsonNode status() {
+        return find(pod.path("status"), STATUSES);
+    }
+
+    private JsonNode find(JsonNode parent, List<String> lists) {
+        return entries(parent, lists)
+                .filter(each -> each.path("name").asText().equals(name))
+                .findFirst()
+                .orElse(MissingNode.getInstance());
+    }
+
+    boolean isRunning() {
+        return status().path("state").has("running");
+    }
+
+    /// Differs for each start of the container.
+    String runId() {
+        return meta().uid() + "/" + name + "/" + status().path("restartCount").asInt(0);
+    }
+
+    String hostname() {
+        return pod.at("/spec/hostname").asText(meta().name());
+    }
+
+    /// The annotation `simulation.leme.io/TOPIC.CONTAINER`, or else `simulation.leme.io/TOPIC`.
+    Optional<StreamAnnotation> annotation(String topic) {
+        JsonNode annotations = pod.at("/metadata/annotations");
+        String general = StreamAnnotation.PREFIX + topic;
+        return Stream.of(general + "." + name, general)
+                .filter(annotations::has)
+                .findFirst()
+                .map(key -> new StreamAnnotation(key, annotations.path(key).asText()));
+    }
+}

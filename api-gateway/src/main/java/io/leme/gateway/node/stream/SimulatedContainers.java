@@ -1,0 +1,92 @@
+package io.leme.gateway.node.stream;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.meta.NamespacedName;
+import io.leme.gateway.meta.option.PodLogOptions;
+import io.leme.gateway.node.stream.shell.SimulatedShell;
+import io.leme.gateway.node.stream.shell.Stdio;
+import io.leme.gateway.node.stream.shell.WrittenFiles;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// The logs, processes and ports of the containers on simulated nodes.
+///
+/// Methods throw an [ApiException] BadRequest if an annotation that they need is not valid.
+///
+/// Threads: any.
+public final class SimulatedContainers {
+    private static final PodLogOptions NEW_LINES =
+            new PodLogOptions(
+                    true,
+                    false,
+                    false,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.of(0L),
+                    Optional.empty());
+
+    private final CurrentPods pods;
+    private final WrittenFiles written = new WrittenFiles();
+
+    /// @param pods finds the current state of a pod
+    /// @param clock cluster time
+    public SimulatedContainers(
+            Function<NamespacedName, Optional<ObjectNode>> pods, InstantSource clock) {
+        this.pods = new CurrentPods(pods, clock);
+    }
+
+    /// Any thread may close the stream, which ends a read that follows the log.
+    ///
+    /// @throws ApiException BadRequest if the container has no such log
+    public InputStream log(ObjectNode pod, String container, PodLogOptions options) {
+        return new LogStream(new PodContainer(pod, container), options, pods);
+    }
+
+    public boolean isRunning(ObjectNode pod, String container) {
+        return new PodContainer(pod, container).isRunning();
+    }
+
+    /// @param command not empty
+    /// @return the exit code
+    public int exec(ObjectNode pod, String container, List<String> command, Stdio stdio)
+            throws IOException, InterruptedException {
+        var machine = AnnotatedMachine.of(new PodContainer(pod, container), written, pods);
+        return SimulatedShell.exec(machine, command, stdio);
+    }
+
+    /// Gives a shell if the container is one with an open input, and else the new lines of its log.
+    public void attach(ObjectNode pod, String container, Stdio stdio)
+            throws IOException, InterruptedException {
+        if (isInteractiveShell(new PodContainer(pod, container).spec())) {
+            int _ = exec(pod, container, List.of("sh"), stdio);
+            return;
+        }
+        stdio.in().close();
+        try (InputStream lines = log(pod, container, NEW_LINES)) {
+            lines.transferTo(stdio.withLineDiscipline().out());
+        }
+    }
+
+    /// Without a command, the image is taken for one that starts a shell, as busybox does.
+    private static boolean isInteractiveShell(JsonNode spec) {
+        List<String> command =
+                Stream.of("command", "args")
+                        .flatMap(field -> spec.path(field).valueStream())
+                        .map(JsonNode::asText)
+                        .toList();
+        return spec.path("stdin").asBoolean()
+                && (command.isEmpty()
+                        || (command.size() == 1 && SimulatedShell.isShell(command.getFirst())));
+    }
+
+    /// Empty if nothing listens on the port now.
+    public Optional<SimulatedPort> connect(ObjectNode pod, int port) {
+        return pods.current(pod).flatMap(current -> SimulatedPort.find(current, port));
+    }
+}

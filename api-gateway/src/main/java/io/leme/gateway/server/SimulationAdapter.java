@@ -1,0 +1,71 @@
+package io.leme.gateway.server;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.http.HttpField;
+import io.leme.gateway.http.Reply;
+import io.leme.gateway.http.connect.ContainerSimulation;
+import io.leme.gateway.http.session.ProcessStreams;
+import io.leme.gateway.meta.GroupVersionResource;
+import io.leme.gateway.meta.option.PodLogOptions;
+import io.leme.gateway.node.stream.SimulatedContainers;
+import io.leme.gateway.node.stream.SimulatedPort;
+import io.leme.gateway.node.stream.shell.Stdio;
+import io.leme.gateway.registry.CatalogLookup;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+
+/// Lets the HTTP handlers reach the simulated containers, of which they may know nothing.
+record SimulationAdapter(SimulatedContainers containers) implements ContainerSimulation {
+    private static final GroupVersionResource PODS = new GroupVersionResource("", "v1", "pods");
+
+    static ContainerSimulation of(ApiWiring api) {
+        var lookup = new CatalogLookup(api::catalog);
+        return new SimulationAdapter(
+                new SimulatedContainers(name -> lookup.find(PODS, name), api.clock()));
+    }
+
+    @Override
+    public InputStream log(ObjectNode pod, String container, PodLogOptions options) {
+        return containers.log(pod, container, options);
+    }
+
+    @Override
+    public boolean isRunning(ObjectNode pod, String container) {
+        return containers.isRunning(pod, container);
+    }
+
+    @Override
+    public int exec(ObjectNode pod, String container, List<String> command, ProcessStreams streams)
+            throws IOException, InterruptedException {
+        return containers.exec(pod, container, command, stdio(streams));
+    }
+
+    @Override
+    public void attach(ObjectNode pod, String container, ProcessStreams streams)
+            throws IOException, InterruptedException {
+        containers.attach(pod, container, stdio(streams));
+    }
+
+    private static Stdio stdio(ProcessStreams streams) {
+        return new Stdio(streams.stdin(), streams.stdout(), streams.stderr(), streams.tty());
+    }
+
+    @Override
+    public Optional<BiFunction<String, String, Reply.Full>> connect(ObjectNode pod, int port) {
+        return containers
+                .connect(pod, port)
+                .map(server -> (method, path) -> reply(server.answer(method, path)));
+    }
+
+    private static Reply.Full reply(SimulatedPort.Answer answer) {
+        List<HttpField> fields = new ArrayList<>();
+        answer.headers().forEach((name, value) -> fields.add(new HttpField(name, value)));
+        return new Reply.Full(
+                answer.status(), fields, answer.body().getBytes(StandardCharsets.UTF_8));
+    }
+}
