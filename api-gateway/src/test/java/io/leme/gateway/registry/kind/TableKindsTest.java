@@ -2,6 +2,7 @@ package io.leme.gateway.registry.kind;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,6 +11,7 @@ import io.leme.gateway.meta.GroupVersionResource;
 import io.leme.gateway.meta.option.ApiDeleteOptions;
 import io.leme.gateway.meta.option.ListOptions;
 import io.leme.gateway.meta.option.WriteOptions;
+import io.leme.gateway.meta.status.ApiException;
 import io.leme.gateway.registry.DeleteResult;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
@@ -341,6 +343,39 @@ class TableKindsTest extends EngineFixture {
         JsonNode after = budgets.get(budget.name(), "").tree().path("status");
         assertThat(after.path("disruptionsAllowed").asInt()).isZero();
         assertThat(after.path("disruptedPods").has("p")).isTrue();
+    }
+
+    @Test
+    void onlyABudgetThatIsNotCurrentAsksForARetry() {
+        Resource budgets = resource("policy", "poddisruptionbudgets");
+        ApiObject budget = create(budgets, "{'metadata':{'name':'b'},'spec':{'selector':{}}}");
+        ApiObject pod = labelled("p", "a");
+        writeStatus(pods, pod, "{'phase':'Running'}");
+
+        assertThat(retrySecondsOfEviction(pod)).isEqualTo(10);
+        writeStatus(budgets, budget, "{'observedGeneration':1}");
+        assertThat(retrySecondsOfEviction(pod)).isZero();
+    }
+
+    private int retrySecondsOfEviction(ApiObject pod) {
+        return catchThrowableOfType(ApiException.class, () -> evict(pod))
+                .status()
+                .details()
+                .retryAfterSeconds();
+    }
+
+    @Test
+    void anEvictedPodIsATargetOfDisruption() {
+        ApiObject pod =
+                create(
+                        pods,
+                        "{'metadata':{'name':'p'},'spec':{'nodeName':'n',"
+                                + "'containers':[{'name':'c','image':'i'}]}}");
+
+        evict(pod);
+
+        JsonNode conditions = pods.get(pod.name(), "").tree().at("/status/conditions");
+        assertThat(conditions.findValuesAsText("reason")).contains("EvictionByEvictionAPI");
     }
 
     @Test
