@@ -77,15 +77,20 @@ final class FailureWriter {
             return;
         }
         Optional<KubeObject> pod =
-                pods.get(key)
-                        .filter(found ->
-                                found.uid().equals(failure.uid())
-                                        && Pods.nodeName(found).isEmpty());
-        pod.ifPresent(found -> writeStatus(found, failure));
-        unwritten.remove(key, failure);
+                active(key, failure.uid()).filter(found -> Pods.nodeName(found).isEmpty());
         if (pod.isPresent() && !failure.victims().isEmpty()) {
-            inbox.add(deleteVictims(pod.get(), failure));
+            SchedulerInbox.Notice outcome = preempt(pod.get(), failure);
+            unwritten.remove(key, failure);
+            inbox.add(outcome);
+        } else {
+            pod.ifPresent(found -> writeStatus(found, failure));
+            unwritten.remove(key, failure);
         }
+    }
+
+    /// The present state of a pod, unless it has ended, is being deleted or was replaced.
+    private Optional<KubeObject> active(NamespacedName key, String uid) {
+        return pods.get(key).filter(pod -> pod.uid().equals(uid) && Pods.isActive(pod));
     }
 
     /// The update has the pod's resource version as a precondition, so it can't hit a bound pod.
@@ -111,7 +116,10 @@ final class FailureWriter {
     }
 
     private ObjectNode withCondition(KubeObject pod, ObjectNode condition) {
-        ObjectNode status = pod.copy().withObjectProperty("status");
+        ObjectNode status =
+                pod.status() instanceof ObjectNode present
+                        ? present.deepCopy()
+                        : JsonNodeFactory.instance.objectNode();
         Conditions.set(status, observed(pod, condition), context.now());
         return status;
     }
@@ -123,21 +131,22 @@ final class FailureWriter {
                 : condition.put("observedGeneration", pod.generation());
     }
 
-    private SchedulerInbox.Notice deleteVictims(KubeObject pod, Failure failure) {
+    /// Writes the nomination first, so that the room stays reserved after a restart.
+    private SchedulerInbox.Notice preempt(KubeObject pod, Failure failure) {
         try {
+            writeStatus(pod, failure);
+            String message =
+                    "Preempted by pod " + pod.uid() + " on node " + failure.nominatedNode();
             for (KubeObject victim : failure.victims()) {
-                if (!victim.isTerminating() && delete(victim)) {
-                    events.normal(
-                            victim,
-                            "Preempted",
-                            "Preempted by pod "
-                                    + pod.uid()
-                                    + " on node "
-                                    + failure.nominatedNode());
+                if (active(victim.key(), victim.uid()).isPresent() && delete(victim)) {
+                    events.normal(victim, "Preempted", message);
                 }
             }
             context.awaitWrites();
         } catch (ApiException refused) {
+            if (refused.is(StatusReason.CONFLICT)) {
+                throw refused;
+            }
             return new SchedulerInbox.WriteFailed(
                     pod.key(), pod.uid(), "preemption: " + refused.getMessage());
         } catch (InterruptedException e) {

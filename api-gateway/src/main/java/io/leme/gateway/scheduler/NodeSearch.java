@@ -22,6 +22,7 @@ import io.leme.gateway.scheduler.volume.PodVolumes;
 import io.leme.gateway.scheduler.volume.StorageObjects;
 import io.leme.gateway.scheduler.volume.VolumeReservations;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -40,7 +41,7 @@ final class NodeSearch {
     private static final int MIN_NODES = 100;
 
     /// What kube-scheduler's plugin for dynamic resources adds to the message of each pod.
-    private static final String NO_DEALLOCATION = " no new claims to deallocate,";
+    private static final String NO_DEALLOCATION = " no new claims to deallocate, ";
 
     /// What that plugin adds instead if the pod was rejected before any node was looked at.
     private static final String NO_PLUGIN_STATE = " not found";
@@ -107,11 +108,14 @@ final class NodeSearch {
         return switch (preemption.plan(pod, filters, diagnosis.resolvable())) {
             case Preemption.Possible(NodeInfo node, List<KubeObject> victims) ->
                     new Verdict.Preempts(diagnosis.message(), diagnosis.obstacles(), node, victims);
-            case Preemption.Impossible(String why, boolean keepsNomination) ->
-                    new Verdict.FitsNowhere(
-                            diagnosis.message() + NO_DEALLOCATION + " " + why,
-                            diagnosis.obstacles(),
-                            keepsNomination);
+            case Preemption.Impossible impossible -> {
+                Set<Obstacle> obstacles = new HashSet<>(diagnosis.obstacles());
+                obstacles.addAll(impossible.obstacles());
+                yield new Verdict.FitsNowhere(
+                        diagnosis.message() + NO_DEALLOCATION + impossible.why(),
+                        obstacles,
+                        impossible.keepsNomination());
+            }
         };
     }
 

@@ -201,6 +201,7 @@ final class PodBinder {
             if (!assignment.decided.await(INFORMER_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
                 LOG.debug("The informer does not show the binding of {} yet.", pod);
             }
+            pods.awaitListeners();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -98,12 +98,20 @@ record PodTracker(
     }
 
     private void place(PodFootprint pod, String node) {
-        Optional<ClusterModel.Placement> before = model.placement(pod.key());
-        if (before.filter(old -> old.pod().equals(pod) && old.node().name().equals(node))
-                .isEmpty()) {
+        Optional<PodFootprint> sameRoom =
+                model.placement(pod.key())
+                        .filter(before -> before.node().name().equals(node))
+                        .map(ClusterModel.Placement::pod)
+                        .filter(before ->
+                                before.uid().equals(pod.uid())
+                                        && before.requests().equals(pod.requests()));
+        if (sameRoom.isEmpty()) {
+            remove(pod.key());
             model.place(pod, node);
-            before.map(hints::afterDeparture).ifPresent(queue::hint);
             queue.hint(hints.afterArrival(pod));
+        } else if (!sameRoom.get().equals(pod)) {
+            model.place(pod, node);
+            queue.hint(hints.afterChange(sameRoom.get(), pod));
         }
     }
 

@@ -13,6 +13,7 @@ import io.leme.gateway.scheduler.model.NodeInfo;
 import io.leme.gateway.scheduler.model.PendingPod;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /// Finds the node on which the removal of pods of lower priority makes room for a pod with the
@@ -28,7 +29,7 @@ final class Preemption {
     private static final String NOT_HELPFUL = "Preemption is not helpful for scheduling";
     private static final NodeRejection NO_VICTIMS =
             NodeRejection.unresolvable(
-                    Obstacle.ROOM, "No preemption victims found for incoming pod");
+                    Obstacle.NODE, "No preemption victims found for incoming pod");
 
     /// The search ends with candidates on a tenth of the nodes, but on at least this many.
     private static final int MIN_CANDIDATES = 100;
@@ -42,7 +43,9 @@ final class Preemption {
 
     record Possible(NodeInfo node, List<KubeObject> victims) implements Plan {}
 
-    record Impossible(String why, boolean keepsNomination) implements Plan {}
+    /// @param obstacles those that would remain without the pods of lower priority
+    record Impossible(String why, Set<Obstacle> obstacles, boolean keepsNomination)
+            implements Plan {}
 
     Preemption(ControllerContext context, ClusterModel model) {
         this.model = model;
@@ -54,21 +57,24 @@ final class Preemption {
     /// @param nodes those on which preemption may help
     Plan plan(PendingPod pod, FilterChain filters, List<NodeInfo> nodes) {
         if (pod.object().spec().path("preemptionPolicy").asText().equals("Never")) {
-            return new Impossible(NEVER, true);
+            return new Impossible(NEVER, Set.of(), true);
         }
         if (model.nomination(pod.key())
                 .filter(nodes::contains)
                 .filter(node -> hasLeavingVictim(node, pod))
                 .isPresent()) {
             return new Impossible(
-                    PREFIX + "not eligible due to a terminating pod on the nominated node.", true);
+                    PREFIX + "not eligible due to a terminating pod on the nominated node.",
+                    Set.of(),
+                    true);
         }
         var diagnosis = new Diagnosis(model.nodes().size());
         diagnosis.add(NOT_HELPFUL, model.nodes().size() - nodes.size());
         return candidates(pod, filters, nodes, diagnosis).stream()
                 .min(VictimSet.LEAST_HARM)
                 .<Plan>map(best -> new Possible(best.node(), best.objects()))
-                .orElseGet(() -> new Impossible(PREFIX + diagnosis.message(), false));
+                .orElseGet(() ->
+                        new Impossible(PREFIX + diagnosis.message(), diagnosis.obstacles(), false));
     }
 
     private List<VictimSet> candidates(
@@ -89,8 +95,11 @@ final class Preemption {
                 continue;
             }
             VictimSet victims = selection.fewestOn(node);
-            found.add(victims);
-            budgetsCanBeKept |= victims.budgetViolations() == 0;
+            // There are no victims if an informer has changed the pod's obstacle in the meantime.
+            if (!victims.victims().isEmpty()) {
+                found.add(victims);
+                budgetsCanBeKept |= victims.budgetViolations() == 0;
+            }
         }
         return found;
     }

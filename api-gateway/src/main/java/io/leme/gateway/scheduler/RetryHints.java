@@ -11,8 +11,7 @@ import io.leme.gateway.scheduler.model.PendingPod;
 import io.leme.gateway.scheduler.model.PodFootprint;
 import java.util.function.Predicate;
 
-/// Says which waiting pods the coming or going of another pod could help. A changed pod counts as
-/// its old state going and its new state coming.
+/// Says which waiting pods the coming, going or change of another pod could help.
 record RetryHints(Informer namespaces) {
     Predicate<QueuedPod> afterArrival(PodFootprint other) {
         return queued -> queued.isBlockedBy(Obstacle.TOPOLOGY) && counts(queued.pod, other);
@@ -24,10 +23,14 @@ record RetryHints(Informer namespaces) {
         return queued ->
                 (queued.isBlockedBy(Obstacle.ROOM) && mayHaveRoom(queued.pod, departed))
                         || (queued.isBlockedBy(Obstacle.VOLUMES) && hadVolumes)
-                        || (queued.isBlockedBy(Obstacle.TOPOLOGY)
-                                && (counts(queued.pod, other)
-                                        || repels(queued.pod.footprint(), other)
-                                        || repels(other, queued.pod.footprint())));
+                        || (queued.isBlockedBy(Obstacle.TOPOLOGY) && relates(queued.pod, other));
+    }
+
+    /// For a pod that stays on its node with the same requests.
+    Predicate<QueuedPod> afterChange(PodFootprint before, PodFootprint after) {
+        return queued ->
+                queued.isBlockedBy(Obstacle.TOPOLOGY)
+                        && (relates(queued.pod, before) || counts(queued.pod, after));
     }
 
     /// Whether the pod fits the node now, or preemption could now make it fit.
@@ -42,6 +45,12 @@ record RetryHints(Informer namespaces) {
         return (isNominated && node.pods().stream().noneMatch(PodFootprint::terminating))
                 || (departed.pod().priority() >= pod.priority()
                         && node.hasPodBelow(pod.priority()));
+    }
+
+    private boolean relates(PendingPod pod, PodFootprint other) {
+        return counts(pod, other)
+                || repels(pod.footprint(), other)
+                || repels(other, pod.footprint());
     }
 
     private boolean counts(PendingPod pod, PodFootprint other) {

@@ -13,7 +13,6 @@ import java.util.Optional;
 
 /// The pods that must leave a node to make room for another.
 ///
-/// @param victims not empty
 /// @param budgetViolations how many of them no disruption budget allows to leave
 record VictimSet(NodeInfo node, List<Victim> victims, int budgetViolations) {
     /// The order of kube-scheduler: the fewest violated budgets, the lowest top priority, the

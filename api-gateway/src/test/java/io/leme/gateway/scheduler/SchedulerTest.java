@@ -6,6 +6,8 @@ import io.leme.gateway.apiclient.ApiKind;
 import io.leme.gateway.apiclient.ApiRequest;
 import io.leme.gateway.meta.status.ApiErrors;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -139,6 +141,18 @@ class SchedulerTest extends SchedulerFixture {
         assertThat(whyPending("web")).isEmpty();
         removePod("large");
         assertThat(nodeOf("web")).isEqualTo("a");
+    }
+
+    @Test
+    void anAttemptWithTheSameResultWritesNothing() {
+        node("a", "");
+        pod("web", "nodeSelector: {disk: ssd}");
+        List<ApiRequest> requests = new CopyOnWriteArrayList<>();
+        intercept(requests::add);
+
+        patch(ApiKind.NODE, "a", "metadata: {labels: {disk: tape}}");
+
+        assertThat(requests).isEmpty();
     }
 
     @Test

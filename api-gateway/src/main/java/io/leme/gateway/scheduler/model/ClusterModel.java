@@ -64,13 +64,12 @@ public final class ClusterModel {
     }
 
     /// Puts a pod on a node, in place of any pod of its name.
-    public Placement place(PodFootprint pod, String nodeName) {
+    public void place(PodFootprint pod, String nodeName) {
         remove(pod.key());
         var placement = new Placement(pod, byName.computeIfAbsent(nodeName, NodeInfo::new));
         placements.put(pod.key(), placement);
         placement.node().add(pod);
         census.count(pod, placement.node(), 1);
-        return placement;
     }
 
     public Optional<Placement> remove(NamespacedName pod) {

@@ -9,7 +9,11 @@ public final class Counts<K> {
     private final Map<K, long[]> counts = new HashMap<>();
 
     public void add(K key, long amount) {
-        long[] count = counts.computeIfAbsent(key, _ -> new long[1]);
+        long[] count = counts.get(key);
+        if (count == null) {
+            count = new long[1];
+            counts.put(key, count);
+        }
         count[0] += amount;
         if (count[0] == 0) {
             counts.remove(key);

@@ -17,8 +17,12 @@ public record NodeProperties(
             new NodeProperties(Map.of(), List.of(), true, ResourceVector.NONE);
 
     static NodeProperties of(KubeObject node) {
+        // Scores look up the same keys and domains on every node; equal references compare fastest.
+        Map<String, String> labels = new HashMap<>();
+        PodFootprint.labelsOf(node)
+                .forEach((key, value) -> labels.put(key.intern(), value.intern()));
         return new NodeProperties(
-                new HashMap<>(PodFootprint.labelsOf(node)),
+                labels,
                 Taint.ofNode(node),
                 node.spec().path("unschedulable").asBoolean(),
                 ResourceVector.allocatable(node));
