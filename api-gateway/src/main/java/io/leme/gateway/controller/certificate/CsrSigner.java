@@ -16,6 +16,7 @@ import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Optional;
 
 /// Signs the approved requests for the built-in signers, or marks them as failed.
 record CsrSigner(
@@ -30,13 +31,11 @@ record CsrSigner(
     }
 
     private void sync(NamespacedName key) {
-        requests.get(key)
-                .map(Csr::new)
-                .filter(csr -> csr.is(Csr.APPROVED) && !csr.is(Csr.FAILED) && !csr.isIssued())
-                .ifPresent(csr ->
-                        csr.signer()
-                                .ifPresent(signer ->
-                                        client.updateStatus(csr.object(), answer(csr, signer))));
+        Csr csr = requests.get(key).map(Csr::new).orElse(null);
+        if (csr != null && csr.is(Csr.APPROVED) && !csr.is(Csr.FAILED) && !csr.isIssued()) {
+            csr.signer()
+                    .ifPresent(signer -> client.updateStatus(csr.object(), answer(csr, signer)));
+        }
     }
 
     private ObjectNode answer(Csr csr, BuiltInSigner signer) {
@@ -46,13 +45,12 @@ record CsrSigner(
         } catch (PkiException invalid) {
             return failed(csr, String.valueOf(invalid.getMessage()));
         }
-        return signer.problem(request, csr.usages())
-                .map(problem -> failed(csr, problem))
-                .orElseGet(() ->
-                        csr.copyOfStatus()
-                                .put(
-                                        "certificate",
-                                        Base64Text.encode(PemFiles.text(sign(csr, request)))));
+        Optional<String> problem = signer.problem(request, csr.usages());
+        if (problem.isPresent()) {
+            return failed(csr, problem.get());
+        }
+        String pem = PemFiles.text(sign(csr, request));
+        return csr.copyOfStatus().put("certificate", Base64Text.encode(pem));
     }
 
     private static ObjectNode failed(Csr csr, String problem) {

@@ -109,17 +109,14 @@ public final class JobController {
                 status,
                 released,
                 pod -> (pod.isFailed() || !outcome.succeeded()) && !pod.isIgnored());
-        if (released.size() < progress.tracked().size()) {
-            status.write();
+        boolean allReleased = released.size() == progress.tracked().size();
+        if (allReleased && progress.active().isEmpty() && progress.terminating().isEmpty()) {
+            status.writeFinal(outcome);
             return;
         }
-        if (!progress.active().isEmpty()) {
-            status.write();
+        status.write();
+        if (allReleased) {
             SlowStart.forEach(progress.active(), pod -> podControl.delete(progress.job(), pod));
-        } else if (progress.terminating().isEmpty()) {
-            status.writeFinal(outcome);
-        } else {
-            status.write();
         }
     }
 
