@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,13 +24,14 @@ public final class Informer {
     private static final Logger LOG = LoggerFactory.getLogger(Informer.class);
 
     private final ApiKind kind;
-    private final ObjectCache cache = new ObjectCache();
+    private final ObjectCache cache;
     private final PendingWrites pending = new PendingWrites();
 
     /// Also the lock that is held while a change is applied and reported.
     private final List<Consumer<Change>> listeners = new ArrayList<>();
 
-    Informer(ApiKind kind) {
+    Informer(ApiKind kind, LongConsumer memory) {
+        this.cache = new ObjectCache(memory);
         this.kind = kind;
     }
 

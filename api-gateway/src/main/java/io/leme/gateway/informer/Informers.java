@@ -10,6 +10,7 @@ import io.leme.gateway.meta.status.StatusReason;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongConsumer;
 
 /// The informers of this process, one for each kind that is asked for. All components share them,
 /// so that each object is in memory once.
@@ -17,15 +18,19 @@ import java.util.concurrent.ConcurrentHashMap;
 /// Threads: any.
 public final class Informers implements AutoCloseable {
     private final ApiTransport transport;
+    private final LongConsumer memory;
     private final Map<ApiKind, ListWatch> started = new ConcurrentHashMap<>();
 
     /// @param transport of a user who may list and watch all kinds
-    public Informers(ApiTransport transport) {
+    /// @param memory is told by how many bytes the cached objects have grown or shrunk
+    public Informers(ApiTransport transport, LongConsumer memory) {
+        this.memory = memory;
         this.transport = transport;
     }
 
     Informer of(ApiKind kind) {
-        return started.computeIfAbsent(kind, _ -> ListWatch.start(new Informer(kind), transport))
+        return started.computeIfAbsent(
+                        kind, _ -> ListWatch.start(new Informer(kind, memory), transport))
                 .informer();
     }
 

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// The objects of one informer, and their indexes.
@@ -17,6 +18,13 @@ final class ObjectCache {
     private final Map<NamespacedName, KubeObject> objects = new ConcurrentHashMap<>();
     private final Map<ObjectIndex, Map<String, Map<NamespacedName, KubeObject>>> indexes =
             new HashMap<>();
+
+    private final LongConsumer memory;
+
+    /// @param memory is told by how many bytes the cache has grown or shrunk
+    ObjectCache(LongConsumer memory) {
+        this.memory = memory;
+    }
 
     @Nullable KubeObject get(NamespacedName key) {
         return objects.get(key);
@@ -37,6 +45,7 @@ final class ObjectCache {
     /// @return the state before
     synchronized @Nullable KubeObject put(KubeObject object) {
         KubeObject before = objects.put(object.key(), object);
+        memory.accept(object.heapBytes() - (before == null ? 0 : before.heapBytes()));
         indexes.forEach((index, entries) -> {
             List<String> values = index.valuesOf(object);
             if (before != null) {
@@ -53,6 +62,7 @@ final class ObjectCache {
     synchronized boolean remove(NamespacedName key) {
         KubeObject before = objects.remove(key);
         if (before != null) {
+            memory.accept(-before.heapBytes());
             indexes.forEach((index, entries) -> unfile(entries, index.valuesOf(before), before));
         }
         return before != null;

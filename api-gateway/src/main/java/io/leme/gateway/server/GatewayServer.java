@@ -233,7 +233,7 @@ public final class GatewayServer implements AutoCloseable {
         ApiWiring api = serveAt(clock, true);
         var components =
                 new ClusterComponents(
-                        new ServedApi(api::catalog, api.authorizer(), schemas), clock);
+                        new ServedApi(api::catalog, api.authorizer(), schemas, memory), clock);
         closer.add(components);
         api.add(components.resources());
         components.start(cluster);

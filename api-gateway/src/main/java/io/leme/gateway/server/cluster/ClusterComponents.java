@@ -40,7 +40,7 @@ public final class ClusterComponents implements AutoCloseable {
 
     public ClusterComponents(ServedApi api, ClusterClock clock) {
         var reader = User.authenticated("system:kube-controller-manager", "", List.of());
-        var informers = new Informers(api.open(reader, ""));
+        var informers = new Informers(api.open(reader, ""), api.memory()::addResident);
         this.clock = clock;
         this.shared = new ControllerContext.Shared(api, informers, clock, new Random());
         this.root = new ControllerContext(shared, "leme");

@@ -12,6 +12,7 @@ import io.leme.gateway.codec.ApiObject;
 import io.leme.gateway.codec.JsonText;
 import io.leme.gateway.codec.patch.ObjectPatch;
 import io.leme.gateway.http.filter.AuthorizationFilter;
+import io.leme.gateway.memory.MemoryBudget;
 import io.leme.gateway.meta.GroupVersionKind;
 import io.leme.gateway.meta.GroupVersionResource;
 import io.leme.gateway.meta.NamespacedName;
@@ -66,6 +67,7 @@ final class InProcessTransport implements ApiTransport {
             case ApiRequest.Create(_, var object) -> {
                 String namespace = ObjectMeta.of(object).namespace();
                 RequestContext context = authorize(action("create", kind, namespace));
+                requireRoom(kind);
                 yield resource.create(context, namespace, decode(resource, "", object), options)
                         .tree();
             }
@@ -92,6 +94,17 @@ final class InProcessTransport implements ApiTransport {
                         context, name, subresource, decode(resource, subresource, body), options);
             }
         };
+    }
+
+    /// Stops the creation of objects when they take two thirds of what they may, because a pod
+    /// grows by half when it starts, and because users must still be able to write. Leases go on,
+    /// since a node without one is taken for dead.
+    private void requireRoom(ApiKind kind) {
+        MemoryBudget memory = api.memory();
+        if (memory.residentBytes() > memory.residentLimitBytes() / 3 * 2
+                && !kind.equals(ApiKind.LEASE)) {
+            throw memory.full(kind.resource());
+        }
     }
 
     private static ObjectNode body(DeleteResult result) {

@@ -6,21 +6,32 @@ import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.codec.ObjectDecoder;
 import io.leme.gateway.codec.patch.PatchReader;
 import io.leme.gateway.codec.schema.KindSchemas;
+import io.leme.gateway.memory.MemoryBudget;
 import io.leme.gateway.registry.ResourceCatalog;
 import java.util.function.Supplier;
 
 /// The parts of the gateway that requests from within the process need.
 ///
 /// @param catalog the resources that are served at the moment
+/// @param memory in which the objects of informers count as well
 public record ServedApi(
         Supplier<ResourceCatalog> catalog,
         Authorizer authorizer,
         ObjectDecoder decoder,
-        PatchReader patches)
+        PatchReader patches,
+        MemoryBudget memory)
         implements ApiTransport.Factory {
     public ServedApi(
-            Supplier<ResourceCatalog> catalog, Authorizer authorizer, KindSchemas schemas) {
-        this(catalog, authorizer, new ObjectDecoder(schemas), new PatchReader(schemas.builtIn()));
+            Supplier<ResourceCatalog> catalog,
+            Authorizer authorizer,
+            KindSchemas schemas,
+            MemoryBudget memory) {
+        this(
+                catalog,
+                authorizer,
+                new ObjectDecoder(schemas),
+                new PatchReader(schemas.builtIn()),
+                memory);
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.leme.gateway.codec.schema.ProtobufSchemas;
 import io.leme.gateway.controller.SystemObjectsBootstrap;
 import io.leme.gateway.informer.ControllerContext;
 import io.leme.gateway.informer.Informers;
+import io.leme.gateway.memory.MemoryBudget;
 import io.leme.gateway.meta.GroupVersionResource;
 import io.leme.gateway.meta.KubernetesTime;
 import io.leme.gateway.meta.NamespacedName;
@@ -76,8 +77,10 @@ public abstract class ClusterFixture {
                             Map.of())
                     .catalog();
     private volatile ResourceCatalog catalog = stored;
-    private final ServedApi api = new ServedApi(() -> catalog, StandardRoles.authorizer(), SCHEMAS);
-    private final Informers informers = new Informers(api.open(ADMIN, ""));
+    protected final MemoryBudget memory = new MemoryBudget(1L << 30);
+    private final ServedApi api =
+            new ServedApi(() -> catalog, StandardRoles.authorizer(), SCHEMAS, memory);
+    private final Informers informers = new Informers(api.open(ADMIN, ""), memory::addResident);
 
     protected final ControllerContext.Shared shared =
             new ControllerContext.Shared(this::open, informers, clock, new Random(7));
