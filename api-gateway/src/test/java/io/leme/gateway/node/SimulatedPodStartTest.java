@@ -11,6 +11,16 @@ import org.junit.jupiter.api.Test;
 
 class SimulatedPodStartTest extends SimulatedNodeFixture {
     @Test
+    void thePauseImageRunsUntilItIsStoppedUnderAnyRestartPolicy() {
+        String spec = "restartPolicy: Never, containers: [{name: app, image: '%s'}]";
+        pod("pause", "", spec.formatted("registry.k8s.io/pause:3.10"));
+        pod("other", "", spec.formatted("pause:5000/app"));
+
+        assertThat(summary("pause")).isEqualTo("Running Ready app=running");
+        assertThat(summary("other")).isEqualTo("Succeeded app=Completed:0");
+    }
+
+    @Test
     void aBoundPodRunsAndIsReadyAfterOneWrite() {
         var writes = new AtomicInteger();
         intercept(request -> writes.addAndGet(request.kind().equals(ApiKind.POD) ? 1 : 0));

@@ -23,8 +23,14 @@ record CommandOutcome(Duration runFor, int exitCode) {
 
     private static final Pattern SLEEP = Pattern.compile("([0-9]{1,9}(?:\\.[0-9]{1,9})?)([smhd]?)");
 
+    /// The usual image for a container that does nothing until it is stopped.
+    private static final Pattern PAUSE_IMAGE = Pattern.compile("(?:[^@]*/)?pause(?:[:@][^/]*)?");
+
     static CommandOutcome of(ContainerSpec container) {
         List<String> words = words(container.json().path("command"));
+        if (words.isEmpty() && PAUSE_IMAGE.matcher(container.image()).matches()) {
+            return ENDLESS;
+        }
         words.addAll(words(container.json().path("args")));
         return container.json().path("stdin").asBoolean() && readsInput(words)
                 ? ENDLESS
