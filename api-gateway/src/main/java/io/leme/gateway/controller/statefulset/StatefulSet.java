@@ -89,6 +89,12 @@ record StatefulSet(
         return Pods.phase(pod).equals("Running") && Pods.isReady(pod);
     }
 
+    /// From when a pod that has ended may be replaced. A node that has rejected or evicted a pod
+    /// may do so with each successor, so it gets at most one a second.
+    static Instant replaceableAt(KubeObject pod) {
+        return pod.status().has("reason") ? pod.created().plusSeconds(1) : Instant.MIN;
+    }
+
     boolean isAvailable(KubeObject pod, Instant now) {
         return isRunningAndReady(pod) && Pods.isAvailable(pod, minReadySeconds, now);
     }

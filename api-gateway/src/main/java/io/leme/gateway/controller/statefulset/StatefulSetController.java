@@ -102,7 +102,7 @@ public final class StatefulSetController {
         }
         Revisions revisions = history.record(object);
         Set<KubeObject> deleted = ConcurrentHashMap.newKeySet();
-        scheduleAvailability(set, pods, now);
+        scheduleNextChange(set, pods, now);
         try {
             var steps = StatefulSetPlan.of(set, pods, revisions.latest().name(), now);
             carryOut(steps, set, revisions, deleted);
@@ -135,9 +135,12 @@ public final class StatefulSetController {
         SlowStart.forEach(steps.delete(), delete);
     }
 
-    private void scheduleAvailability(StatefulSet set, List<KubeObject> pods, Instant now) {
+    private void scheduleNextChange(StatefulSet set, List<KubeObject> pods, Instant now) {
         pods.stream()
-                .flatMap(pod -> Pods.availableAt(pod, set.minReadySeconds()).stream())
+                .map(pod ->
+                        Pods.isTerminal(pod)
+                                ? StatefulSet.replaceableAt(pod)
+                                : Pods.availableAt(pod, set.minReadySeconds()).orElse(now))
                 .filter(now::isBefore)
                 .min(Comparator.naturalOrder())
                 .ifPresent(at -> controller.enqueueAt(set.object().key(), at));

@@ -61,7 +61,7 @@ final class StatefulSetPlan {
                 create.add(ordinal);
             } else if (!Pods.isTerminal(pod)) {
                 repair.add(pod);
-            } else if (!pod.isTerminating()) {
+            } else if (!pod.isTerminating() && !now.isBefore(StatefulSet.replaceableAt(pod))) {
                 deleteEnded.add(pod);
             }
             if (create.size() == MAX_CREATIONS || (set.ordered() && !isHealthy(pod))) {

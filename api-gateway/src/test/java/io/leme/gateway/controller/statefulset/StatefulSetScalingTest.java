@@ -97,6 +97,19 @@ class StatefulSetScalingTest extends StatefulSetFixture {
     }
 
     @Test
+    void aPodThatItsNodeRejectsIsReplacedOnceASecond() {
+        start();
+        createSet("replicas: 1");
+        String rejected = get(ApiKind.POD, "web-0").uid();
+
+        patchStatus(ApiKind.POD, "web-0", "{phase: Failed, reason: NodePorts}");
+        assertThat(get(ApiKind.POD, "web-0").uid()).isEqualTo(rejected);
+
+        advanceSeconds(1);
+        assertThat(get(ApiKind.POD, "web-0").uid()).isNotEqualTo(rejected);
+    }
+
+    @Test
     void aRemovedIdentityLabelIsRestored() {
         startWithReadySet("replicas: 1");
 
