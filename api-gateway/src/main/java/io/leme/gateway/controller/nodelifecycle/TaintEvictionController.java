@@ -94,12 +94,20 @@ final class TaintEvictionController {
                         key,
                         new Countdown(pod.uid(), now),
                         (known, fresh) -> known.podUid().equals(pod.uid()) ? known : fresh);
-        Instant deadline = countdown.start().plusSeconds(seconds);
+        Instant deadline = deadline(pod, countdown.start().plusSeconds(seconds));
         if (now.isBefore(deadline)) {
             controller.enqueueAt(key, deadline);
         } else {
             evict(pod, now);
         }
+    }
+
+    /// A controller may put each replacement on the same node, so its pods stay until the second of
+    /// their creation is over. Kubernetes slows that loop by the rate limit of its clients.
+    private static Instant deadline(KubeObject pod, Instant tolerationEnd) {
+        Instant earliest =
+                pod.controller().isPresent() ? pod.created().plusSeconds(1) : Instant.MIN;
+        return tolerationEnd.isBefore(earliest) ? earliest : tolerationEnd;
     }
 
     private void evict(KubeObject pod, Instant now) {

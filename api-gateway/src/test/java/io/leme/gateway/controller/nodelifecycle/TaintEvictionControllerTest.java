@@ -83,6 +83,24 @@ class TaintEvictionControllerTest extends NodeLifecycleFixture {
         assertThat(evicted()).containsExactly("p");
     }
 
+    @Test
+    void aPodOfAControllerIsNotEvictedInTheSecondOfItsCreation() {
+        setTaints("a", TAINT);
+        create(
+                ApiKind.POD,
+                """
+                metadata:
+                  name: p
+                  ownerReferences:
+                  - {apiVersion: apps/v1, kind: ReplicaSet, name: web, uid: u, controller: true}
+                spec: {nodeName: a, containers: [{name: c, image: app}]}
+                """);
+        assertThat(evicted()).isEmpty();
+
+        advanceSeconds(1);
+        assertThat(evicted()).containsExactly("p");
+    }
+
     private List<String> evicted() {
         return list(ApiKind.POD).stream()
                 .filter(KubeObject::isTerminating)
