@@ -229,7 +229,7 @@
     <allow pkg="io.leme.gateway.meta"/>
     <allow pkg="io.leme.gateway.codec"/>
     <allow class="io.leme.gateway.authn.User"/>
-    <allow class="io.leme.gateway.config.ClusterSettings"/>
+    <allow class="io.leme.gateway.config.SimulationSettings"/>
     <allow pkg="io.leme.gateway.clock"/>
     <allow pkg="io.leme.gateway.apiclient"/>
     <allow pkg="io.leme.gateway.informer"/>

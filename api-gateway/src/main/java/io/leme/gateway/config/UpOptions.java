@@ -45,7 +45,8 @@ final class UpOptions {
                                     PEER_PORT,
                                     IN_MEMORY,
                                     EXIT_ON_STDIN_CLOSE),
-                            Stream.concat(ClusterOptions.ALL.stream(), ServingOptions.ALL.stream()))
+                            Stream.concat(
+                                    SimulationOptions.ALL.stream(), ServingOptions.ALL.stream()))
                     .toList();
 
     private UpOptions() {}
@@ -79,6 +80,6 @@ final class UpOptions {
                 ServingOptions.controllers(values, checks),
                 inMemory,
                 values.isOn(EXIT_ON_STDIN_CLOSE),
-                ClusterOptions.settings(values, checks.problems()));
+                SimulationOptions.settings(values, checks.problems()));
     }
 }

@@ -32,7 +32,7 @@ public record UpSettings(
         Set<BuiltInController> controllers,
         boolean inMemory,
         boolean exitsWithInput,
-        Optional<ClusterSettings> cluster) {
+        Optional<SimulationSettings> cluster) {
     public UpSettings {
         controllers = Set.copyOf(controllers);
     }

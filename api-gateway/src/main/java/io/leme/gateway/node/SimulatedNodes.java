@@ -1,7 +1,7 @@
 package io.leme.gateway.node;
 
 import io.leme.gateway.apiclient.ApiKind;
-import io.leme.gateway.config.ClusterSettings;
+import io.leme.gateway.config.SimulationSettings;
 import io.leme.gateway.informer.ControllerContext;
 import io.leme.gateway.node.pod.Stage;
 
@@ -12,7 +12,7 @@ public final class SimulatedNodes {
 
     private SimulatedNodes() {}
 
-    public static void register(ControllerContext context, ClusterSettings settings) {
+    public static void register(ControllerContext context, SimulationSettings settings) {
         AddressPool addresses = AddressPool.ofNodes(context.informer(ApiKind.NODE));
         NodeRegistration.register(context, addresses, settings.nodes());
         NodeStatusController.register(context, addresses);

@@ -7,11 +7,11 @@ import io.leme.gateway.codec.schema.KindSchemas;
 import io.leme.gateway.codec.schema.ProtobufSchemas;
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.BuiltInController;
-import io.leme.gateway.config.ClusterSettings;
 import io.leme.gateway.config.FrontProxySettings;
 import io.leme.gateway.config.GatewaySettings.KeyPairFiles;
 import io.leme.gateway.config.GatewaySettings.StoreAccess;
 import io.leme.gateway.config.GatewaySettings.TokenKeyFiles;
+import io.leme.gateway.config.SimulationSettings;
 import io.leme.gateway.config.access.KubeletSettings;
 import io.leme.gateway.controller.flow.FlowConfigController;
 import io.leme.gateway.flow.FlowControl;
@@ -227,7 +227,7 @@ public final class GatewayServer implements AutoCloseable {
     }
 
     /// Like [#serve()], and then starts controllers, a scheduler and simulated nodes.
-    public ClusterComponents serve(ClusterSettings cluster)
+    public ClusterComponents serve(SimulationSettings cluster)
             throws IOException, InterruptedException {
         var clock = new ClusterClock(Clock.systemUTC());
         ApiWiring api = serveAt(clock, true);

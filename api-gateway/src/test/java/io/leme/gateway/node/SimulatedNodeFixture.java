@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.apiclient.ApiKind;
 import io.leme.gateway.apiclient.KubeObject;
 import io.leme.gateway.apiclient.Pods;
-import io.leme.gateway.config.ClusterSettings;
+import io.leme.gateway.config.SimulationSettings;
 import io.leme.gateway.informer.ControllerContext;
 import io.leme.gateway.server.cluster.ClusterFixture;
 import java.time.Duration;
@@ -35,7 +35,7 @@ abstract class SimulatedNodeFixture extends ClusterFixture {
 
     final void restart(int nodes, Duration startDelay) {
         stopNodes();
-        var settings = new ClusterSettings(nodes, startDelay, 1, Optional.empty());
+        var settings = new SimulationSettings(nodes, startDelay, 1, Optional.empty());
         running = run(context -> SimulatedNodes.register(context, settings));
     }
 

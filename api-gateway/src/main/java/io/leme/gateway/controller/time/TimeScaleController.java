@@ -8,7 +8,7 @@ import io.leme.gateway.apiclient.KubeObject;
 import io.leme.gateway.authn.User;
 import io.leme.gateway.clock.ClockThread;
 import io.leme.gateway.clock.ClusterClock;
-import io.leme.gateway.config.ClusterSettings;
+import io.leme.gateway.config.SimulationSettings;
 import io.leme.gateway.informer.Controller;
 import io.leme.gateway.informer.ControllerContext;
 import io.leme.gateway.informer.EventRecorder;
@@ -102,12 +102,12 @@ public final class TimeScaleController {
     private long scale(KubeObject holder) {
         Optional<String> text = holder.annotation(SCALE);
         long scale = text.map(TimeScaleController::number).orElse(defaultScale);
-        if (scale < 1 || scale > ClusterSettings.MAX_TIME_SCALE) {
+        if (scale < 1 || scale > SimulationSettings.MAX_TIME_SCALE) {
             events.warning(
                     holder,
                     "InvalidTimeScale",
                     "%s must be a whole number from 1 to %d; time runs at normal speed"
-                            .formatted(SCALE, ClusterSettings.MAX_TIME_SCALE));
+                            .formatted(SCALE, SimulationSettings.MAX_TIME_SCALE));
             return 1;
         }
         return scale;

@@ -3,7 +3,7 @@ package io.leme.gateway.server.cluster;
 import io.leme.gateway.authn.User;
 import io.leme.gateway.clock.ClockThread;
 import io.leme.gateway.clock.ClusterClock;
-import io.leme.gateway.config.ClusterSettings;
+import io.leme.gateway.config.SimulationSettings;
 import io.leme.gateway.controller.autoscaling.AutoscalerController;
 import io.leme.gateway.controller.certificate.CertificateControllers;
 import io.leme.gateway.controller.cronjob.CronJobController;
@@ -53,7 +53,7 @@ public final class ClusterComponents implements AutoCloseable {
         return SimulatedMetrics.resources(nodes);
     }
 
-    public void start(ClusterSettings settings) throws InterruptedException {
+    public void start(SimulationSettings settings) throws InterruptedException {
         TimeScaleController.register(root, thread, settings.timeScale());
         Standby.register(
                 root,
@@ -68,7 +68,7 @@ public final class ClusterComponents implements AutoCloseable {
     }
 
     /// The controllers that kube-controller-manager replaces.
-    private static void addControllers(ControllerContext context, ClusterSettings settings) {
+    private static void addControllers(ControllerContext context, SimulationSettings settings) {
         DeploymentController.register(context);
         ReplicaSetController.register(context);
         StatefulSetController.register(context);

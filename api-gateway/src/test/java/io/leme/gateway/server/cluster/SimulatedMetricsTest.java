@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.gateway.apiclient.ApiKind;
 import io.leme.gateway.apiclient.KubeObject;
-import io.leme.gateway.config.ClusterSettings;
+import io.leme.gateway.config.SimulationSettings;
 import io.leme.gateway.meta.option.ListOptions;
 import io.leme.gateway.meta.option.ResourceVersionMatch;
 import io.leme.gateway.meta.selector.FieldSelector;
@@ -28,7 +28,7 @@ class SimulatedMetricsTest extends ClusterFixture {
             resources = SimulatedMetrics.resources(context);
             serve(resources);
             SimulatedNodes.register(
-                    context, new ClusterSettings(2, Duration.ZERO, 1, Optional.empty()));
+                    context, new SimulationSettings(2, Duration.ZERO, 1, Optional.empty()));
         });
     }
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// The options of `leme up` for a cluster with simulated nodes.
-final class ClusterOptions {
+final class SimulationOptions {
     private static final int MAX_NODES = 5000;
 
     private static final Option NODES =
@@ -32,10 +32,10 @@ final class ClusterOptions {
 
     static final List<Option> ALL = List.of(NODES, POD_START_DELAY, TIME_SCALE);
 
-    private ClusterOptions() {}
+    private SimulationOptions() {}
 
     /// Empty without `--nodes`.
-    static Optional<ClusterSettings> settings(OptionValues values, List<String> problems) {
+    static Optional<SimulationSettings> settings(OptionValues values, List<String> problems) {
         if (!values.isGiven(NODES)) {
             ALL.stream()
                     .filter(values::isGiven)
@@ -47,10 +47,10 @@ final class ClusterOptions {
             problems.add(POD_START_DELAY.name() + " must not be negative");
         }
         return Optional.of(
-                new ClusterSettings(
+                new SimulationSettings(
                         number(values, NODES, 0, MAX_NODES, problems),
                         delay,
-                        number(values, TIME_SCALE, 1, ClusterSettings.MAX_TIME_SCALE, problems),
+                        number(values, TIME_SCALE, 1, SimulationSettings.MAX_TIME_SCALE, problems),
                         Optional.empty()));
     }
 

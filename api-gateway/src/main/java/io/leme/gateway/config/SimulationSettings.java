@@ -10,12 +10,12 @@ import java.util.Optional;
 /// @param podStartDelay from the binding of a pod until its containers start
 /// @param timeScale seconds of cluster time in an idle second of wall time
 /// @param signer the CA that signs certificate signing requests; empty to sign none
-public record ClusterSettings(
+public record SimulationSettings(
         int nodes, Duration podStartDelay, long timeScale, Optional<KeyPairFiles> signer) {
     /// A week in a second.
     public static final long MAX_TIME_SCALE = 604_800;
 
-    public ClusterSettings withSigner(KeyPairFiles authority) {
-        return new ClusterSettings(nodes, podStartDelay, timeScale, Optional.of(authority));
+    public SimulationSettings withSigner(KeyPairFiles authority) {
+        return new SimulationSettings(nodes, podStartDelay, timeScale, Optional.of(authority));
     }
 }
