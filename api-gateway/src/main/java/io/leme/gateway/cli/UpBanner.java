@@ -1,5 +1,6 @@
 package io.leme.gateway.cli;
 
+import io.leme.gateway.config.SimulationSettings;
 import io.leme.gateway.config.UpSettings;
 import java.time.Duration;
 
@@ -21,11 +22,11 @@ final class UpBanner {
           Kubernetes API  %s
           etcd API        %s
           kubeconfig      %s
-          data directory  %s%s
+          data directory  %s%s%s
 
         In another shell:
           eval "$(%s env%s)"
-          kubectl get namespaces
+          kubectl get %s
           etcdctl get /registry/ --prefix --keys-only
 
         Stop with Ctrl-C.
@@ -37,8 +38,15 @@ final class UpBanner {
                         data.kubeconfig(),
                         data.root(),
                         settings.inMemory() ? " (in memory, deleted at the end)" : "",
+                        settings.cluster().map(UpBanner::nodes).orElse(""),
                         launcher(),
-                        dataDirectoryFlag);
+                        dataDirectoryFlag,
+                        settings.cluster().isPresent() ? "nodes" : "namespaces");
+    }
+
+    private static String nodes(SimulationSettings cluster) {
+        String speed = cluster.timeScale() == 1 ? "" : ", time scale " + cluster.timeScale();
+        return "\n  nodes           " + cluster.nodes() + " simulated" + speed;
     }
 
     /// The launcher as it was called, which it passes on.
