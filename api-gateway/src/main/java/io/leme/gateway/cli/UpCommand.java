@@ -102,7 +102,7 @@ public final class UpCommand implements CommandRunner.Command {
                                 kubeconfig.writeTo(settings.data().kubeconfig());
                             }));
             ShutdownHook.register(closer);
-            serve(gateway, settings, folder, progress);
+            serve(gateway, settings, progress);
             // Scripts take a new kubeconfig as the sign that requests are served.
             endpoints.writeTo(settings.data());
             kubeconfig.writeTo(settings.data().kubeconfig());
@@ -115,15 +115,14 @@ public final class UpCommand implements CommandRunner.Command {
         }
     }
 
-    private static void serve(
-            GatewayServer gateway, UpSettings settings, PkiDirectory keys, StartupProgress progress)
+    private static void serve(GatewayServer gateway, UpSettings settings, StartupProgress progress)
             throws IOException, InterruptedException {
         if (settings.cluster().isEmpty()) {
             gateway.serve();
             return;
         }
-        ClusterComponents cluster =
-                gateway.serve(settings.cluster().get().withSigner(keyPair(keys.authorityFiles())));
+        KeyPairFiles signer = keyPair(SignerKeys.in(settings.data().keys()).authority());
+        ClusterComponents cluster = gateway.serve(settings.cluster().get().withSigner(signer));
         progress.stage("starting the nodes");
         cluster.awaitIdle(NODES_WAIT);
     }
@@ -165,7 +164,11 @@ public final class UpCommand implements CommandRunner.Command {
                         Optional.empty()),
                 keyPair(keys.server()),
                 new GatewayServer.Trust(
-                        Optional.of(keys.authority()),
+                        Optional.of(
+                                SignerKeys.clientAuthorities(
+                                        settings.data().keys(),
+                                        keys.authority(),
+                                        settings.cluster().isPresent())),
                         settings.tokens(),
                         TokenKeyFiles.of(keyPair(keys.serviceAccounts())),
                         Optional.of(keys.authority()),
