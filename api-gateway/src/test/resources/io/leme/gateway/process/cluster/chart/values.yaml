@@ -1,0 +1,2 @@
+image: db:1
+testExitCode: 0
