@@ -72,7 +72,7 @@ public record GatewaySettings(
     }
 
     /// A certificate and its key, both PEM.
-    public record KeyPairFiles(Path certificate, Path key) {}
+    public record KeyPairFiles(Path certificate, Path key) implements KubeletSettings.ClientFiles {}
 
     /// The keys of service account tokens, PEM.
     ///

@@ -4,6 +4,7 @@ import io.leme.gateway.config.access.KubeletSettings;
 import io.leme.gateway.config.option.Option;
 import io.leme.gateway.config.option.OptionValues;
 import java.util.List;
+import java.util.Optional;
 
 /// The options of `leme gateway` about its connections to kubelets.
 final class KubeletOptions {
@@ -38,6 +39,7 @@ final class KubeletOptions {
                 checks.keyPair(values, CERTIFICATE, KEY).map(files -> () -> files),
                 checks.file(AUTHORITY.name(), values.path(AUTHORITY)),
                 values.list(ADDRESS_TYPES),
-                values.duration(TIMEOUT));
+                values.duration(TIMEOUT),
+                Optional.empty());
     }
 }

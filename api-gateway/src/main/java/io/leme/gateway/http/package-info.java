@@ -1,9 +1,9 @@
 /// The HTTP API of the gateway: the types that its server, filters and handlers share.
 ///
 /// A request arrives in `http.engine`, passes the filters in `http.filter`, and is dispatched by
-/// [Routes] to a handler in `http.resource`, `http.discovery`, `http.openapi` or `http.probe`. An
-/// [Exchange] is a request with what the filters have added to it; a [Reply] is the response,
-/// complete, chunked or streamed.
+/// [Routes] to a handler in `http.resource`, `http.discovery`, `http.openapi`, `http.connect` or
+/// `http.probe`. An [Exchange] is a request with what the filters have added to it; a [Reply] is
+/// the response, complete, chunked, streamed, or an upgrade of the connection.
 ///
 /// An exchange belongs to one virtual thread from the first filter to the last byte of its reply,
 /// so filters and handlers are plain blocking code and can be tested without a port. Watches of

@@ -271,7 +271,7 @@ final class ApiWiring implements AutoCloseable {
                         catalog,
                         namespaceChores(settings),
                         NamespaceController.DELETION_DELAY,
-                        Clock.systemUTC()));
+                        stored.dependencies().clock()));
         if (enabled.contains(BuiltInController.POLICY_STATUS)) {
             closer.add(PolicyStatusController.start(catalog, stored.dependencies().schemas()));
         }

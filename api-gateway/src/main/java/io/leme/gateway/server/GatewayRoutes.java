@@ -1,5 +1,6 @@
 package io.leme.gateway.server;
 
+import io.leme.gateway.authz.rbac.KubeletClientBinding;
 import io.leme.gateway.codec.ObjectDecoder;
 import io.leme.gateway.codec.ProtobufWriter;
 import io.leme.gateway.codec.patch.PatchReader;
@@ -101,7 +102,10 @@ final class GatewayRoutes {
                 "/",
                 new CatalogHandler<RootPathsHandler>(
                         api::catalog, (catalog, _) -> new RootPathsHandler(catalog, paths)));
-        var backends = Backends.of(settings.kubelets(), new KubeletTls(settings.kubelets()));
+        var binding = new KubeletClientBinding(api::catalog, api.authorizer());
+        var backends =
+                Backends.of(
+                        settings.kubelets(), new KubeletTls(settings.kubelets(), binding::ensure));
         var connections =
                 new ConnectHandler(api::catalog, api.admission(), backends, simulation, resources);
         return new ForwardingHandler(api.remote(), api::isLocal, new Routes(connections, others));

@@ -290,7 +290,9 @@ public final class GatewayServer implements AutoCloseable {
                         settings.withPort(address().getPort()),
                         metrics,
                         writer,
-                        simulates ? Optional.of(SimulationAdapter.of(api)) : Optional.empty()),
+                        simulates
+                                ? Optional.of(SimulationAdapter.of(api::catalog, api.clock()))
+                                : Optional.empty()),
                 new HandlerChain.Parts(
                         api.authenticator(),
                         api.authorizer(),

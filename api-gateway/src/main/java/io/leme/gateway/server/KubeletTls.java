@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
@@ -26,17 +27,21 @@ final class KubeletTls implements Backends.Tls {
     private static final int MAX_CONTEXTS = 3;
 
     private final KubeletSettings settings;
+    private final Consumer<String> bind;
     private final Map<Keys, SSLContext> contexts = new HashMap<>();
 
     /// @param authorities empty to verify no server
     private record Keys(Optional<Identity> identity, Optional<List<X509Certificate>> authorities) {}
 
-    KubeletTls(KubeletSettings settings) {
+    /// @param bind gives a user the role for the API of kubelets
+    KubeletTls(KubeletSettings settings, Consumer<String> bind) {
+        this.bind = bind;
         this.settings = settings;
     }
 
     @Override
     public synchronized SSLContext forKubelets(boolean verified) throws IOException {
+        settings.boundUser().ifPresent(bind);
         try {
             return context(
                     new Keys(

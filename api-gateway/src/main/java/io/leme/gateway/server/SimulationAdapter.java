@@ -5,28 +5,25 @@ import io.leme.gateway.http.HttpField;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.connect.ContainerSimulation;
 import io.leme.gateway.http.session.ProcessStreams;
-import io.leme.gateway.meta.GroupVersionResource;
 import io.leme.gateway.meta.option.PodLogOptions;
 import io.leme.gateway.node.stream.SimulatedContainers;
 import io.leme.gateway.node.stream.SimulatedPort;
 import io.leme.gateway.node.stream.shell.Stdio;
-import io.leme.gateway.registry.CatalogLookup;
+import io.leme.gateway.registry.ResourceCatalog;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 
 /// Lets the HTTP handlers reach the simulated containers, of which they may know nothing.
 record SimulationAdapter(SimulatedContainers containers) implements ContainerSimulation {
-    private static final GroupVersionResource PODS = new GroupVersionResource("", "v1", "pods");
-
-    static ContainerSimulation of(ApiWiring api) {
-        var lookup = new CatalogLookup(api::catalog);
-        return new SimulationAdapter(
-                new SimulatedContainers(name -> lookup.find(PODS, name), api.clock()));
+    static ContainerSimulation of(Supplier<ResourceCatalog> catalog, InstantSource clock) {
+        return new SimulationAdapter(new SimulatedContainers(new CatalogPods(catalog), clock));
     }
 
     @Override

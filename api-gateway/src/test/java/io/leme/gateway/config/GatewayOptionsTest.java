@@ -9,6 +9,7 @@ import io.leme.gateway.config.GatewaySettings.TokenKeyFiles;
 import io.leme.gateway.config.access.AnonymousAccess;
 import io.leme.gateway.config.access.AuthorizationMode;
 import io.leme.gateway.config.access.AuthorizationSettings;
+import io.leme.gateway.config.access.KubeletSettings;
 import io.leme.gateway.config.access.OpenIdSettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -320,6 +321,20 @@ class GatewayOptionsTest {
     void moreIsLoggedFromVerbosityFourOn() {
         assertThat(gateway(STORE, "--v=3").debug()).isFalse();
         assertThat(gateway(STORE, "-v", "4").debug()).isTrue();
+    }
+
+    @Test
+    void kubeletsAreReachedAsTheFlagsSay() {
+        KubeletSettings given =
+                gateway(
+                                STORE,
+                                "--kubelet-preferred-address-types=InternalIP,Hostname",
+                                "--kubelet-timeout=1s")
+                        .kubelets();
+
+        assertThat(gateway(STORE).kubelets()).isEqualTo(KubeletSettings.STANDARD);
+        assertThat(given.addressTypes()).containsExactly("InternalIP", "Hostname");
+        assertThat(given.timeout()).hasSeconds(1);
     }
 
     @Test

@@ -118,7 +118,7 @@ class KubeApiserverArgumentsTest {
         requireService("10.96.0.1");
         assertThat(errors().lines().filter(line -> line.contains(" WARN ")))
                 .as("one line for each reason")
-                .hasSize(2)
+                .hasSize(1)
                 .anyMatch(line -> line.contains("have fixed names"))
                 .anyMatch(line -> line.contains("does not connect to kubelets"));
     }

@@ -1,11 +1,14 @@
 package io.leme.gateway.server;
 
+import static io.leme.testing.Eventually.assertEventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionChain;
+import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.Requester;
 import io.leme.gateway.authn.User;
 import io.leme.gateway.authz.Action;
@@ -19,6 +22,7 @@ import io.leme.gateway.codec.schema.KindSchemas;
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.BuiltInPlugin;
 import io.leme.gateway.controller.ResourceQuotaController;
+import io.leme.gateway.meta.GroupVersionKind;
 import io.leme.gateway.meta.GroupVersionResource;
 import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.option.ApiDeleteOptions;
@@ -146,6 +150,50 @@ class AdmissionWiringTest extends EngineFixture {
                         WriteOptions.DEFAULT);
     }
 
+    @Test
+    void aPolicyMayRefuseAConnection() {
+        AdmissionChain chain = install(ApiSettings.STANDARD.admission());
+        createRule(
+                "validatingadmissionpolicies",
+                "'matchConstraints':{'resourceRules':[{'apiGroups':[''],'apiVersions':['v1'],"
+                        + "'operations':['CONNECT'],'resources':['pods/exec']}]},"
+                        + "'validations':[{'expression':'!object.tty','message':'no terminal'}]");
+        createRule(
+                "validatingadmissionpolicybindings",
+                "'policyName':'p','validationActions':['Deny']");
+        rules.follow(current.get());
+
+        chain.connect(exec(false));
+        assertEventually(() ->
+                assertThatThrownBy(() -> chain.connect(exec(true)))
+                        .hasMessageEndingWith("no terminal"));
+    }
+
+    private void createRule(String plural, String spec) {
+        current.get()
+                .find(new GroupVersionResource("admissionregistration.k8s.io", "v1", plural))
+                .orElseThrow()
+                .create(
+                        context("admin"),
+                        "",
+                        tree("{'metadata':{'name':'p'},'spec':{" + spec + "}}"),
+                        WriteOptions.DEFAULT);
+    }
+
+    private AdmissionRequest exec(boolean tty) {
+        return new AdmissionRequest(
+                AdmissionRequest.Operation.CONNECT,
+                new GroupVersionResource("", "v1", "pods"),
+                new GroupVersionKind("", "v1", "PodExecOptions"),
+                "default",
+                "web",
+                "exec",
+                tree("{'apiVersion':'v1','kind':'PodExecOptions'}").put("tty", tty),
+                null,
+                REQUESTERS.get("alice"),
+                false);
+    }
+
     private void createConfigMap(String namespace, String name) {
         current.get()
                 .find(configMaps.definition().resource())
@@ -157,7 +205,7 @@ class AdmissionWiringTest extends EngineFixture {
                         WriteOptions.DEFAULT);
     }
 
-    private void install(Set<BuiltInPlugin> plugins) {
+    private AdmissionChain install(Set<BuiltInPlugin> plugins) {
         ApiSettings standard = ApiSettings.STANDARD;
         var api =
                 new ApiSettings(
@@ -180,6 +228,7 @@ class AdmissionWiringTest extends EngineFixture {
                                 InstantSource.fixed(NOW),
                                 new Random(7)),
                         stores));
+        return chain;
     }
 
     private static final class FixedPermissions implements Authorizer {

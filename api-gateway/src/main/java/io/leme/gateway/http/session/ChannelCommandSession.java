@@ -47,4 +47,9 @@ record ChannelCommandSession(
             CommandStatus.report(process, streams, socket.out(ERROR), version);
         }
     }
+
+    @Override
+    public void close() {
+        process.close();
+    }
 }

@@ -10,4 +10,7 @@ public interface RemoteProcess {
     ///
     /// @return a Status, as from [CommandStatus]
     JsonNode run(ProcessStreams streams) throws IOException, InterruptedException;
+
+    /// Releases what the process holds. Called also if it has never run.
+    default void close() {}
 }

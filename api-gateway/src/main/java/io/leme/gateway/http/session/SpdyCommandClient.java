@@ -82,4 +82,9 @@ public record SpdyCommandClient(DuplexStream kubelet, StreamOptions options)
                     }));
         }
     }
+
+    @Override
+    public void close() {
+        kubelet.close();
+    }
 }

@@ -74,4 +74,9 @@ record SpdyCommandSession(int version, StreamOptions options, RemoteProcess proc
     private static OutputStream out(@Nullable SpdyStream stream) {
         return stream == null ? OutputStream.nullOutputStream() : stream.out();
     }
+
+    @Override
+    public void close() {
+        process.close();
+    }
 }

@@ -6,22 +6,20 @@ import io.leme.gateway.meta.ObjectMeta;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.function.Function;
 
 /// Follows containers through later states of their pods.
 ///
 /// Those who wait look again at a fixed interval of wall time. A timer in cluster time would let a
 /// client that follows a log move the cluster's clock.
 ///
-/// @param pods finds a pod in the cache
 /// @param clock cluster time
-record CurrentPods(Function<NamespacedName, Optional<ObjectNode>> pods, InstantSource clock) {
+record CurrentPods(SimulatedPods pods, InstantSource clock) {
     static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     /// Empty if the pod is deleted, or another one has its name.
     Optional<ObjectNode> current(ObjectNode pod) {
         ObjectMeta meta = ObjectMeta.of(pod);
-        return pods.apply(NamespacedName.of(meta))
+        return pods.find(NamespacedName.of(meta))
                 .filter(found -> ObjectMeta.of(found).uid().equals(meta.uid()))
                 .map(found -> version(found) < version(pod) ? pod : found);
     }
@@ -33,12 +31,5 @@ record CurrentPods(Function<NamespacedName, Optional<ObjectNode>> pods, InstantS
 
     Optional<PodContainer> current(PodContainer container) {
         return current(container.pod()).map(pod -> new PodContainer(pod, container.name()));
-    }
-
-    /// Whether the container has neither ended nor restarted.
-    boolean isStillRunning(PodContainer container) {
-        return current(container)
-                .filter(now -> now.isRunning() && now.runId().equals(container.runId()))
-                .isPresent();
     }
 }

@@ -14,18 +14,22 @@ import java.util.regex.Pattern;
 record LogLine(Instant time, String text) {
     private static final Pattern DELAYED = Pattern.compile("\\+(\\S+) (.*)");
 
-    /// All lines that a run will write. A line that begins with `+DURATION ` is written so long
-    /// after the start, and any other with the line before it.
+    /// All lines that a run will write: those of the annotation, else those of the container's
+    /// command, else one about its start.
     static List<LogLine> of(PodContainer container, Instant started) {
-        String script =
-                container
-                        .annotation("logs")
-                        .map(StreamAnnotation::text)
-                        .orElseGet(() ->
-                                "Started simulated container %s with image %s"
-                                        .formatted(
-                                                container.name(),
-                                                container.spec().path("image").asText("")));
+        Optional<StreamAnnotation> annotation = container.annotation("logs");
+        if (annotation.isPresent()) {
+            return parse(annotation.get().text(), started);
+        }
+        List<LogLine> printed = CommandLog.of(container, started);
+        String image = container.spec().path("image").asText("");
+        String start = "Started simulated container " + container.name() + " with image " + image;
+        return printed.isEmpty() ? List.of(new LogLine(started, start)) : printed;
+    }
+
+    /// A line that begins with `+DURATION ` is written so long after the start, and any other with
+    /// the line before it.
+    private static List<LogLine> parse(String script, Instant started) {
         List<LogLine> lines = new ArrayList<>();
         for (String line : script.lines().toList()) {
             Instant earliest = lines.isEmpty() ? started : lines.getLast().time;

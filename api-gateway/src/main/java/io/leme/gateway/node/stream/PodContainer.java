@@ -46,6 +46,11 @@ record PodContainer(ObjectNode pod, String name) {
                 .orElse(MissingNode.getInstance());
     }
 
+    /// `command` and `args` together.
+    List<String> command() {
+        return entries(spec(), List.of("command", "args")).map(JsonNode::asText).toList();
+    }
+
     boolean isRunning() {
         return status().path("state").has("running");
     }

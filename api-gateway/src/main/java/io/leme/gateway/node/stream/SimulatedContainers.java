@@ -1,8 +1,6 @@
 package io.leme.gateway.node.stream;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.option.PodLogOptions;
 import io.leme.gateway.node.stream.shell.SimulatedShell;
 import io.leme.gateway.node.stream.shell.Stdio;
@@ -11,9 +9,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Stream;
 
 /// The logs, processes and ports of the containers on simulated nodes.
 ///
@@ -21,6 +18,7 @@ import java.util.stream.Stream;
 ///
 /// Threads: any.
 public final class SimulatedContainers {
+    private static final int MAX_FILE_BYTES = 32 * 1024 * 1024;
     private static final PodLogOptions NEW_LINES =
             new PodLogOptions(
                     true,
@@ -32,12 +30,10 @@ public final class SimulatedContainers {
                     Optional.empty());
 
     private final CurrentPods pods;
-    private final WrittenFiles written = new WrittenFiles();
+    private final WrittenFiles written = new WrittenFiles(MAX_FILE_BYTES);
 
-    /// @param pods finds the current state of a pod
     /// @param clock cluster time
-    public SimulatedContainers(
-            Function<NamespacedName, Optional<ObjectNode>> pods, InstantSource clock) {
+    public SimulatedContainers(SimulatedPods pods, InstantSource clock) {
         this.pods = new CurrentPods(pods, clock);
     }
 
@@ -56,15 +52,17 @@ public final class SimulatedContainers {
     /// @return the exit code
     public int exec(ObjectNode pod, String container, List<String> command, Stdio stdio)
             throws IOException, InterruptedException {
-        var machine = AnnotatedMachine.of(new PodContainer(pod, container), written, pods);
+        var target = new PodContainer(pod, container);
+        var machine = AnnotatedMachine.of(target, written, new LiveClock(target, pods));
         return SimulatedShell.exec(machine, command, stdio);
     }
 
     /// Gives a shell if the container is one with an open input, and else the new lines of its log.
     public void attach(ObjectNode pod, String container, Stdio stdio)
             throws IOException, InterruptedException {
-        if (isInteractiveShell(new PodContainer(pod, container).spec())) {
-            int _ = exec(pod, container, List.of("sh"), stdio);
+        var target = new PodContainer(pod, container);
+        if (isInteractiveShell(target)) {
+            endIfRunOnce(target, exec(pod, container, List.of("sh"), stdio));
             return;
         }
         stdio.in().close();
@@ -74,15 +72,27 @@ public final class SimulatedContainers {
     }
 
     /// Without a command, the image is taken for one that starts a shell, as busybox does.
-    private static boolean isInteractiveShell(JsonNode spec) {
-        List<String> command =
-                Stream.of("command", "args")
-                        .flatMap(field -> spec.path(field).valueStream())
-                        .map(JsonNode::asText)
-                        .toList();
-        return spec.path("stdin").asBoolean()
+    private static boolean isInteractiveShell(PodContainer container) {
+        List<String> command = container.command();
+        return container.spec().path("stdin").asBoolean()
                 && (command.isEmpty()
                         || (command.size() == 1 && SimulatedShell.isShell(command.getFirst())));
+    }
+
+    /// Tells the node that the container has ended, for which `kubectl run -i --restart=Never`
+    /// waits.
+    private void endIfRunOnce(PodContainer container, int exitCode) {
+        boolean once = container.pod().at("/spec/restartPolicy").asText("").equals("Never");
+        if (once && container.spec().path("stdinOnce").asBoolean()) {
+            pods.pods()
+                    .annotate(
+                            container.meta(),
+                            Map.of(
+                                    StreamAnnotation.PREFIX + "run-for." + container.name(),
+                                    "0s",
+                                    StreamAnnotation.PREFIX + "exit-code." + container.name(),
+                                    Integer.toString(exitCode)));
+        }
     }
 
     /// Empty if nothing listens on the port now.

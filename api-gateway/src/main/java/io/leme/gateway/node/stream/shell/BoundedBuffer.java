@@ -2,10 +2,13 @@ package io.leme.gateway.node.stream.shell;
 
 import java.io.ByteArrayOutputStream;
 
-/// Collects the output for a file or a pipe, up to the space of a container.
+/// Collects the output for a file or a pipe. Its shell holds the memory until the pipeline ends.
 final class BoundedBuffer extends ByteArrayOutputStream {
-    /// Room for a tar archive of all files of a container.
-    private static final int MAX_BYTES = WrittenFiles.MAX_CONTAINER_BYTES * 5 / 4;
+    private final SimulatedShell shell;
+
+    BoundedBuffer(SimulatedShell shell) {
+        this.shell = shell;
+    }
 
     @Override
     public synchronized void write(int value) {
@@ -14,9 +17,7 @@ final class BoundedBuffer extends ByteArrayOutputStream {
 
     @Override
     public synchronized void write(byte[] bytes, int offset, int length) {
-        if (length > MAX_BYTES - count) {
-            throw CommandFailure.noSpace();
-        }
+        shell.hold(length);
         super.write(bytes, offset, length);
     }
 }

@@ -114,12 +114,13 @@ final class Builtins {
                         : GoDuration.parse(SLEEP_TIME.matcher(text).matches() ? text + "s" : text);
         call.shell()
                 .machine()
+                .clock()
                 .sleep(time.orElseThrow(() -> new CommandFailure("invalid number '" + text + "'")));
         return call.shell().afterWait();
     }
 
     private static int date(Invocation call) throws IOException {
-        Instant now = call.shell().machine().now();
+        Instant now = call.shell().machine().clock().now();
         return switch (call.operandsOr("").getFirst()) {
             case "" -> call.printLine(DATE.format(now));
             case "+%s" -> call.printLine(Long.toString(now.getEpochSecond()));

@@ -59,6 +59,11 @@ public final class ContainerFiles {
         return parents;
     }
 
+    /// See [WrittenFiles#chargeBuffer].
+    void chargeBuffer(long bytes) {
+        written.chargeBuffer(bytes);
+    }
+
     Optional<FileEntry> find(String path) {
         return written.find(container, path)
                 .or(() -> Optional.ofNullable(given.get(path)))

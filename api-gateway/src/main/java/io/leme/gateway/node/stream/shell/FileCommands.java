@@ -166,7 +166,7 @@ final class FileCommands {
 
     /// One character for each byte.
     private static String readAll(Invocation call, String name) throws IOException {
-        var content = new BoundedBuffer();
+        var content = new BoundedBuffer(call.shell());
         call.open(name).transferTo(content);
         return content.toString(StandardCharsets.ISO_8859_1);
     }

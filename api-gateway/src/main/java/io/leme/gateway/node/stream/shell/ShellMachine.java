@@ -1,7 +1,5 @@
 package io.leme.gateway.node.stream.shell;
 
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
@@ -24,10 +22,5 @@ public interface ShellMachine {
     /// @param commandLine its words, joined by spaces
     Optional<Output> answer(String commandLine);
 
-    Instant now();
-
-    boolean isRunning();
-
-    /// Returns early if the container ends.
-    void sleep(Duration time) throws InterruptedException;
+    ShellClock clock();
 }

@@ -77,7 +77,7 @@ record SimpleCommand(List<String> words, List<Redirection> redirections, String 
                 target = each.operator().endsWith("1") ? stdio.out() : stdio.err();
             } else {
                 boolean keeps = each.operator().endsWith(">>") && files.find(path).isPresent();
-                target = outputs.computeIfAbsent(path, _ -> new BoundedBuffer());
+                target = outputs.computeIfAbsent(path, _ -> new BoundedBuffer(shell));
                 target.write(keeps ? files.read(path) : new byte[0]);
             }
             stdio = each.operator().startsWith("2") ? stdio.withErr(target) : stdio.withOut(target);

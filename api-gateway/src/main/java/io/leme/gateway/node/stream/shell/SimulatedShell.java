@@ -31,6 +31,7 @@ public final class SimulatedShell {
     private List<String> parameters = List.of("sh");
     private String directory;
     private int assignedChars;
+    private long heldBytes;
     private int lastExitCode;
     private boolean exitsOnError;
     private boolean exited;
@@ -49,8 +50,12 @@ public final class SimulatedShell {
     public static int exec(ShellMachine machine, List<String> command, Stdio stdio)
             throws IOException, InterruptedException {
         String directory = ContainerFiles.resolve("/", machine.workingDirectory());
-        return new SimulatedShell(machine, machine.environment(), directory, 0)
-                .run(command, stdio.withLineDiscipline());
+        var shell = new SimulatedShell(machine, machine.environment(), directory, 0);
+        try {
+            return shell.run(command, stdio.withLineDiscipline());
+        } finally {
+            shell.releaseBuffers();
+        }
     }
 
     public static boolean isShell(String program) {
@@ -62,7 +67,7 @@ public final class SimulatedShell {
     }
 
     private int run(List<String> words, Stdio stdio) throws IOException, InterruptedException {
-        if (!machine.isRunning()) {
+        if (!machine.clock().isRunning()) {
             return exit(KILLED);
         }
         Optional<ShellMachine.Output> answer = machine.answer(String.join(" ", words));
@@ -146,7 +151,15 @@ public final class SimulatedShell {
     }
 
     private void runScript(String script, Stdio stdio) throws IOException, InterruptedException {
-        var lexer = new ShellLexer(script, this::variable);
+        try {
+            runCommands(new ShellLexer(script, this::variable), stdio);
+        } finally {
+            releaseBuffers();
+        }
+    }
+
+    private void runCommands(ShellLexer lexer, Stdio stdio)
+            throws IOException, InterruptedException {
         String before = ";";
         boolean skipping = false;
         Stdio current = stdio;
@@ -158,6 +171,7 @@ public final class SimulatedShell {
             if (!before.equals("|")) {
                 skipping = before.equals(lastExitCode == 0 ? "||" : "&&");
                 current = stdio;
+                releaseBuffers();
             }
             before = command.separator();
             if (!skipping && !command.isEmpty()) {
@@ -167,12 +181,15 @@ public final class SimulatedShell {
     }
 
     /// @return the streams of the pipeline's next command
+    @SuppressWarnings("ThreadPriorityCheck")
     private Stdio runInPipeline(SimpleCommand command, Stdio stdio)
             throws IOException, InterruptedException {
+        // Virtual threads are not preempted, and a long script must not stop other requests.
+        Thread.yield();
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
-        var pipe = new BoundedBuffer();
+        var pipe = new BoundedBuffer(this);
         boolean piped = command.separator().equals("|");
         lastExitCode =
                 command.redirect(
@@ -220,6 +237,18 @@ public final class SimulatedShell {
         return true;
     }
 
+    /// Charges for a buffer until the current pipeline has ended.
+    ///
+    /// @throws CommandFailure if there is no room for it
+    void hold(long bytes) {
+        machine.files().chargeBuffer(bytes);
+        heldBytes += bytes;
+    }
+
+    private void releaseBuffers() {
+        hold(-heldBytes);
+    }
+
     Map<String, String> variables() {
         return Collections.unmodifiableMap(variables);
     }
@@ -251,6 +280,6 @@ public final class SimulatedShell {
 
     /// The exit code of a command that has waited.
     int afterWait() {
-        return machine.isRunning() ? 0 : exit(KILLED);
+        return machine.clock().isRunning() ? 0 : exit(KILLED);
     }
 }

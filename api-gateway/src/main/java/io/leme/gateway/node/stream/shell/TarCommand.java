@@ -10,6 +10,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.function.LongConsumer;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipException;
@@ -75,7 +76,7 @@ final class TarCommand {
     }
 
     private void create() throws IOException {
-        var file = new BoundedBuffer();
+        var file = new BoundedBuffer(call.shell());
         OutputStream target = archive.equals("-") ? call.stdio().out() : file;
         OutputStream out = has('z') ? new GZIPOutputStream(target) : target;
         for (String name : names) {
@@ -109,7 +110,10 @@ final class TarCommand {
 
     private void extract() throws IOException {
         InputStream in = has('z') ? new GZIPInputStream(call.open(archive)) : call.open(archive);
-        for (var member = TarFormat.read(in); member != null; member = TarFormat.read(in)) {
+        LongConsumer hold = call.shell()::hold;
+        for (var member = TarFormat.read(in, hold);
+                member != null;
+                member = TarFormat.read(in, hold)) {
             String path = ContainerFiles.resolve(directory, "./" + member.name());
             if (member.entry() instanceof FileEntry.Regular file) {
                 call.files().write(path, file.content());

@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.function.LongConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -82,10 +83,14 @@ final class TarFormat {
     }
 
     /// The next member; null at the end of the archive, which may come before that of the stream.
-    static @Nullable Member read(InputStream in) throws IOException {
+    ///
+    /// @param hold is told the size of a content before it is read, and may refuse it
+    static @Nullable Member read(InputStream in, LongConsumer hold) throws IOException {
         String longName = "";
         for (byte[] header = readHeader(in); header != null; header = readHeader(in)) {
-            byte[] content = readContent(octal(header, SIZE, TIME), in);
+            long size = octal(header, SIZE, TIME);
+            hold.accept(size);
+            byte[] content = readContent(size, in);
             String name = longName.isEmpty() ? name(header) : longName;
             switch (header[TYPE]) {
                 case 0, '0' -> {
@@ -117,9 +122,6 @@ final class TarFormat {
     }
 
     private static byte[] readContent(long size, InputStream in) throws IOException {
-        if (size > WrittenFiles.MAX_CONTAINER_BYTES) {
-            throw CommandFailure.noSpace();
-        }
         byte[] content = in.readNBytes((int) size);
         if (content.length < size) {
             throw new EOFException();

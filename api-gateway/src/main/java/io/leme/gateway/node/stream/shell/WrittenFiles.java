@@ -12,18 +12,33 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Threads: any.
 public final class WrittenFiles {
-    static final int MAX_CONTAINER_BYTES = 8 * 1024 * 1024;
-    private static final int MAX_TOTAL_BYTES = 32 * 1024 * 1024;
-
     /// Charged for each entry beside its path and content.
     private static final int ENTRY_BYTES = 512;
 
     private final SequencedMap<String, Layer> layers = new LinkedHashMap<>(16, 0.75f, true);
+    private final long maxTotalBytes;
     private long totalBytes;
+    private long bufferBytes;
 
     private static final class Layer {
         final Map<String, FileEntry> entries = new HashMap<>();
         long bytes;
+    }
+
+    /// @param maxTotalBytes one container gets a quarter of it. The buffers of running commands get
+    ///   three quarters more.
+    public WrittenFiles(long maxTotalBytes) {
+        this.maxTotalBytes = maxTotalBytes;
+    }
+
+    /// Charges for the buffer of a command, or with a negative number releases it.
+    ///
+    /// @throws CommandFailure if there is no room for it
+    synchronized void chargeBuffer(long bytes) {
+        if (bufferBytes + bytes > maxTotalBytes / 4 * 3) {
+            throw CommandFailure.noSpace();
+        }
+        bufferBytes += bytes;
     }
 
     /// A copy of the changes of one container.
@@ -41,14 +56,14 @@ public final class WrittenFiles {
     synchronized void put(String container, String path, @Nullable FileEntry entry) {
         Layer layer = layers.getOrDefault(container, new Layer());
         long growth = cost(path, entry) - cost(path, layer.entries.get(path));
-        if (layer.bytes + growth > MAX_CONTAINER_BYTES) {
+        if (layer.bytes + growth > maxTotalBytes / 4) {
             throw CommandFailure.noSpace();
         }
         layer.entries.compute(path, (_, _) -> entry);
         layer.bytes += growth;
         totalBytes += growth;
         layers.compute(container, (_, _) -> layer.entries.isEmpty() ? null : layer);
-        while (totalBytes > MAX_TOTAL_BYTES) {
+        while (totalBytes > maxTotalBytes) {
             totalBytes -= layers.pollFirstEntry().getValue().bytes;
         }
     }
