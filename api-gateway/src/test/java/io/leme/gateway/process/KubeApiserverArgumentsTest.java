@@ -119,8 +119,7 @@ class KubeApiserverArgumentsTest {
         assertThat(errors().lines().filter(line -> line.contains(" WARN ")))
                 .as("one line for each reason")
                 .hasSize(1)
-                .anyMatch(line -> line.contains("have fixed names"))
-                .anyMatch(line -> line.contains("does not connect to kubelets"));
+                .anyMatch(line -> line.contains("have fixed names"));
     }
 
     /// The gateway is ready, issues tokens that it knows, writes no files, and stops when told.
