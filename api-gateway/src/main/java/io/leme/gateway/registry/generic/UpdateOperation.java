@@ -36,6 +36,9 @@ final class UpdateOperation {
                     "generation",
                     "selfLink");
 
+    /// As in Kubernetes, a pod keeps its generation when it gets its node.
+    private static final String BINDING = "binding";
+
     private final ResourceContext resource;
     private final CreateOperation creation;
 
@@ -163,7 +166,9 @@ final class UpdateOperation {
         }
         mutate(request, object, current);
         resource.strategy().prepareForUpdate(object, current.tree(), request.subresource());
-        incrementGeneration(object, current.tree());
+        if (!request.subresource().equals(BINDING)) {
+            incrementGeneration(object, current.tree());
+        }
         if (request.mode() == Mode.APPLY) {
             FieldManagerTimes.restoreIfSame(object, current.tree());
         }

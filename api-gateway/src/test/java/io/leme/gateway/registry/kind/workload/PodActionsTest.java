@@ -38,6 +38,15 @@ class PodActionsTest extends EngineFixture {
         assertThat(bound.meta().labels()).containsEntry("zone", "z").containsEntry("a", "b");
     }
 
+    @Test
+    void aBindingKeepsTheGeneration() {
+        create(pods, POD.formatted(""));
+
+        act("binding", "{'metadata':{'name':'p'},'target':{'name':'n'}}");
+
+        assertThat(pods.get(name("default", "p"), "").meta().generation()).isOne();
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
