@@ -19,6 +19,7 @@
   <properties>
     <leme.module>io.leme.gateway</leme.module>
     <leme.import-control>import-control-gateway.xml</leme.import-control>
+    <leme.test.forks>2</leme.test.forks>
   </properties>
 
   <dependencies>
