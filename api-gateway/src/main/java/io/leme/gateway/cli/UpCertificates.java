@@ -1,5 +1,6 @@
 package io.leme.gateway.cli;
 
+import io.leme.gateway.config.access.KubeletSettings;
 import io.leme.gateway.pki.CertificateProfile;
 import io.leme.gateway.pki.IdentityFiles;
 import io.leme.gateway.pki.PkiDirectory;
@@ -81,7 +82,7 @@ public record UpCertificates(
     /// issued when it is first needed, so that no start waits for it.
     static IdentityFiles kubeletClient(PkiDirectory keys) {
         return keys.identity(
-                "kubelet-client", CertificateProfile.client("kube-apiserver-kubelet-client"));
+                "kubelet-client", CertificateProfile.client(KubeletSettings.CLUSTER_USER));
     }
 
     /// Adds the names and the address of the service `kubernetes`, by which pods reach the gateway.
