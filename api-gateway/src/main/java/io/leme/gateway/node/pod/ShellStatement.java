@@ -20,8 +20,9 @@ record ShellStatement(List<String> words, boolean failureEnds) {
     private static final Pattern BRANCH =
             Pattern.compile("^(?:if|for|while|until|case|function)\\b|(?<!\\S)[({]|\\(\\)|<<");
 
-    /// Before `&&`, these are conditions and not steps.
-    private static final Pattern TEST = Pattern.compile("test |\\[|! |grep ");
+    /// Before `&&`, these are conditions and not steps. Of a pipeline, the last command counts.
+    private static final Pattern TEST =
+            Pattern.compile("^! |(?:^|\\| *+)(?:test |\\[|grep )[^|]*+$");
 
     private static final Pattern ENDLESS_LOOP = Pattern.compile("while +(?:true|:|sleep .*)");
     private static final Pattern LOOP_EXIT = Pattern.compile("\\b(?:break|exit|return)\\b");
@@ -39,7 +40,7 @@ record ShellStatement(List<String> words, boolean failureEnds) {
         for (Matcher each = STATEMENT.matcher(plain); each.find(); ) {
             String text = each.group(1).strip().replaceFirst("^exec +", "");
             boolean chained = each.group(2) != null;
-            if (BRANCH.matcher(text).find() || (chained && TEST.matcher(text).lookingAt())) {
+            if (BRANCH.matcher(text).find() || (chained && TEST.matcher(text).find())) {
                 boolean endless =
                         ENDLESS_LOOP.matcher(text).matches()
                                 && !LOOP_EXIT.matcher(plain).find(each.end());

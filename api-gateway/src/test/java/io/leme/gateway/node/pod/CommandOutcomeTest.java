@@ -51,6 +51,9 @@ class CommandOutcomeTest {
                     migrate || true; sleep 7                  => 7000ms:0   => endless
                     migrate || { echo failed; exit 1; }       => 0ms:0      => endless
                     test -f /a && exit 1                      => 0ms:0      => endless
+                    cat /a | grep -q b && exit 1              => 0ms:0      => endless
+                    test -f /a || test -f /b && exit 1        => 0ms:0      => endless
+                    grep a /b | cut -f2 && sleep 9            => 9000ms:0   => endless
                     if test -f /a; then exit 1; fi            => 0ms:0      => endless
                     until nslookup db; do sleep 2; done       => 0ms:0      => endless
                     while true; do date; sleep 1; done        => endless    => endless
