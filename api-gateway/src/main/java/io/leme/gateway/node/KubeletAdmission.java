@@ -19,8 +19,32 @@ import java.util.Optional;
 ///
 /// @param neighbors the other admitted pods of the node that have not ended
 record KubeletAdmission(KubeObject pod, KubeObject node, List<KubeObject> neighbors) {
+    private static final String OS_LABEL = "kubernetes.io/os";
+
     /// Empty if the pod is admitted.
     Optional<PodHost.Refusal> refusal() {
+        return otherOperatingSystem().or(this::misfit);
+    }
+
+    private Optional<PodHost.Refusal> otherOperatingSystem() {
+        String own = node.labels().path(OS_LABEL).asText("linux");
+        if (!pod.labels().path(OS_LABEL).asText(own).equals(own)) {
+            return Optional.of(
+                    new PodHost.Refusal(
+                            "PodOSSelectorNodeLabelDoesNotMatch",
+                            "Failed to admit pod as the `kubernetes.io/os` label doesn't match node"
+                                    + " label"));
+        }
+        if (!pod.spec().at("/os/name").asText(own).equals(own)) {
+            return Optional.of(
+                    new PodHost.Refusal(
+                            "PodOSNotSupported",
+                            "Failed to admit pod as the OS field doesn't match node OS"));
+        }
+        return Optional.empty();
+    }
+
+    private Optional<PodHost.Refusal> misfit() {
         ResourceVector wanted = wanted(pod).with(ResourceVector.PODS, 1);
         // Adding up the neighbors is the costly part, and many pods request nothing.
         boolean asks =

@@ -39,6 +39,22 @@ class KubeletAdmissionTest extends SimulatedNodeFixture {
     }
 
     @Test
+    void aPodForAnotherOperatingSystemIsRejected() {
+        pod("linux", "", "os: {name: linux}");
+        pod("windows", "", "os: {name: windows}");
+        create(
+                ApiKind.POD,
+                """
+                metadata: {name: labeled, labels: {kubernetes.io/os: windows}}
+                spec: {nodeName: node-1, containers: [{name: app, image: a}]}
+                """);
+
+        assertThat(status("linux", "/phase")).isEqualTo("Running");
+        assertThat(status("windows", "/reason")).isEqualTo("PodOSNotSupported");
+        assertThat(status("labeled", "/reason")).isEqualTo("PodOSSelectorNodeLabelDoesNotMatch");
+    }
+
+    @Test
     void podsThatArriveTogetherDoNotGetTheSameRoom() {
         stopNodes();
         IntStream.range(0, 8).forEach(number -> pod("pod-" + number, "", requesting(10)));
