@@ -24,6 +24,8 @@ final class PodReferences {
     /// Every pod mounts it, but only a gateway with a CA publishes it.
     private static final String ROOT_CA = "kube-root-ca.crt";
 
+    private static final String BIND_COMPLETED = "pv.kubernetes.io/bind-completed";
+
     private final Informer configMaps;
     private final Informer secrets;
     private final Informer claims;
@@ -86,11 +88,18 @@ final class PodReferences {
 
     private Optional<String> claimFailure(NamespacedName key) {
         Optional<KubeObject> claim = claims.get(key);
-        if (claim.isPresent() && claim.get().status().path("phase").asText("").equals("Bound")) {
+        if (claim.filter(PodReferences::isBound).isPresent()) {
             return Optional.empty();
         }
         String why = claim.isPresent() ? "PVC is not bound" : "PVC does not exist";
         return Optional.of("error processing PVC " + key + ": " + why);
+    }
+
+    /// The scheduler goes by the annotation, which the volume binder writes before the phase.
+    private static boolean isBound(KubeObject claim) {
+        String phase = claim.status().path("phase").asText("");
+        return phase.equals("Bound")
+                || (!phase.equals("Lost") && claim.annotation(BIND_COMPLETED).isPresent());
     }
 
     private Optional<String> sourceFailure(KubeObject pod, JsonNode source) {

@@ -11,6 +11,26 @@ import org.junit.jupiter.api.Test;
 
 class SimulatedPodStartTest extends SimulatedNodeFixture {
     @Test
+    void aClaimIsMountedOnceItsBindingIsCompleteUnlessItIsLost() {
+        create(
+                ApiKind.VOLUME_CLAIM,
+                """
+                metadata: {name: data, annotations: {pv.kubernetes.io/bind-completed: "yes"}}
+                spec:
+                  volumeName: disk
+                  accessModes: [ReadWriteOnce]
+                  resources: {requests: {storage: 1Gi}}
+                """);
+        String volumes = "volumes: [{name: v, persistentVolumeClaim: {claimName: data}}]";
+        pod("early", "", volumes);
+        patchStatus(ApiKind.VOLUME_CLAIM, "data", "phase: Lost");
+        pod("late", "", volumes);
+
+        assertThat(events("early")).containsExactly("Started: Container started");
+        assertThat(summary("late")).isEqualTo("Pending app=ContainerCreating");
+    }
+
+    @Test
     void thePauseImageRunsUntilItIsStoppedUnderAnyRestartPolicy() {
         String spec = "restartPolicy: Never, containers: [{name: app, image: '%s'}]";
         pod("pause", "", spec.formatted("registry.k8s.io/pause:3.10"));
