@@ -37,6 +37,7 @@ public final class GarbageCollector implements AutoCloseable {
     private final ScheduledExecutorService retries;
     private final Map<GroupResource, ResourceMonitor> followers = new HashMap<>();
     private final Thread worker;
+    private volatile boolean closed;
 
     /// The following fields are confined to the worker.
     private final OwnerGraph graph = new OwnerGraph();
@@ -111,6 +112,7 @@ public final class GarbageCollector implements AutoCloseable {
 
     @Override
     public synchronized void close() {
+        closed = true;
         followers.values().forEach(ResourceMonitor::close);
         retries.shutdownNow();
         worker.interrupt();
@@ -118,7 +120,7 @@ public final class GarbageCollector implements AutoCloseable {
 
     private void work() {
         try {
-            while (!Thread.currentThread().isInterrupted()) {
+            while (!closed) {
                 process(events.take());
             }
         } catch (InterruptedException stopped) {
@@ -173,7 +175,7 @@ public final class GarbageCollector implements AutoCloseable {
     /// resources are complete.
     private void attemptToCollect(String uid) {
         OwnerGraphNode node = graph.find(uid).orElse(null);
-        if (node == null || !unsynced.isEmpty()) {
+        if (node == null || closed || !unsynced.isEmpty()) {
             return;
         }
         try {

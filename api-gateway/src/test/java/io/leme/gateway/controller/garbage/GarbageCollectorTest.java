@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionChain;
+import io.leme.gateway.admission.AdmissionPlugin;
+import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.codec.ApiObject;
 import io.leme.gateway.codec.schema.KindSchemas;
 import io.leme.gateway.codec.schema.ProtobufSchemas;
@@ -32,6 +34,8 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,12 +47,13 @@ class GarbageCollectorTest {
     private static final GroupVersionResource VOLUMES = core("persistentvolumes");
     private static final String GONE = "11111111-2222-3333-4444-555555555555";
 
+    private volatile Runnable beforeDeletion = () -> {};
     private final HeapKeySpace keys = new HeapKeySpace();
     private final ResourceCatalog catalog =
             BuiltInKinds.catalog(
                     new ResourceDependencies(
                             new KindSchemas(ProtobufSchemas.load()),
-                            new AdmissionChain(List.of()),
+                            new AdmissionChain(List.of(new DeletionHook())),
                             InstantSource.fixed(Instant.parse("2026-11-23T00:00:00Z")),
                             new Random(7)),
                     type -> new KeyObjectStore(keys, type));
@@ -135,7 +140,37 @@ class GarbageCollectorTest {
                 .delete(RequestContext.GATEWAY, new NamespacedName("default", name), options);
     }
 
-    /// The same kinds, but whatever converts secrets does not answer.
+    /// The same kinds, but whatever converts secrets does not answer. Each further attempt would
+    /// fail and be logged, thousands after a large deletion.
+    @Test
+    void aClosedCollectorLeavesTheRemainingGarbage() throws Exception {
+        new SystemObjectsBootstrap(catalog).run();
+        IntStream.range(0, 10).forEach(i -> create(SECRETS, "Secret", "s" + i, GONE));
+        var collector = new CompletableFuture<GarbageCollector>();
+        var worker = new CompletableFuture<Thread>();
+        var attempts = new AtomicInteger();
+        beforeDeletion =
+                () -> {
+                    attempts.incrementAndGet();
+                    collector.join().close();
+                    worker.complete(Thread.currentThread());
+                };
+
+        collector.complete(GarbageCollector.start(catalog));
+        worker.get().join();
+
+        assertThat(attempts).hasValue(1);
+    }
+
+    private final class DeletionHook implements AdmissionPlugin {
+        @Override
+        public void validate(AdmissionRequest request) {
+            if (request.operation() == AdmissionRequest.Operation.DELETE) {
+                beforeDeletion.run();
+            }
+        }
+    }
+
     private ResourceCatalog withDeadWebhook() {
         StoredResource secrets = (StoredResource) catalog.find(SECRETS).orElseThrow();
         Resource dead = secrets.as(secrets.definition(), new DeadWebhook());
