@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.apiclient.ApiClient;
 import io.leme.gateway.apiclient.ApiKind;
 import io.leme.gateway.apiclient.ApiRequest;
+import io.leme.gateway.apiclient.ApiTransport;
 import io.leme.gateway.apiclient.KubeObject;
 import io.leme.gateway.authn.User;
 import io.leme.gateway.meta.NamespacedName;
@@ -65,6 +66,29 @@ class ControllerTest extends ClusterFixture {
 
         assertThat(synced).hasSize(200);
         assertThat(stale).hasValue(0);
+    }
+
+    @Test
+    void aWriteWhoseResponseIsLostIsInTheInformerAfterTheWait() throws InterruptedException {
+        ControllerContext context = watchConfigMaps((_, _) -> {});
+        ApiClient client = context.clientOf("root-ca-cert-publisher");
+        ApiTransport untracked =
+                shared.transports()
+                        .open(User.authenticated("test", "", List.of(User.MASTERS)), "test");
+        for (int i = 0; i < 50; i++) {
+            ObjectNode map = ApiKind.CONFIG_MAP.newObject("default", "m" + i);
+            intercept(request -> {
+                intercept(_ -> {});
+                untracked.send(request);
+                throw ApiErrors.timeout("no response");
+            });
+
+            assertThatThrownBy(() -> client.create(ApiKind.CONFIG_MAP, map))
+                    .hasMessageContaining("no response");
+            context.awaitWrites();
+
+            assertThat(context.informer(ApiKind.CONFIG_MAP).all()).hasSize(i + 1);
+        }
     }
 
     @Test

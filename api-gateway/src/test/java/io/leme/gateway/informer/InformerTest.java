@@ -1,0 +1,64 @@
+package io.leme.gateway.informer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.apiclient.ApiKind;
+import io.leme.gateway.apiclient.KubeObject;
+import io.leme.gateway.meta.selector.LabelSelector;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class InformerTest {
+    private final Informer informer = new Informer(ApiKind.POD, _ -> {});
+
+    @Test
+    void aNewListIsReportedAsTheChangesThatTheWatchHasMissed() {
+        informer.replace(
+                List.of(
+                        pod("same", "1", 1),
+                        pod("changed", "2", 2),
+                        pod("gone", "3", 3),
+                        pod("replaced", "4", 4)));
+        List<String> changes = new ArrayList<>();
+        informer.addListener(change ->
+                changes.add(change.getClass().getSimpleName() + " " + change.object().uid()));
+        changes.clear();
+
+        informer.replace(
+                List.of(pod("same", "1", 1), pod("changed", "2", 5), pod("replaced", "5", 6)));
+
+        assertThat(changes).containsExactly("Deleted 3", "Updated 2", "Deleted 4", "Added 5");
+    }
+
+    @Test
+    void anIndexFollowsChangedLabelsAndDeletions() {
+        informer.put(pod("a", "1", 1));
+        informer.put(pod("b", "2", 1));
+        assertThat(selected("version=1")).containsExactlyInAnyOrder("a", "b");
+
+        informer.put(pod("a", "1", 2));
+        informer.remove(pod("b", "2", 3));
+
+        assertThat(selected("version=1")).isEmpty();
+        assertThat(selected("version=2")).containsExactly("a");
+        assertThat(selected("version in (1,2)")).containsExactly("a");
+    }
+
+    private List<String> selected(String selector) {
+        return informer.select("default", LabelSelector.parse(selector)).stream()
+                .map(KubeObject::name)
+                .toList();
+    }
+
+    private static KubeObject pod(String name, String uid, int version) {
+        ObjectNode pod = ApiKind.POD.newObject("default", name);
+        pod.withObjectProperty("metadata")
+                .put("uid", uid)
+                .put("resourceVersion", Integer.toString(version))
+                .putObject("labels")
+                .put("version", Integer.toString(version));
+        return new KubeObject(ApiKind.POD, pod);
+    }
+}
