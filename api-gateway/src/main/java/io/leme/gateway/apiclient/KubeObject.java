@@ -13,12 +13,6 @@ import org.jspecify.annotations.Nullable;
 /// that its methods return must not be changed, except for that of [#copy]. An absent field reads
 /// as a missing node or as empty text.
 public final class KubeObject {
-    /// What the parts of a tree take on the heap, as measured with pods.
-    private static final int CONTAINER_BYTES = 150;
-
-    private static final int ENTRY_BYTES = 40;
-    private static final int TEXT_BYTES = 56;
-
     private final ApiKind kind;
     private final ObjectNode tree;
     private final JsonNode metadata;
@@ -150,20 +144,14 @@ public final class KubeObject {
         return tree.deepCopy();
     }
 
-    /// An estimate of the memory that this object takes.
-    public long heapBytes() {
-        return heapBytes(tree);
+    /// The same object in less memory, for those that keep many.
+    public KubeObject compact() {
+        return new KubeObject(kind, (ObjectNode) CompactTree.of(tree));
     }
 
-    private static long heapBytes(JsonNode node) {
-        if (!node.isContainerNode()) {
-            return node.isTextual() ? TEXT_BYTES + (long) node.textValue().length() : 0;
-        }
-        long bytes = CONTAINER_BYTES;
-        for (JsonNode child : node) {
-            bytes += ENTRY_BYTES + heapBytes(child);
-        }
-        return bytes;
+    /// An estimate of the memory that this object takes when it is [#compact].
+    public long heapBytes() {
+        return CompactTree.heapBytes(tree);
     }
 
     @Override

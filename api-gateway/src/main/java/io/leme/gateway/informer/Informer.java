@@ -119,7 +119,8 @@ public final class Informer {
         }
     }
 
-    void put(KubeObject object) {
+    void put(KubeObject received) {
+        KubeObject object = received.compact();
         synchronized (listeners) {
             KubeObject known = cache.get(object.key());
             if (known != null && known.resourceVersion() == object.resourceVersion()) {
