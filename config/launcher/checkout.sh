@@ -152,8 +152,9 @@ class_path_of() {
 # ---- What makes starts fast -------------------------------------------------------------------
 # Made once after each build, by training.sh, and kept beside the jar of the module.
 
+# `leme up --nodes` has a cache of its own, because every start loads all classes of its cache.
 cache_of() {
-  printf '%s' "$home/$1/target/leme.aot"
+  printf '%s' "$home/$1/target/leme${with_nodes:+-nodes}.aot"
 }
 
 # Where the native libraries are that fit the last build; nothing if they are still in their jars.
@@ -183,7 +184,7 @@ ensure_trained() {
       return
     fi
   fi
-  say "preparing faster starts of $module (once after a build) ..."
+  say "preparing faster starts of $module${with_nodes:+ with nodes} (once after a build) ..."
   train "$module" "$home/target" "$home/$module/target/native" 9>&- || : >"$(cache_of "$module")"
   exec 9>&-
 }

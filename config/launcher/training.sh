@@ -76,6 +76,7 @@ start_gateway_in_training() {
     up --data-dir "$directory/data" --client-port "${ports[0]}"
     --peer-port "${ports[1]}" --gateway-port "${ports[2]}"
   )
+  [[ -z ${with_nodes:-} ]] || words+=(--nodes 3)
   ROCKSDB_SHAREDLIB_DIR=$directory/native "${words[@]}" >"$log" 2>&1 </dev/null &
   pids+=($!)
   ready='Leme is ready'
@@ -83,7 +84,8 @@ start_gateway_in_training() {
 
 # About ten seconds of what servers do most.
 load_in_training() {
-  case $1 in
+  case $1${with_nodes:+-nodes} in
+    api-gateway-nodes) run_bench workloads --against "$directory/data/kubeconfig" ;;
     raft-store)
       run_bench put --cacert "$directory/keys/ca.crt" --seconds 10 --warm-up 0 \
         --endpoints "https://127.0.0.1:${ports[0]},https://127.0.0.1:${ports[1]}"

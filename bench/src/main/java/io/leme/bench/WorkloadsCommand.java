@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -23,6 +24,7 @@ import picocli.CommandLine.Option;
                         + " after the other, and measures the time until each is available.",
         mixinStandardHelpOptions = true)
 final class WorkloadsCommand implements Callable<Integer> {
+    private static final List<String> HEADING = List.of("", "median", "least", "greatest");
     private static final double MEBIBYTE = 1 << 20;
 
     @Option(
@@ -61,6 +63,12 @@ final class WorkloadsCommand implements Callable<Integer> {
             description = "parent directory for the server's data (${DEFAULT-VALUE})")
     private Path directory = Path.of(".");
 
+    @Option(
+            names = "--against",
+            paramLabel = "KUBECONFIG",
+            description = "one round on a running cluster, which keeps the Deployments")
+    private @Nullable Path against;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (nodes < 1 || deployments < 1 || replicas < 1 || rounds < 1) {
@@ -70,6 +78,17 @@ final class WorkloadsCommand implements Callable<Integer> {
         List<String> options =
                 javaOptions.isBlank() ? List.of() : List.of(javaOptions.strip().split(" +"));
         var run = new DeploymentRun(nodes, deployments, replicas, options, directory);
+        if (against != null) {
+            var millis = run.deployAll(against, System.err::println).stream();
+            System.out.print(
+                    TextTable.layOut(
+                            List.of(
+                                    HEADING,
+                                    row(
+                                            "Deployments, ms",
+                                            millis.mapToDouble(Double::doubleValue)))));
+            return 0;
+        }
         List<Times> all = new ArrayList<>();
         for (int round = 1; round <= rounds; round++) {
             System.err.printf("round %d of %d%n", round, rounds);
@@ -87,7 +106,7 @@ final class WorkloadsCommand implements Callable<Integer> {
 
     private List<List<String>> rows(List<Times> all) {
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("", "median", "least", "greatest"));
+        rows.add(HEADING);
         rows.add(row("start, ms", all, Times::startMillis));
         rows.add(row("first Deployment, ms", all, times -> times.availableMillis().getFirst()));
         if (deployments > 1) {

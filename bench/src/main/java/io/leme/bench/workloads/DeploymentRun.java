@@ -38,15 +38,7 @@ public record DeploymentRun(
         long start = System.nanoTime();
         try (var server = LocalGateway.startWithStore(data, javaOptions, "--nodes=" + nodes)) {
             double startMillis = (System.nanoTime() - start) / NANOS_PER_MILLI;
-            var connector =
-                    new HttpConnector(
-                            KubeconfigFile.read(server.kubeconfig()), HttpProtocol.HTTP_2);
-            List<Double> available = new ArrayList<>();
-            for (int i = 0; i < deployments; i++) {
-                try (HttpConnections connection = connector.open(1, 2)) {
-                    available.add(deploy(connection, "web-" + i, progress));
-                }
-            }
+            List<Double> available = deployAll(server.kubeconfig(), progress);
             long pid = server.processId();
             return new Times(
                     startMillis,
@@ -56,6 +48,21 @@ public record DeploymentRun(
         } finally {
             DataDirectory.delete(data);
         }
+    }
+
+    /// Creates the Deployments in a cluster that runs already, and leaves them there.
+    ///
+    /// @return the milliseconds until each was available
+    public List<Double> deployAll(Path kubeconfig, Consumer<String> progress)
+            throws IOException, InterruptedException {
+        var connector = new HttpConnector(KubeconfigFile.read(kubeconfig), HttpProtocol.HTTP_2);
+        List<Double> available = new ArrayList<>();
+        for (int i = 0; i < deployments; i++) {
+            try (HttpConnections connection = connector.open(1, 2)) {
+                available.add(deploy(connection, "web-" + i, progress));
+            }
+        }
+        return available;
     }
 
     private double deploy(HttpConnections connection, String name, Consumer<String> progress)
