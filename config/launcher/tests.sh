@@ -2,8 +2,8 @@
 # The reasons of skipped tests, each with how often it was met, from reports newer than $1.
 skipped_since() {
   find "$home" -path '*/target/surefire-reports/TEST-*.xml' -newer "$1" -print0 \
-    | xargs -0 -r grep -hoE '<skipped[^>]* message="[^"]*"' \
-    | sed -E 's/.* message="//; s/"$//; s/^[A-Za-z.]*TestAbortedException: //; s/^Assumption failed: //
+    | xargs -0 -r grep -hoE '<skipped[^>]*( message="[^"]*"|><!\[CDATA\[.*)' \
+    | sed -E 's/.*( message="|CDATA\[)//; s/"$//; s/^[A-Za-z0-9.]*TestAbortedException: //; s/^Assumption failed: //
               s/&quot;/"/g; s/&apos;/'"'"'/g; s/&lt;/</g; s/&gt;/>/g; s/&#10;.*//; s/&amp;/\&/g' \
     | sort | uniq -c | sort -rn
 }
