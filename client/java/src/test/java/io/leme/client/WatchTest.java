@@ -133,6 +133,17 @@ class WatchTest extends WatcherTestBase {
     }
 
     @Test
+    void progressThatIsRequestedWhileTheServerDoesNotReadArrivesLater() throws Exception {
+        etcd.watch().pauseReading();
+        Watcher watcher = watch(ALL_A);
+
+        watcher.requestProgress();
+        etcd.watch().resumeReading();
+
+        assertThat(seen.next()).isEqualTo("progress 1");
+    }
+
+    @Test
     void fragmentsAreJoinedToOneBatch() throws Exception {
         etcd.watch().breakAfterFragments(Integer.MAX_VALUE);
         CompletableFuture<WatchBatch> first = new CompletableFuture<>();

@@ -21,6 +21,7 @@ public final class FakeWatch extends WatchGrpc.WatchImplBase {
     private final AtomicInteger streams = new AtomicInteger();
     private volatile int fragmentsBeforeBreak = -1;
     private volatile boolean repeatsResponses;
+    private volatile boolean readsRequests = true;
     private volatile String refusal = "";
 
     FakeWatch(FakeStore store) {
@@ -41,6 +42,16 @@ public final class FakeWatch extends WatchGrpc.WatchImplBase {
     /// Refuses every new watcher.
     public void refuse(String reason) {
         refusal = reason;
+    }
+
+    /// Reads at most one more request of each stream, until [#resumeReading].
+    public void pauseReading() {
+        readsRequests = false;
+    }
+
+    public void resumeReading() {
+        readsRequests = true;
+        open.forEach(FakeWatchStream::readNextRequest);
     }
 
     /// Ends every open stream.
@@ -107,6 +118,10 @@ public final class FakeWatch extends WatchGrpc.WatchImplBase {
 
     void remove(FakeWatchStream stream) {
         open.remove(stream);
+    }
+
+    boolean readsRequests() {
+        return readsRequests;
     }
 
     String refusal() {

@@ -19,6 +19,7 @@ final class FakeWatchStream implements StreamObserver<WatchRequest> {
     private final Map<Long, WatcherState> watchers = new HashMap<>();
     private final Runnable changed = this::sendNewEvents;
     private boolean progressRequested;
+    private boolean readPending;
     private boolean ended;
     private int sentResponses;
 
@@ -37,6 +38,8 @@ final class FakeWatchStream implements StreamObserver<WatchRequest> {
         this.owner = owner;
         this.store = store;
         this.client = client;
+        client.disableAutoRequest();
+        client.request(1);
         client.setOnReadyHandler(this::sendNewEvents);
         client.setOnCancelHandler(this::leave);
         store.watch(changed);
@@ -53,6 +56,17 @@ final class FakeWatchStream implements StreamObserver<WatchRequest> {
                     sendNewEvents();
                 }
                 case REQUESTUNION_NOT_SET -> {}
+            }
+            readPending = true;
+            readNextRequest();
+        }
+    }
+
+    void readNextRequest() {
+        synchronized (store) {
+            if (readPending && owner.readsRequests()) {
+                readPending = false;
+                client.request(1);
             }
         }
     }

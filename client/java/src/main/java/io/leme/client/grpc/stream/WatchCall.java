@@ -40,6 +40,7 @@ final class WatchCall extends ClientCall.Listener<WatchResponse> {
     private final Map<Long, WatchSession> created = new HashMap<>();
 
     private boolean responseRequested;
+    private boolean progressPending;
 
     WatchCall(WatchStream stream, EndpointChannel member) {
         this.stream = stream;
@@ -60,9 +61,10 @@ final class WatchCall extends ClientCall.Listener<WatchResponse> {
         call.sendMessage(WatchConverter.cancel(session.watchId()));
     }
 
-    /// Does nothing if the transport is not ready, so that requests don't pile up.
+    /// Waits until the transport is ready. Requests that wait are merged, so that none pile up.
     void requestProgress() {
-        if (call.isReady()) {
+        progressPending = !call.isReady();
+        if (!progressPending) {
             call.sendMessage(WatchConverter.progress());
         }
     }
@@ -76,6 +78,15 @@ final class WatchCall extends ClientCall.Listener<WatchResponse> {
 
     void close() {
         call.cancel("no watcher is left", null);
+    }
+
+    @Override
+    public void onReady() {
+        stream.runLocked(() -> {
+            if (stream.isCurrent(this) && progressPending) {
+                requestProgress();
+            }
+        });
     }
 
     @Override
