@@ -29,6 +29,7 @@ import io.leme.store.storage.Table;
 import io.leme.store.storage.UnknownFormatException;
 import io.leme.store.storage.files.StateDirectory;
 import io.leme.store.storage.memtable.MemTableBackend;
+import io.leme.store.storage.space.UnflushedRows;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,7 +45,8 @@ import java.util.concurrent.CompletableFuture;
 /// Threads: [#apply], [#advance] and [#replace] are called by one thread. Views, positions, hashes,
 /// [#flush] and [#checkpoint] may be used by any. An exception from this class means that the
 /// member is broken: an entry cannot be read, storage has failed, or an invariant is violated.
-public final class Applier implements ReplicatedState, ReadViewSource, AutoCloseable {
+public final class Applier
+        implements ReplicatedState, ReadViewSource, UnflushedRows, AutoCloseable {
     /// Size of a memtable before it is drained to the engine. There may be two, which would fill a
     /// small heap.
     private static final long MEMTABLE_BYTES = StoreBudget.ofHeap().memTableBytes();
@@ -56,6 +58,7 @@ public final class Applier implements ReplicatedState, ReadViewSource, AutoClose
     private final LatestVersionCache latest = LatestVersionCache.sizedForHeap();
     private final ReadAhead readAhead = new ReadAhead(latest);
     private final SnapshotPublisher publisher = new SnapshotPublisher();
+    private final FlushBackpressure backpressure = new FlushBackpressure();
 
     /// Guards the written data together with `position`, so that both belong to the same entry.
     private final Object writeLock = new Object();
@@ -137,6 +140,7 @@ public final class Applier implements ReplicatedState, ReadViewSource, AutoClose
         }
         observer.applying();
         sweeper.requireHealthy();
+        int entryBytes = bytes.remaining();
         List<Envelope> envelopes = decode(entry, bytes);
         readAhead.load(envelopes, backend::snapshot);
         Batch batch = backend.newBatch();
@@ -161,6 +165,7 @@ public final class Applier implements ReplicatedState, ReadViewSource, AutoClose
         for (int i = 0; i < results.size(); i++) {
             observer.applied(envelopes.get(i), results.get(i));
         }
+        backpressure.applied(entryBytes, backend);
     }
 
     private static List<Envelope> decode(LogPosition entry, ByteBuffer bytes) {
@@ -338,9 +343,14 @@ public final class Applier implements ReplicatedState, ReadViewSource, AutoClose
         return replacing ? replacedBytes : backend.liveBytes();
     }
 
-    /// Approximate part of [#diskBytes] that is in memory only.
+    @Override
     public long unflushedBytes() {
         return replacing ? 0 : backend.unflushedBytes();
+    }
+
+    @Override
+    public void limitUnflushed(long bytes) {
+        backpressure.limitTo(bytes);
     }
 
     /// Frees the disk space of deleted and compacted data, while all requests are served.

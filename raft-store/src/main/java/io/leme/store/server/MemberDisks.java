@@ -47,8 +47,7 @@ public record MemberDisks(Path log, List<Volume> volumes) {
     /// Watches the free space until the result is closed.
     public PeriodicTasks monitor(
             Applier state, LogSpace logSpace, SpaceQuota quota, StoreExecutors threads) {
-        var monitor =
-                new DiskMonitor(volumes, state::unflushedBytes, logSpace, quota, Ticker.SYSTEM);
+        var monitor = new DiskMonitor(volumes, state, logSpace, quota, Ticker.SYSTEM);
         quota.checkDiskWith(monitor::run);
         var tasks = new PeriodicTasks(threads.disks);
         tasks.submit(monitor::run);

@@ -3,12 +3,12 @@ package io.leme.store.service.maintenance;
 import io.leme.store.base.Ticker;
 import io.leme.store.consensus.LogSpace;
 import io.leme.store.storage.space.DiskMargins;
+import io.leme.store.storage.space.UnflushedRows;
 import io.leme.store.storage.space.Volume;
 import io.leme.store.storage.space.Volume.Room;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,7 +29,7 @@ public final class DiskMonitor {
     private static final long PURGE_STEP_BYTES = 1 << 20;
 
     private final List<Volume> volumes;
-    private final LongSupplier unflushed;
+    private final UnflushedRows unflushed;
     private final LogSpace log;
     private final SpaceQuota quota;
     private final Ticker ticker;
@@ -38,10 +38,9 @@ public final class DiskMonitor {
     private long purgeNanos;
 
     /// @param volumes that of the state first
-    /// @param unflushed the bytes of the state that are in memory only
     public DiskMonitor(
             List<Volume> volumes,
-            LongSupplier unflushed,
+            UnflushedRows unflushed,
             LogSpace log,
             SpaceQuota quota,
             Ticker ticker) {
@@ -54,7 +53,7 @@ public final class DiskMonitor {
     }
 
     public synchronized void run() {
-        long unflushedBytes = unflushed.getAsLong();
+        long unflushedBytes = unflushed.unflushedBytes();
         List<Room> rooms =
                 volumes.stream()
                         .map(each -> each.check(each == volumes.getFirst() ? unflushedBytes : 0))
@@ -63,6 +62,7 @@ public final class DiskMonitor {
         quota.limitToDisk(least);
         report(least);
         flushIfDue(unflushedBytes, rooms.getFirst());
+        limitUnflushed(unflushedBytes, rooms.getFirst());
         if (full && ticker.nanos() - purgeNanos >= 0) {
             log.purgeDurable();
         }
@@ -71,15 +71,25 @@ public final class DiskMonitor {
         }
     }
 
-    /// A flush that fails ends the member. Rows that do not fit stay in memory, where they can
-    /// still be deleted.
     private void flushIfDue(long unflushedBytes, Room room) {
         boolean due =
                 (!room.hasPlenty() && unflushedBytes > room.margins().unflushedBytes())
                         || (full && log.unflushedEntryBytes() > PURGE_STEP_BYTES);
-        if (due && unflushedBytes + DiskMargins.START_BYTES < room.freeBytes()) {
+        if (due && flushFits(unflushedBytes, room)) {
             log.flushState();
         }
+    }
+
+    private void limitUnflushed(long unflushedBytes, Room room) {
+        long limit = room.margins().maxUnflushedBytes();
+        boolean limited = !room.hasPlenty() && flushFits(Math.max(unflushedBytes, limit), room);
+        unflushed.limitUnflushed(limited ? limit : UnflushedRows.NO_LIMIT);
+    }
+
+    /// A flush that fails ends the member. Rows that do not fit stay in memory, where they can
+    /// still be deleted.
+    private static boolean flushFits(long bytes, Room room) {
+        return bytes + DiskMargins.START_BYTES < room.freeBytes();
     }
 
     /// A shortage begins when writes are refused, and ends with a margin.

@@ -19,10 +19,15 @@ public record DiskMargins(long totalBytes) {
         return Math.max(reserveBytes() / 2, 4 * MEBIBYTE);
     }
 
-    /// The most that the state should hold in memory only, because the reserve must be enough to
-    /// write it after a restart. Writes go on during a flush, which matters for a small reserve.
+    /// A flush begins when the state holds more in memory only, because the reserve must be enough
+    /// to write that after a restart.
     public long unflushedBytes() {
         return reserveBytes() / 4 * (reserveBytes() == MAX_RESERVE_BYTES ? 3 : 1);
+    }
+
+    /// Writes go on during a flush until the state holds this much in memory only.
+    public long maxUnflushedBytes() {
+        return unflushedBytes() + reserveBytes() / 5;
     }
 
     /// Compactions of RocksDB stop below this, so that the log can still be written.

@@ -54,10 +54,7 @@ class FullDiskTest {
             assertThat(stored).isGreaterThan(10);
             Eventually.eventually(BOUND, "the alarm", () -> alarms(member).getAlarmsCount() == 1);
 
-            // After a kill, the start would have to write the last puts again. How many those are
-            // depends on the speed of the disk, and may be more than this small reserve holds.
-            member.terminate();
-            member.awaitEnd(BOUND);
+            member.kill();
             fill(disk.root().resolve("other"));
             member.start();
             member.awaitReady();

@@ -13,6 +13,7 @@ import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.service.OpenGate;
 import io.leme.store.storage.space.FakeDisk;
+import io.leme.store.storage.space.UnflushedRows;
 import io.leme.store.storage.space.Volume;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A member without a quota, on disks of 64 MB, of which it needs 12 MB.
-class DiskMonitorTest implements LogSpace {
+class DiskMonitorTest implements LogSpace, UnflushedRows {
     private static final long MEMBER = 7;
     private static final Alarm ALARM = new Alarm(MEMBER, Alarm.Kind.NO_SPACE);
 
@@ -34,6 +35,7 @@ class DiskMonitorTest implements LogSpace {
     private final List<String> logCalls = new ArrayList<>();
     private long stateBytes;
     private long unflushedBytes;
+    private long unflushedLimit;
     private final SpaceQuota quota =
             new SpaceQuota(
                     -1,
@@ -49,7 +51,7 @@ class DiskMonitorTest implements LogSpace {
         dataDisk = new FakeDisk(data, 64 * MB);
         logDisk = new FakeDisk(log, 64 * MB);
         var volumes = List.of(Volume.open(data, dataDisk), Volume.open(log, logDisk));
-        monitor = new DiskMonitor(volumes, () -> unflushedBytes, this, quota, ticker);
+        monitor = new DiskMonitor(volumes, this, this, quota, ticker);
         check();
     }
 
@@ -131,6 +133,7 @@ class DiskMonitorTest implements LogSpace {
         check();
 
         assertThat(logCalls).containsExactly("flush");
+        assertThat(unflushedLimit).isStrictlyBetween(2 * MB, 4 * MB);
     }
 
     @Test
@@ -141,6 +144,7 @@ class DiskMonitorTest implements LogSpace {
         check();
 
         assertThat(logCalls).isEmpty();
+        assertThat(unflushedLimit).isEqualTo(NO_LIMIT);
     }
 
     @Test
@@ -151,6 +155,17 @@ class DiskMonitorTest implements LogSpace {
         check();
 
         assertThat(logCalls).isEmpty();
+        assertThat(unflushedLimit).isEqualTo(NO_LIMIT);
+    }
+
+    @Override
+    public long unflushedBytes() {
+        return unflushedBytes;
+    }
+
+    @Override
+    public void limitUnflushed(long bytes) {
+        unflushedLimit = bytes;
     }
 
     @Override
