@@ -107,8 +107,7 @@ record PodTracker(
                                         && before.requests().equals(pod.requests()));
         if (sameRoom.isEmpty()) {
             remove(pod.key());
-            model.place(pod, node);
-            queue.hint(hints.afterArrival(pod));
+            queue.hint(hints.afterArrival(model.place(pod, node)));
         } else if (!sameRoom.get().equals(pod)) {
             model.place(pod, node);
             queue.hint(hints.afterChange(sameRoom.get(), pod));

@@ -80,7 +80,7 @@ final class Preemption {
     private List<VictimSet> candidates(
             PendingPod pod, FilterChain filters, List<NodeInfo> nodes, Diagnosis diagnosis) {
         int enough = Math.max(MIN_CANDIDATES, nodes.size() / 10);
-        int start = nodes.isEmpty() ? 0 : random.nextInt(nodes.size());
+        int start = firstIndex(pod, nodes);
         var selection = new VictimSelection(filters, pods, budgets);
         List<VictimSet> found = new ArrayList<>();
         boolean budgetsCanBeKept = false;
@@ -102,6 +102,14 @@ final class Preemption {
             }
         }
         return found;
+    }
+
+    /// Starts at the nominated node, because the first of equal candidates wins. Otherwise pods
+    /// that wait for terminating pods would move between nodes, and wake each other with every
+    /// move.
+    private int firstIndex(PendingPod pod, List<NodeInfo> nodes) {
+        int nominated = model.nomination(pod.key()).map(nodes::indexOf).orElse(-1);
+        return nominated >= 0 ? nominated : random.nextInt(Math.max(1, nodes.size()));
     }
 
     private boolean hasLeavingVictim(NodeInfo node, PendingPod pod) {

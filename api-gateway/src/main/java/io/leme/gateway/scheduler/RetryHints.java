@@ -11,17 +11,21 @@ import io.leme.gateway.scheduler.model.PendingPod;
 import io.leme.gateway.scheduler.model.PodFootprint;
 import java.util.function.Predicate;
 
-/// Says which waiting pods the coming, going or change of another pod could help.
+/// Says which waiting pods the arrival, departure or change of another pod could help.
 record RetryHints(Informer namespaces) {
-    Predicate<QueuedPod> afterArrival(PodFootprint other) {
-        return queued -> queued.isBlockedBy(Obstacle.TOPOLOGY) && counts(queued.pod, other);
+    Predicate<QueuedPod> afterArrival(ClusterModel.Placement arrived) {
+        return queued ->
+                isNominatedFor(queued.pod, arrived.node())
+                        || (queued.isBlockedBy(Obstacle.TOPOLOGY)
+                                && counts(queued.pod, arrived.pod()));
     }
 
     Predicate<QueuedPod> afterDeparture(ClusterModel.Placement departed) {
         PodFootprint other = departed.pod();
         boolean hadVolumes = !other.claims().isEmpty() || !other.disks().isEmpty();
         return queued ->
-                (queued.isBlockedBy(Obstacle.ROOM) && mayHaveRoom(queued.pod, departed))
+                isNominatedFor(queued.pod, departed.node())
+                        || (queued.isBlockedBy(Obstacle.ROOM) && mayHaveRoom(queued.pod, departed))
                         || (queued.isBlockedBy(Obstacle.VOLUMES) && hadVolumes)
                         || (queued.isBlockedBy(Obstacle.TOPOLOGY) && relates(queued.pod, other));
     }
@@ -33,6 +37,12 @@ record RetryHints(Informer namespaces) {
                         && (relates(queued.pod, before) || counts(queued.pod, after));
     }
 
+    /// A nominated pod is tried whenever a pod enters or leaves its node, because it must preempt
+    /// again if another pod has taken its room, and may do so only once its victims are gone.
+    private static boolean isNominatedFor(PendingPod pod, NodeInfo node) {
+        return node.nominated().contains(pod.footprint());
+    }
+
     /// Whether the pod fits the node now, or preemption could now make it fit.
     private static boolean mayHaveRoom(PendingPod pod, ClusterModel.Placement departed) {
         NodeInfo node = departed.node();
@@ -40,11 +50,7 @@ record RetryHints(Informer namespaces) {
         if (rejection == null || !rejection.preemptionMayHelp()) {
             return rejection == null;
         }
-        // The last victim may be gone although other pods have taken its place.
-        boolean isNominated = node.nominated().contains(pod.footprint());
-        return (isNominated && node.pods().stream().noneMatch(PodFootprint::terminating))
-                || (departed.pod().priority() >= pod.priority()
-                        && node.hasPodBelow(pod.priority()));
+        return departed.pod().priority() >= pod.priority() && node.hasPodBelow(pod.priority());
     }
 
     private boolean relates(PendingPod pod, PodFootprint other) {

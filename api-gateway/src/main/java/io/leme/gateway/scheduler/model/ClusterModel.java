@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterModel {
     private final Map<String, NodeInfo> byName = new HashMap<>();
     private final Map<NamespacedName, Placement> placements = new HashMap<>();
-    private final Map<NamespacedName, NodeInfo> nominations = new HashMap<>();
+    private final Map<NamespacedName, Placement> nominations = new HashMap<>();
     private final Counts<String> imageHolders = new Counts<>();
     private final PodCensus census = new PodCensus(byName.values());
     private @Nullable List<NodeInfo> searchOrder;
@@ -64,12 +64,13 @@ public final class ClusterModel {
     }
 
     /// Puts a pod on a node, in place of any pod of its name.
-    public void place(PodFootprint pod, String nodeName) {
+    public Placement place(PodFootprint pod, String nodeName) {
         remove(pod.key());
         var placement = new Placement(pod, byName.computeIfAbsent(nodeName, NodeInfo::new));
         placements.put(pod.key(), placement);
         placement.node().add(pod);
         census.count(pod, placement.node(), 1);
+        return placement;
     }
 
     public Optional<Placement> remove(NamespacedName pod) {
@@ -83,27 +84,25 @@ public final class ClusterModel {
     }
 
     public Optional<NodeInfo> nomination(NamespacedName pod) {
-        return Optional.ofNullable(nominations.get(pod));
+        return Optional.ofNullable(nominations.get(pod)).map(Placement::node);
     }
 
     /// Keeps room for a pod on a node, against pods that do not have a higher priority.
     ///
     /// @param nodeName empty to keep no room
-    /// @return the room that was kept on another node until now
+    /// @return the nomination that this one replaces, unless they are equal
     public Optional<Placement> nominate(PodFootprint pod, String nodeName) {
-        NodeInfo before = nominations.remove(pod.key());
+        Placement before = nominations.remove(pod.key());
         if (before != null) {
-            before.nominations().remove(pod.key());
-            dropIfUnused(before);
+            before.node().nominations().remove(pod.key());
+            dropIfUnused(before.node());
         }
         if (!nodeName.isEmpty()) {
             NodeInfo node = byName.computeIfAbsent(nodeName, NodeInfo::new);
             node.nominations().put(pod.key(), pod);
-            nominations.put(pod.key(), node);
+            nominations.put(pod.key(), new Placement(pod, node));
         }
-        return Optional.ofNullable(before)
-                .filter(node -> !node.name().equals(nodeName))
-                .map(node -> new Placement(pod, node));
+        return Optional.ofNullable(before).filter(old -> !old.equals(nominations.get(pod.key())));
     }
 
     private void dropIfUnused(NodeInfo node) {
