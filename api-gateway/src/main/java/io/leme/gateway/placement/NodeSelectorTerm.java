@@ -38,7 +38,7 @@ public record NodeSelectorTerm(LabelSelector labels, LabelSelector fields) {
     }
 
     /// The names of the only nodes that can match; empty if the term does not list names.
-    Optional<Set<String>> nodeNames() {
+    public Optional<Set<String>> nodeNames() {
         Set<String> names = null;
         for (LabelRequirement field : fields.requirements()) {
             if (field instanceof LabelRequirement.In(_, Set<String> values)) {

@@ -6,7 +6,6 @@ import io.leme.gateway.apiclient.KubeObject;
 import io.leme.gateway.apiclient.Pods;
 import io.leme.gateway.controller.history.Revisions;
 import io.leme.gateway.controller.owner.PodControl;
-import io.leme.gateway.placement.NodeSelector;
 import io.leme.gateway.placement.RequiredNodeAffinity;
 import io.leme.gateway.placement.Taint;
 import io.leme.gateway.placement.Tolerations;
@@ -65,16 +64,17 @@ final class DaemonTemplate {
         return revision.labels().path(HASH_LABEL).asText(revision.name());
     }
 
-    /// The node on which a pod runs or is to be scheduled; empty if it names none.
+    /// The node on which a pod runs or is to be scheduled; empty if it names none. Terms without a
+    /// node name are skipped, because a webhook may have added them.
     static String targetNode(KubeObject pod) {
         if (!Pods.nodeName(pod).isEmpty()) {
             return Pods.nodeName(pod);
         }
-        return RequiredNodeAffinity.of(pod.spec())
-                .affinity()
-                .flatMap(NodeSelector::nodeNames)
-                .filter(names -> names.size() == 1)
-                .map(names -> names.iterator().next())
+        return RequiredNodeAffinity.of(pod.spec()).affinity().stream()
+                .flatMap(selector -> selector.terms().stream())
+                .flatMap(term -> term.nodeNames().stream())
+                .flatMap(Set::stream)
+                .findFirst()
                 .orElse("");
     }
 
