@@ -10,26 +10,37 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /// The pods whose eviction a budget has granted, and whose deletion has not been seen.
 ///
 /// @param pending the time of each eviction that may still take effect, by the name of its pod
-/// @param notDeleted the pods whose eviction is too long ago for that
+/// @param notDeleted the pods that still exist two minutes after their eviction was granted
 record DisruptedPods(Map<String, Instant> pending, List<KubeObject> notDeleted) {
     private static final Duration DELETION_TIMEOUT = Duration.ofMinutes(2);
 
-    static DisruptedPods of(KubeObject budget, List<KubeObject> pods, Instant now) {
+    /// A pod that has replaced an evicted one of the same name is not disrupted.
+    ///
+    /// @param deleted the names of the evicted pods that are known to be gone
+    static DisruptedPods of(
+            KubeObject budget, List<KubeObject> pods, Set<String> deleted, Instant now) {
         JsonNode granted = budget.status().path("disruptedPods");
         Map<String, Instant> pending = new TreeMap<>();
         List<KubeObject> notDeleted = new ArrayList<>();
         for (KubeObject pod : pods) {
-            if (granted.has(pod.name()) && !pod.isTerminating()) {
-                KubernetesTime.parse(granted.get(pod.name()).asText())
-                        .filter(evicted -> evicted.plus(DELETION_TIMEOUT).isAfter(now))
-                        .ifPresentOrElse(
-                                evicted -> pending.put(pod.name(), evicted),
-                                () -> notDeleted.add(pod));
+            if (!granted.has(pod.name()) || pod.isTerminating() || deleted.contains(pod.name())) {
+                continue;
+            }
+            Instant evicted =
+                    KubernetesTime.parse(granted.get(pod.name()).asText()).orElse(Instant.EPOCH);
+            if (pod.created().isAfter(evicted)) {
+                continue;
+            }
+            if (evicted.plus(DELETION_TIMEOUT).isAfter(now)) {
+                pending.put(pod.name(), evicted);
+            } else {
+                notDeleted.add(pod);
             }
         }
         return new DisruptedPods(pending, notDeleted);

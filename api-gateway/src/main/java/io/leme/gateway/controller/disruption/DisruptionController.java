@@ -12,11 +12,13 @@ import io.leme.gateway.informer.Controller;
 import io.leme.gateway.informer.ControllerContext;
 import io.leme.gateway.informer.EventRecorder;
 import io.leme.gateway.informer.Informer;
+import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.selector.LabelSelector;
 import io.leme.gateway.meta.status.ApiException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Syncs a PodDisruptionBudget when it, one of its pods or the size of a workload changes.
 public final class DisruptionController {
@@ -31,6 +33,7 @@ public final class DisruptionController {
     private final ExpectedScale scale;
     private final Controller controller;
     private final SyncPacing pacing;
+    private final CompletedEvictions completed = new CompletedEvictions();
 
     private DisruptionController(ControllerContext context) {
         this.context = context;
@@ -39,8 +42,7 @@ public final class DisruptionController {
         this.budgets = context.informer(ApiKind.DISRUPTION_BUDGET);
         this.pods = context.informer(ApiKind.POD);
         this.scale = new ExpectedScale(context, client);
-        this.controller =
-                context.controller(NAME, WORKERS, key -> budgets.get(key).ifPresent(this::sync));
+        this.controller = context.controller(NAME, WORKERS, this::sync);
         this.pacing = new SyncPacing(context, controller);
     }
 
@@ -64,11 +66,19 @@ public final class DisruptionController {
             return;
         }
         for (KubeObject budget : budgets.in(change.object().namespace())) {
-            selectorOf(budget)
-                    .filter(selector ->
-                            change.states().stream().anyMatch(pod -> pod.matches(selector)))
-                    .ifPresent(_ -> schedule(budget));
+            if (selectsAny(budget, change.states())) {
+                if (change instanceof Change.Deleted(KubeObject pod)) {
+                    completed.noteDeletion(budget, pod);
+                }
+                schedule(budget);
+            }
         }
+    }
+
+    private static boolean selectsAny(KubeObject budget, List<KubeObject> pods) {
+        return selectorOf(budget)
+                .filter(selector -> pods.stream().anyMatch(pod -> pod.matches(selector)))
+                .isPresent();
     }
 
     private void workloadChanged(Change change) {
@@ -91,14 +101,20 @@ public final class DisruptionController {
                 .map(LabelSelector::ofObject);
     }
 
-    private void sync(KubeObject budget) {
+    private void sync(NamespacedName key) {
+        Set<String> deleted = completed.of(key);
+        budgets.get(key).ifPresent(budget -> updateStatus(budget, deleted));
+        completed.forget(key, deleted);
+    }
+
+    private void updateStatus(KubeObject budget, Set<String> deleted) {
         Instant now = context.now();
         List<KubeObject> selected =
                 selectorOf(budget)
                         .map(selector -> pods.select(budget.namespace(), selector))
                         .orElse(List.of());
         int expected = expectedPods(budget, selected);
-        DisruptedPods disrupted = DisruptedPods.of(budget, selected, now);
+        DisruptedPods disrupted = DisruptedPods.of(budget, selected, deleted, now);
         ObjectNode status = BudgetStatus.of(budget, selected, expected, disrupted, now);
         if (client.updateStatus(budget, status).resourceVersion() != budget.resourceVersion()) {
             recordEvents(budget, selected, disrupted);
