@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// Decides when a HorizontalPodAutoscaler is evaluated: when its spec changes, when a window or a
-/// policy period ends, at a fixed interval, and when its pods change.
+/// policy period ends, at a fixed interval, and when its target or its pods change.
 ///
 /// A change of the pods causes an evaluation only once the target has exactly its replicas, all
 /// ready. The states on the way there say nothing about the load, and acting on them would feed
@@ -56,7 +56,11 @@ public final class AutoscalerController {
         context.listen(autoscalers, this::autoscalerChanged);
         context.listen(pods, this::podChanged);
         for (ApiKind kind :
-                List.of(ApiKind.DEPLOYMENT, ApiKind.STATEFUL_SET, ApiKind.REPLICA_SET)) {
+                List.of(
+                        ApiKind.DEPLOYMENT,
+                        ApiKind.STATEFUL_SET,
+                        ApiKind.REPLICA_SET,
+                        ApiKind.REPLICATION_CONTROLLER)) {
             context.listen(context.informer(kind), this::workloadChanged);
         }
     }
@@ -66,18 +70,28 @@ public final class AutoscalerController {
                 && before.spec().equals(after.spec());
     }
 
+    private static boolean keepsAnnotations(Change change) {
+        return change instanceof Change.Updated(KubeObject before, KubeObject after)
+                && before.metadata()
+                        .path("annotations")
+                        .equals(after.metadata().path("annotations"));
+    }
+
     private void autoscalerChanged(Change change) {
         if (!keepsSpec(change)) {
             controller.enqueue(change.object().key());
         }
     }
 
-    /// Finds a target that is created after its autoscaler, or scaled by somebody else.
+    /// Notices a target that is created after its autoscaler, is scaled by somebody else, or gets
+    /// another simulated load by an annotation.
     private void workloadChanged(Change change) {
+        if (keepsSpec(change) && keepsAnnotations(change)) {
+            return;
+        }
         KubeObject workload = change.object();
         for (KubeObject autoscaler : autoscalers.in(workload.namespace())) {
-            if (autoscaler.spec().at("/scaleTargetRef/name").asText().equals(workload.name())
-                    && !keepsSpec(change)) {
+            if (autoscaler.spec().at("/scaleTargetRef/name").asText().equals(workload.name())) {
                 controller.enqueue(autoscaler.key());
             }
         }
