@@ -41,6 +41,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -223,26 +224,34 @@ public final class GatewayServer implements AutoCloseable {
     /// @throws IOException if the store refuses the gateway
     /// @throws InterruptedException also when the gateway is closed while it waits
     public void serve() throws IOException, InterruptedException {
-        serveAt(Clock.systemUTC(), false);
+        serveAt(Clock.systemUTC(), false, _ -> {});
     }
 
     /// Like [#serve()], and then starts controllers, a scheduler and simulated nodes.
     public ClusterComponents serve(SimulationSettings cluster)
             throws IOException, InterruptedException {
         var clock = new ClusterClock(Clock.systemUTC());
-        ApiWiring api = serveAt(clock, true);
-        var components =
-                new ClusterComponents(
-                        new ServedApi(api::catalog, api.authorizer(), schemas, memory), clock);
+        ApiWiring api =
+                serveAt(
+                        clock,
+                        true,
+                        opened -> ClusterComponents.restoreTime(served(opened), clock));
+        var components = new ClusterComponents(served(api), clock);
         closer.add(components);
         api.add(components.resources());
         components.start(cluster);
         return components;
     }
 
+    private ServedApi served(ApiWiring api) {
+        return new ServedApi(api::catalog, api.authorizer(), schemas, memory);
+    }
+
     /// @param clock of the timestamps in objects
     /// @param simulates whether requests reach simulated containers
-    private ApiWiring serveAt(InstantSource clock, boolean simulates)
+    /// @param beforeServing runs before the first request is served
+    private ApiWiring serveAt(
+            InstantSource clock, boolean simulates, Consumer<ApiWiring> beforeServing)
             throws IOException, InterruptedException {
         starting = Thread.currentThread();
         try {
@@ -258,6 +267,7 @@ public final class GatewayServer implements AutoCloseable {
             var flowConfig = FlowConfigController.start(api.catalog(), flows, Clock.systemUTC());
             closer.add(flowConfig);
             Handler chain = chain(api, flows, metrics, simulates);
+            beforeServing.accept(api);
             checks.attach(api);
             handler.set(chain);
             api.awaitReady();

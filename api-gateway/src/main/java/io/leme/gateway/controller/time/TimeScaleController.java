@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.apiclient.ApiClient;
 import io.leme.gateway.apiclient.ApiKind;
+import io.leme.gateway.apiclient.ApiTransport;
 import io.leme.gateway.apiclient.KubeObject;
 import io.leme.gateway.authn.User;
 import io.leme.gateway.clock.ClockThread;
@@ -31,6 +32,8 @@ public final class TimeScaleController {
     private static final long MAX_OFFSET_SECONDS = Duration.ofDays(200 * 365).toSeconds();
 
     private static final NamespacedName HOLDER = new NamespacedName("", "kube-system");
+    private static final User USER =
+            User.authenticated("system:leme:clock", "", List.of(User.MASTERS));
 
     /// The bound is raised at this interval, by what the clock can skip in two of them.
     private static final Duration INTERVAL = Duration.ofMillis(500);
@@ -49,19 +52,22 @@ public final class TimeScaleController {
         this.clock = context.clock();
         this.thread = thread;
         this.defaultScale = defaultScale;
-        this.client =
-                context.client(User.authenticated("system:leme:clock", "", List.of(User.MASTERS)));
+        this.client = context.client(USER);
         this.events = context.events(client, "cluster-clock");
         this.namespaces = context.informer(ApiKind.NAMESPACE);
         this.controller = context.controller("time-scale", 1, _ -> sync());
     }
 
-    /// Moves the clock to the stored offset, and follows the time scale from the start on.
+    /// Moves the clock to the stored offset. It must be called before anything reads the clock.
+    public static void restore(ApiTransport.Factory transports, ClusterClock clock) {
+        new ApiClient(transports.open(USER, ""))
+                .find(ApiKind.NAMESPACE, HOLDER)
+                .ifPresent(holder -> clock.skip(Duration.ofSeconds(storedOffset(holder))));
+    }
+
+    /// Follows the time scale from the start of `context` on.
     public static void register(ControllerContext context, ClockThread thread, long defaultScale) {
         var created = new TimeScaleController(context, thread, defaultScale);
-        created.client
-                .find(ApiKind.NAMESPACE, HOLDER)
-                .ifPresent(holder -> created.clock.skip(Duration.ofSeconds(storedOffset(holder))));
         context.listen(
                 created.namespaces,
                 change -> {

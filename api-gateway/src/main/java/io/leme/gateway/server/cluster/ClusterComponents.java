@@ -48,6 +48,11 @@ public final class ClusterComponents implements AutoCloseable {
         this.thread = ClockThread.start(clock);
     }
 
+    /// Moves `clock` to where it was in the last run, so that no timestamp goes back.
+    public static void restoreTime(ServedApi api, ClusterClock clock) {
+        TimeScaleController.restore(api, clock);
+    }
+
     /// The resources that simulated nodes add to the API.
     public List<Resource> resources() {
         return SimulatedMetrics.resources(nodes);

@@ -56,7 +56,7 @@ class TimeScaleControllerTest extends ClusterFixture {
     void aStartGoesOnFromTheStoredOffset() {
         annotate(TimeScaleController.OFFSET, "86400");
 
-        run(context -> TimeScaleController.register(context, thread, 1));
+        TimeScaleController.restore(shared.transports(), clock);
 
         assertThat(clock.instant()).isEqualTo(START.plusSeconds(86_400));
         assertThat(create(ApiKind.CONFIG_MAP, "metadata: {name: a}").created())
