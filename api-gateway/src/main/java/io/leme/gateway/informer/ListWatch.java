@@ -8,6 +8,7 @@ import io.leme.gateway.meta.status.StatusReason;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /// Fills an informer: lists its kind, then watches it, and lists again when the watch can't go on.
 ///
@@ -16,10 +17,14 @@ final class ListWatch implements ApiTransport.WatchListener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ListWatch.class);
     private static final Duration AFTER_FAILURE = Duration.ofMillis(500);
 
+    /// A list that has failed this often in a row is logged once, because controllers wait for it.
+    private static final int LOGGED_FAILURE = 10;
+
     private final Informer informer;
     private final ApiTransport transport;
     private final Thread thread;
     private long version;
+    private int failures;
     private volatile boolean closed;
 
     private ListWatch(Informer informer, ApiTransport transport) {
@@ -66,7 +71,11 @@ final class ListWatch implements ApiTransport.WatchListener, AutoCloseable {
             return true;
         } catch (ApiException failure) {
             informer.pending().requestList();
-            LOG.debug("Can't watch {}: {}", informer.kind().resource(), failure.getMessage());
+            LOG.atLevel(++failures == LOGGED_FAILURE ? Level.WARN : Level.DEBUG)
+                    .log(
+                            "Can't watch {}, will retry: {}",
+                            informer.kind().resource(),
+                            failure.getMessage());
             return failure.is(StatusReason.EXPIRED);
         } catch (RuntimeException broken) {
             informer.pending().requestList();
@@ -82,6 +91,7 @@ final class ListWatch implements ApiTransport.WatchListener, AutoCloseable {
         informer.replace(listing.items());
         version = listing.resourceVersion();
         informer.pending().listed(request, version);
+        failures = 0;
     }
 
     @Override
