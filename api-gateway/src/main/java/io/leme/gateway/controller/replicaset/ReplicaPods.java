@@ -54,8 +54,8 @@ final class ReplicaPods {
         return terminating;
     }
 
-    /// How many pods were created in the second of `now` and have ended already.
-    long endedAtOnce(Instant now) {
+    /// The number of pods that were created in the current second, and have already ended.
+    long terminalCreatedThisSecond(Instant now) {
         String second = KubernetesTime.seconds(now);
         return terminal.stream()
                 .filter(pod -> second.equals(pod.metadata().path("creationTimestamp").textValue()))

@@ -64,7 +64,7 @@ public final class ReplicaSetController {
         ReplicaPods own = ReplicaPods.claim(ownership, set, spec.selector());
         int missing = set.isTerminating() ? 0 : spec.replicas() - own.active().size();
         Instant now = context.now();
-        if (missing > 0 && own.endedAtOnce(now) >= MAX_FAILED_PODS_PER_SECOND) {
+        if (missing > 0 && own.terminalCreatedThisSecond(now) >= MAX_FAILED_PODS_PER_SECOND) {
             controller.enqueueAt(set.key(), now.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1));
             missing = 0;
         }
