@@ -20,6 +20,10 @@ import java.util.Optional;
 public final class ObjectDecoder {
     private static final GroupVersionKind DELETE_OPTIONS =
             new GroupVersionKind("meta.k8s.io", "v1", "DeleteOptions");
+    private static final GroupVersionKind EVICTION =
+            new GroupVersionKind("policy", "v1", "Eviction");
+    private static final GroupVersionKind BETA_EVICTION =
+            new GroupVersionKind("policy", "v1beta1", "Eviction");
     private static final List<String> ENVELOPE = List.of("kind", "apiVersion", "metadata");
 
     private final TextBodyReader texts = new TextBodyReader();
@@ -111,6 +115,7 @@ public final class ObjectDecoder {
                 throw DecodeErrors.otherCustomType(object, expected, body);
             }
             fillEnvelope(object, expected);
+            convertBetaEviction(object, expected);
             requireKind(GroupVersionKind.of(object), expected);
         }
         List<String> unknown = prune(object, expected, false);
@@ -205,6 +210,13 @@ public final class ObjectDecoder {
         }
         if (object.path("apiVersion").asText("").isEmpty()) {
             object.put("apiVersion", expected.apiVersion());
+        }
+    }
+
+    /// Kubernetes still accepts that version, which older kubectls send. It has the same fields.
+    private static void convertBetaEviction(ObjectNode object, GroupVersionKind expected) {
+        if (expected.equals(EVICTION) && GroupVersionKind.of(object).equals(BETA_EVICTION)) {
+            object.put("apiVersion", EVICTION.apiVersion());
         }
     }
 

@@ -42,6 +42,17 @@ class ObjectDecoderTest {
     }
 
     @Test
+    void anEvictionOfTheBetaVersionIsTakenAsTheCurrentOne() {
+        var eviction = new GroupVersionKind("policy", "v1", "Eviction");
+        byte[] body =
+                "{kind: Eviction, apiVersion: policy/v1beta1}".getBytes(StandardCharsets.UTF_8);
+
+        var decoded = decoder.decode(BodyFormat.YAML, body, eviction, FieldValidation.STRICT);
+
+        assertThat(GroupVersionKind.of(decoded.object())).isEqualTo(eviction);
+    }
+
+    @Test
     void nullsAreNotErrorsAndNotKept() {
         assertThat(
                         json("{\"metadata\":{\"creationTimestamp\":null,\"name\":\"x\"}}")

@@ -9,7 +9,6 @@ import io.leme.gateway.meta.option.ApiDeleteOptions;
 import io.leme.gateway.meta.option.WriteOptions;
 import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.registry.ResourceDefinition;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -35,22 +34,10 @@ final class RequestBodyDecoder {
     ObjectNode object(ResourceCall call, WriteOptions options) {
         byte[] body = call.request().body().get();
 
-        if (call.info().subresource().equals("eviction") && format(call) == BodyFormat.JSON) {
-            body = asCurrentEviction(body);
-        }
         DecodedObject decoded =
                 decoder.decode(format(call), body, kind(call), options.fieldValidation());
         decoded.warnings().forEach(call.exchange()::warn);
         return decoded.object();
-    }
-
-    /// Kubernetes still accepts the version `policy/v1beta1` of an eviction, which has the same
-    /// fields.
-    private static byte[] asCurrentEviction(byte[] body) {
-        String old = "\"policy/v1beta1\"";
-        String text = new String(body, StandardCharsets.ISO_8859_1);
-        return text.replaceFirst("(\"apiVersion\"\\s*:\\s*)" + old, "$1\"policy/v1\"")
-                .getBytes(StandardCharsets.ISO_8859_1);
     }
 
     /// The options of a delete: from the body, or from the query if there is no body.
