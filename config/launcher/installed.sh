@@ -22,7 +22,7 @@ class_path_of() {
 }
 
 cache_of() {
-  printf '%s' "$home/lib/$1.aot"
+  printf '%s' "$home/lib/$1${with_nodes:+-nodes}.aot"
 }
 
 has_cache() {

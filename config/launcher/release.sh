@@ -152,6 +152,8 @@ make_caches() {
   for module in raft-store api-gateway; do
     train "$module" "$2" || die "the AOT cache of $module could not be made; LEME_AOT=off packs without"
   done
+  with_nodes=yes train api-gateway "$2" \
+    || die "the AOT cache for nodes could not be made; LEME_AOT=off packs without"
   touch -d "$release_time" "$home"/lib "$home"/lib/*.aot
 }
 
