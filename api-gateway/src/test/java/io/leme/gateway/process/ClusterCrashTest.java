@@ -2,6 +2,8 @@ package io.leme.gateway.process;
 
 import static io.leme.testing.Eventually.assertEventually;
 import static io.leme.testing.Eventually.eventually;
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -17,6 +19,7 @@ import io.leme.client.watch.WatchBatch;
 import io.leme.client.watch.WatchEvent;
 import io.leme.client.watch.WatchListener;
 import io.leme.client.watch.WatchRequest;
+import io.leme.client.watch.Watcher;
 import io.leme.gateway.LemeMain;
 import io.leme.testing.FreePorts;
 import java.io.IOException;
@@ -27,7 +30,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -35,8 +38,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Kills `leme up --nodes` while its controllers work, and then reads in the history of the store
-/// which pods there have ever been. `-Dleme.cluster.kills=N` and `-Dleme.cluster.seed=N` make
-/// longer runs.
+/// which pods and jobs there have ever been. `-Dleme.cluster.kills=N` and `-Dleme.cluster.seed=N`
+/// make longer runs.
 @Tag("process")
 class ClusterCrashTest {
     private static final int KILLS = Integer.getInteger("leme.cluster.kills", 2);
@@ -50,9 +53,26 @@ class ClusterCrashTest {
     /// Fewer than the writes of these pods: at least creation, binding and status for each.
     private static final int POD_WRITES = 90;
 
+    /// More than the writes of five jobs.
+    private static final int JOB_WRITES = 40;
+
+    private static final String HOURLY =
+            """
+            apiVersion: batch/v1
+            kind: CronJob
+            metadata: {name: hourly, namespace: default}
+            spec:
+              schedule: '@hourly'
+              jobTemplate:
+                spec:
+                  template:
+                    spec: {restartPolicy: Never, containers: [{name: work, image: work}]}
+            """;
+
     @TempDir Path folder;
 
     private final int storePort = FreePorts.take();
+    private int timeScale = 1;
     private Process server;
     private KubernetesClient client;
     private LemeClient store;
@@ -71,7 +91,7 @@ class ClusterCrashTest {
         var random = new Random(SEED);
         for (int life = 0; life < KILLS; life++) {
             start();
-            var writes = new PodWrites("life-" + life);
+            var writes = new Writes("pods", "life-" + life);
             client.resourceList(workloads("life-" + life)).create();
             int moment = 1 + random.nextInt(POD_WRITES);
             eventually(() -> writes.count.get() >= moment);
@@ -82,15 +102,11 @@ class ClusterCrashTest {
         for (int life = 0; life < KILLS; life++) {
             String namespace = "life-" + life;
             assertEventually(() -> requireFinished(namespace));
-            var writes = new PodWrites(namespace);
-            long newest =
-                    client.pods().inNamespace(namespace).list().getItems().stream()
-                            .mapToLong(
-                                    pod -> Long.parseLong(pod.getMetadata().getResourceVersion()))
-                            .max()
-                            .orElseThrow();
-            eventually(() -> writes.revision >= newest);
-            assertThat(writes.created).as("pods created in %s", namespace).isEqualTo(NEEDED);
+            assertThat(
+                            everCreated("pods", namespace).stream()
+                                    .collect(groupingBy(name -> name.split("-")[0], counting())))
+                    .as("pods created in %s", namespace)
+                    .isEqualTo(NEEDED);
             assertThat(client.pods().inNamespace(namespace).list().getItems())
                     .flatMap(pod -> pod.getStatus().getContainerStatuses())
                     .allMatch(container -> container.getRestartCount() == 0);
@@ -104,6 +120,39 @@ class ClusterCrashTest {
                                 .getItems())
                 .map(pod -> pod.getStatus().getPodIP())
                 .doesNotHaveDuplicates();
+    }
+
+    /// Its old jobs are deleted, so only the status of the cron job and a clock that does not go
+    /// back keep it from creating them again.
+    @Test
+    void aCronJobRunsNoScheduledTimeTwice() throws Exception {
+        timeScale = 86_400;
+        var random = new Random(SEED);
+        start();
+        client.resource(HOURLY).create();
+        for (int life = 0; life < KILLS; life++) {
+            awaitJobWrites(1 + random.nextInt(JOB_WRITES));
+            kill();
+            start();
+        }
+        awaitJobWrites(JOB_WRITES);
+
+        List<String> pods = everCreated("pods", "default");
+        assertThat(everCreated("jobs", "default"))
+                .hasSizeGreaterThan(3)
+                .isSorted()
+                .doesNotHaveDuplicates();
+        assertThat(pods)
+                .isNotEmpty()
+                .map(pod -> pod.substring(0, pod.lastIndexOf('-')))
+                .doesNotHaveDuplicates();
+    }
+
+    private void awaitJobWrites(int more) {
+        var writes = new Writes("jobs", "default");
+        eventually(writes::isSynced);
+        int wanted = writes.count.get() + more;
+        eventually(() -> writes.count.get() >= wanted);
     }
 
     private void requireFinished(String namespace) {
@@ -158,6 +207,7 @@ class ClusterCrashTest {
                                 LemeMain.class,
                                 "up",
                                 "--nodes=" + NODES,
+                                "--time-scale=" + timeScale,
                                 "--data-dir=" + data,
                                 "--gateway-port=0",
                                 "--peer-port=0",
@@ -182,17 +232,31 @@ class ClusterCrashTest {
                         .build();
     }
 
-    /// All writes of the pods of a namespace, from the first revision on.
-    private final class PodWrites implements WatchListener {
+    /// The names of all objects that have been created so far, in that order.
+    private List<String> everCreated(String resource, String namespace) {
+        var writes = new Writes(resource, namespace);
+        eventually(writes::isSynced);
+        return List.copyOf(writes.created);
+    }
+
+    /// All writes of a resource in a namespace, from the first revision on.
+    private final class Writes implements WatchListener {
         private final String prefix;
         private final AtomicInteger count = new AtomicInteger();
-        private final Map<String, Long> created = new ConcurrentHashMap<>();
-        private volatile long revision;
+        private final List<String> created = new CopyOnWriteArrayList<>();
+        private final Watcher watcher;
+        private volatile boolean synced;
 
-        PodWrites(String namespace) {
-            prefix = "/registry/pods/" + namespace + "/";
+        Writes(String resource, String namespace) {
+            prefix = "/registry/" + resource + "/" + namespace + "/";
             var keys = KeyRange.prefix(ByteSequence.utf8(prefix));
-            store.watches().watch(WatchRequest.of(keys).withStartRevision(1), this);
+            watcher = store.watches().watch(WatchRequest.of(keys).withStartRevision(1), this);
+        }
+
+        /// Whether all writes have arrived that were made before this object.
+        boolean isSynced() {
+            watcher.requestProgress();
+            return synced;
         }
 
         @Override
@@ -200,11 +264,14 @@ class ClusterCrashTest {
             for (WatchEvent event : batch.events()) {
                 count.incrementAndGet();
                 if (event.isCreate()) {
-                    String name = event.kv().key().toUtf8().substring(prefix.length());
-                    created.merge(name.substring(0, name.indexOf('-')), 1L, Long::sum);
+                    created.add(event.kv().key().toUtf8().substring(prefix.length()));
                 }
-                revision = event.kv().modRevision();
             }
+        }
+
+        @Override
+        public void onProgress(long revision) {
+            synced = true;
         }
 
         @Override
