@@ -157,6 +157,8 @@
     <allow pkg="io.leme.gateway.codec"/>
     <allow pkg="io.leme.gateway.authn"/>
     <allow pkg="io.leme.gateway.webhook"/>
+    <allow class="io.leme.gateway.placement.ContainerAmounts"/>
+    <allow class="io.leme.gateway.placement.Toleration"/>
     <allow pkg="io.leme.gateway.admission"/>
   </subpackage>
 

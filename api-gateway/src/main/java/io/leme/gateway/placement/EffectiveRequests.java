@@ -4,8 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.leme.gateway.apiclient.Conditions;
 import io.leme.gateway.apiclient.KubeObject;
+import io.leme.gateway.meta.format.Quantity;
+import java.math.BigDecimal;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BinaryOperator;
 
 /// Computes what a pod takes of a node: the most that its containers request at any one time, or
 /// the requests of the pod as a whole where it has them, plus its overhead.
@@ -20,51 +24,61 @@ public final class EffectiveRequests {
 
     /// @param defaults the CPU and memory to count for each container that does not name them
     public static ResourceVector of(KubeObject pod, ResourceVector defaults) {
-        ResourceVector running = ResourceVector.NONE;
-        ResourceVector peak = ResourceVector.NONE;
-        for (JsonNode container : pod.spec().path("initContainers")) {
-            ResourceVector total =
-                    running.plus(ofContainer(pod, container, "initContainerStatuses", defaults));
-            peak = peak.max(total);
-            // A sidecar keeps running beside all containers that start after it.
-            running = container.path("restartPolicy").asText().equals("Always") ? total : running;
-        }
-        for (JsonNode container : pod.spec().path("containers")) {
-            running = running.plus(ofContainer(pod, container, "containerStatuses", defaults));
-        }
-        peak = peak.max(running);
-        ResourceVector podLevel = requests(pod, pod.spec(), pod.status());
-        for (Map.Entry<String, JsonNode> named : requestsIn(pod.spec()).properties()) {
-            peak = peak.with(named.getKey(), podLevel.get(named.getKey()));
-        }
-        return peak.plus(ResourceVector.of(pod.spec().path("overhead")));
+        Map<String, BigDecimal> total =
+                ContainerAmounts.peak(
+                        pod.spec(), container -> ofContainer(pod, container, defaults));
+        Map<String, BigDecimal> podLevel = requests(pod, pod.spec(), pod.status());
+        requestsIn(pod.spec())
+                .forEachEntry(
+                        (name, _) -> total.put(name, podLevel.getOrDefault(name, BigDecimal.ZERO)));
+        merge(total, pod.spec().path("overhead"), BigDecimal::add);
+        return ResourceVector.roundedUp(total);
     }
 
-    private static ResourceVector ofContainer(
-            KubeObject pod, JsonNode container, String statuses, ResourceVector defaults) {
-        JsonNode status = MissingNode.getInstance();
-        for (JsonNode each : pod.status().path(statuses)) {
-            status = each.path("name").equals(container.path("name")) ? each : status;
-        }
-        ResourceVector requests = requests(pod, container, status);
-        for (String resource : List.of(ResourceVector.CPU, ResourceVector.MEMORY)) {
-            if (requests.get(resource) == 0 && !requestsIn(container).has(resource)) {
-                requests = requests.with(resource, defaults.get(resource));
-            }
-        }
+    private static Map<String, BigDecimal> ofContainer(
+            KubeObject pod, JsonNode container, ResourceVector defaults) {
+        Map<String, BigDecimal> requests = requests(pod, container, statusOf(pod, container));
+        requests.putIfAbsent(
+                ResourceVector.CPU,
+                BigDecimal.valueOf(defaults.milliCpu(), ResourceVector.MILLI_DIGITS));
+        requests.putIfAbsent(ResourceVector.MEMORY, BigDecimal.valueOf(defaults.memory()));
         return requests;
     }
 
-    private static ResourceVector requests(KubeObject pod, JsonNode spec, JsonNode status) {
-        ResourceVector desired = ResourceVector.of(requestsIn(spec));
-        if (!status.has("resources")) {
-            return desired;
+    private static JsonNode statusOf(KubeObject pod, JsonNode container) {
+        for (String list : List.of("containerStatuses", "initContainerStatuses")) {
+            for (JsonNode status : pod.status().path(list)) {
+                if (status.path("name").equals(container.path("name"))) {
+                    return status;
+                }
+            }
         }
-        ResourceVector held =
-                ResourceVector.of(requestsIn(status))
-                        .max(ResourceVector.of(status.path("allocatedResources")));
-        JsonNode resize = Conditions.find(pod.status(), "PodResizePending");
-        return resize.path("reason").asText().equals("Infeasible") ? held : held.max(desired);
+        return MissingNode.getInstance();
+    }
+
+    /// Of a container, or of the pod as a whole. The requests of an infeasible resize do not count.
+    private static Map<String, BigDecimal> requests(
+            KubeObject pod, JsonNode spec, JsonNode status) {
+        Map<String, BigDecimal> requests = new HashMap<>();
+        if (status.has("resources")) {
+            merge(requests, requestsIn(status), BigDecimal::max);
+            merge(requests, status.path("allocatedResources"), BigDecimal::max);
+            JsonNode resize = Conditions.find(pod.status(), "PodResizePending");
+            if (resize.path("reason").asText().equals("Infeasible")) {
+                return requests;
+            }
+        }
+        merge(requests, requestsIn(spec), BigDecimal::max);
+        return requests;
+    }
+
+    private static void merge(
+            Map<String, BigDecimal> amounts,
+            JsonNode quantities,
+            BinaryOperator<BigDecimal> operator) {
+        quantities.forEachEntry((name, quantity) ->
+                Quantity.amount(quantity.asText())
+                        .ifPresent(amount -> amounts.merge(name, amount, operator)));
     }
 
     private static JsonNode requestsIn(JsonNode holder) {

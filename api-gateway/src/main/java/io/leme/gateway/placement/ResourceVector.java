@@ -25,7 +25,7 @@ public record ResourceVector(
     public static final ResourceVector NONE = new ResourceVector(0, 0, 0, Map.of());
 
     private static final BigDecimal LARGEST = BigDecimal.valueOf(Long.MAX_VALUE);
-    private static final int MILLI_DIGITS = 3;
+    static final int MILLI_DIGITS = 3;
 
     public ResourceVector {
         others = Map.copyOf(others);
@@ -48,9 +48,22 @@ public record ResourceVector(
     /// A quantity in the unit of its resource; zero if it is absent.
     public static long amount(String resource, JsonNode quantity) {
         return Quantity.amount(quantity.asText("0"))
-                .map(exact -> resource.equals(CPU) ? exact.movePointRight(MILLI_DIGITS) : exact)
-                .map(exact -> exact.setScale(0, RoundingMode.CEILING).min(LARGEST).longValue())
+                .map(exact -> inUnits(resource, exact))
                 .orElse(0L);
+    }
+
+    /// @param amounts CPU in cores
+    static ResourceVector roundedUp(Map<String, BigDecimal> amounts) {
+        ResourceVector vector = NONE;
+        for (Map.Entry<String, BigDecimal> entry : amounts.entrySet()) {
+            vector = vector.with(entry.getKey(), inUnits(entry.getKey(), entry.getValue()));
+        }
+        return vector;
+    }
+
+    private static long inUnits(String resource, BigDecimal amount) {
+        BigDecimal units = resource.equals(CPU) ? amount.movePointRight(MILLI_DIGITS) : amount;
+        return units.setScale(0, RoundingMode.CEILING).min(LARGEST).longValue();
     }
 
     public long get(String resource) {
@@ -88,11 +101,6 @@ public record ResourceVector(
     public boolean isCapped() {
         return Math.max(milliCpu, Math.max(memory, ephemeralStorage)) == Long.MAX_VALUE
                 || others.containsValue(Long.MAX_VALUE);
-    }
-
-    /// The larger amount of each resource.
-    public ResourceVector max(ResourceVector other) {
-        return combine(other, Math::max);
     }
 
     /// The resources of which these requests need more than is free: first CPU, memory and

@@ -1,9 +1,9 @@
 /// The rules for whether a pod may run on a node: node selectors, taints, resources and host ports.
-/// The scheduler, the DaemonSet controller, taint eviction, the volume binder and the simulated
+/// The scheduler, the DaemonSet controller, taint eviction, admission plugins and the simulated
 /// nodes share them.
 ///
-/// All classes are immutable values. They are parsed once from an object that the API has
-/// validated, and can then be matched against many nodes.
+/// The records are immutable. They are parsed once from an object, and can then be matched against
+/// many nodes.
 @NullMarked
 package io.leme.gateway.placement;
 

@@ -118,7 +118,7 @@ public final class RuntimeClassAdmission implements AdmissionPlugin {
             spec.withObjectProperty(SELECTOR).set(label.getKey(), label.getValue());
         }
         if (!scheduling.path("tolerations").isEmpty()) {
-            Toleration.merge(spec, scheduling.path("tolerations").valueStream().toList());
+            TolerationLists.merge(spec, scheduling.path("tolerations").valueStream().toList());
         }
     }
 

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.ObjectLookup;
-import io.leme.gateway.admission.node.Toleration;
+import io.leme.gateway.admission.node.TolerationLists;
 import io.leme.gateway.admission.plugin.PodAdmission;
 import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.status.ApiErrors;
@@ -50,7 +50,7 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
             added.add(MEMORY_PRESSURE.deepCopy());
         }
         if (!added.isEmpty()) {
-            Toleration.merge(spec, added);
+            TolerationLists.merge(spec, added);
         }
         validate(request);
     }
@@ -62,7 +62,7 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
             return;
         }
         List<JsonNode> allowed = annotation(request, "tolerationsWhitelist");
-        if (!allowed.isEmpty() && !Toleration.areAllowed(pod.path("spec"), allowed)) {
+        if (!allowed.isEmpty() && !TolerationLists.areAllowed(pod.path("spec"), allowed)) {
             throw ApiErrors.unknown(
                     "pod tolerations (possibly merged with namespace default tolerations) conflict"
                             + " with its namespace whitelist");

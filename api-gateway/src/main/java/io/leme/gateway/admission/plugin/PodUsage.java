@@ -1,6 +1,7 @@
 package io.leme.gateway.admission.plugin;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.gateway.placement.ContainerAmounts;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,9 +12,6 @@ import java.util.TreeSet;
 
 /// The quota usage of a pod: the pod itself, and the requests and limits of its containers, until
 /// it has ended.
-///
-/// Containers run at the same time, so their amounts are added. Init containers run one after the
-/// other before them, beside the sidecars started earlier, and count where they need more.
 public final class PodUsage {
     private static final Set<String> ENDED = Set.of("Succeeded", "Failed");
 
@@ -65,28 +63,8 @@ public final class PodUsage {
     ///
     /// @param field `requests` or `limits`
     public static Map<String, BigDecimal> ofContainers(JsonNode spec, String field) {
-        Map<String, BigDecimal> running = new TreeMap<>();
-        Map<String, BigDecimal> preparing = new TreeMap<>();
-        for (JsonNode container : spec.path("initContainers")) {
-            boolean sidecar = container.path("restartPolicy").asText("").equals("Always");
-            asked(container, field)
-                    .forEach((name, amount) -> {
-                        BigDecimal sum = running.getOrDefault(name, BigDecimal.ZERO).add(amount);
-                        preparing.merge(name, sum, BigDecimal::max);
-                        if (sidecar) {
-                            running.put(name, sum);
-                        }
-                    });
-        }
-        for (JsonNode container : spec.path("containers")) {
-            asked(container, field)
-                    .forEach((name, amount) -> running.merge(name, amount, BigDecimal::add));
-        }
-        return ResourceAmounts.merged(running, preparing, BigDecimal::max);
-    }
-
-    private static Map<String, BigDecimal> asked(JsonNode container, String field) {
-        return ResourceAmounts.all(container.path("resources").path(field));
+        return ContainerAmounts.peak(
+                spec, container -> ResourceAmounts.all(container.path("resources").path(field)));
     }
 
     /// The resources that a quota limits and containers do not specify, each with the names of
