@@ -5,6 +5,9 @@ import java.util.Optional;
 
 /// The states of a pod that all components tell apart.
 public final class Pods {
+    /// The annotation and the label that hold the index of a pod in an indexed Job.
+    public static final String COMPLETION_INDEX = "batch.kubernetes.io/job-completion-index";
+
     private Pods() {}
 
     public static String phase(KubeObject pod) {

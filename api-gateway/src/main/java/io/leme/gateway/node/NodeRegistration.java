@@ -8,7 +8,7 @@ import io.leme.gateway.informer.Controller;
 import io.leme.gateway.informer.ControllerContext;
 import io.leme.gateway.informer.Informer;
 import io.leme.gateway.meta.NamespacedName;
-import io.leme.gateway.node.pod.Stage;
+import io.leme.gateway.meta.SimulationKeys;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 /// start has made beyond them. As with a kubelet, a deleted node comes back only with a restart.
 final class NodeRegistration {
     private static final int WORKERS = 32;
-    private static final String ORIGIN = Stage.PREFIX + "origin";
+    private static final String ORIGIN = SimulationKeys.PREFIX + "origin";
     private static final String FLAG = "flag";
     private static final String NAME_PREFIX = "node-";
     private static final Pattern NAME = Pattern.compile(NAME_PREFIX + "([1-9][0-9]{0,8})");
@@ -74,7 +74,7 @@ final class NodeRegistration {
         ObjectNode node = ApiKind.NODE.newObject("", name);
         node.withObject("/metadata/annotations").put(ORIGIN, FLAG);
         node.withObject("/metadata/labels")
-                .put(SimulatedNodes.LABEL, "true")
+                .put(SimulationKeys.NODE_LABEL, "true")
                 .put("node.kubernetes.io/instance-type", "simulated")
                 .put("topology.kubernetes.io/region", "simulated")
                 .put("topology.kubernetes.io/zone", ZONES.get((number(name) - 1) % ZONES.size()));

@@ -6,7 +6,7 @@ import io.leme.gateway.apiclient.KubeObject;
 import io.leme.gateway.informer.ControllerContext;
 import io.leme.gateway.informer.Informer;
 import io.leme.gateway.meta.NamespacedName;
-import io.leme.gateway.node.pod.Stage;
+import io.leme.gateway.meta.SimulationKeys;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -19,7 +19,7 @@ import java.util.function.Function;
 final class PodReferences {
     /// On a pod or its namespace: the pod starts without them. That is for objects that a real
     /// container would have made, such as the certificate from the hook of a chart.
-    private static final String IGNORE = Stage.PREFIX + "ignore-missing";
+    private static final String IGNORE = SimulationKeys.PREFIX + "ignore-missing";
 
     /// Every pod mounts it, but only a gateway with a CA publishes it.
     private static final String ROOT_CA = "kube-root-ca.crt";

@@ -32,7 +32,6 @@ final class PodWorkers {
     /// Pods of this priority and above are never evicted.
     private static final int SYSTEM_CRITICAL = 2_000_000_000;
 
-    private static final String COMPLETION_INDEX = "batch.kubernetes.io/job-completion-index";
     private static final ObjectIndex FAILED_BY_CONTROLLER =
             new ObjectIndex(pod ->
                     Pods.phase(pod).equals("Failed")
@@ -198,10 +197,10 @@ final class PodWorkers {
 
         @Override
         public long failedPredecessors() {
-            Optional<String> index = pod.annotation(COMPLETION_INDEX);
+            Optional<String> index = pod.annotation(Pods.COMPLETION_INDEX);
             return pod.controller().filter(owner -> owner.is(ApiKind.JOB)).stream()
                     .flatMap(job -> pods.indexed(FAILED_BY_CONTROLLER, job.uid()).stream())
-                    .filter(other -> other.annotation(COMPLETION_INDEX).equals(index))
+                    .filter(other -> other.annotation(Pods.COMPLETION_INDEX).equals(index))
                     .count();
         }
     }

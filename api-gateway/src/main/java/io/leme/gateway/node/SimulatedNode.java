@@ -7,7 +7,7 @@ import io.leme.gateway.authn.User;
 import io.leme.gateway.informer.ControllerContext;
 import io.leme.gateway.informer.EventRecorder;
 import io.leme.gateway.informer.Informer;
-import io.leme.gateway.node.pod.Stage;
+import io.leme.gateway.meta.SimulationKeys;
 import io.leme.gateway.placement.Taint;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,10 +16,9 @@ import java.util.stream.Stream;
 
 /// A Node with the label of simulated nodes, and what its annotations tell it to do.
 record SimulatedNode(KubeObject object) {
-    private static final String STATE = Stage.PREFIX + "state";
-    private static final String PRESSURE = Stage.PREFIX + "pressure";
+
+    private static final String PRESSURE = SimulationKeys.PREFIX + "pressure";
     private static final String NOT_READY = "not-ready";
-    private static final String SILENT = "silent";
 
     /// Empty if there is no such node, or if it is not simulated.
     static Optional<SimulatedNode> find(Informer nodes, String name) {
@@ -27,7 +26,7 @@ record SimulatedNode(KubeObject object) {
     }
 
     static Optional<SimulatedNode> of(KubeObject node) {
-        return "true".equals(node.label(SimulatedNodes.LABEL))
+        return "true".equals(node.label(SimulationKeys.NODE_LABEL))
                 ? Optional.of(new SimulatedNode(node))
                 : Optional.empty();
     }
@@ -47,7 +46,7 @@ record SimulatedNode(KubeObject object) {
 
     /// Whether the node writes nothing, like one that has lost power.
     boolean isSilent() {
-        return state().equals(SILENT);
+        return state().equals(SimulationKeys.SILENT);
     }
 
     boolean isReady() {
@@ -55,7 +54,7 @@ record SimulatedNode(KubeObject object) {
     }
 
     private String state() {
-        return object.annotation(STATE).orElse("ready");
+        return object.annotation(SimulationKeys.NODE_STATE).orElse("ready");
     }
 
     /// Like a kubelet whose container runtime is down, a node that is not ready leaves its pods as
@@ -95,8 +94,11 @@ record SimulatedNode(KubeObject object) {
     /// A message for each annotation with a wrong value.
     List<String> problems() {
         List<String> problems = new ArrayList<>();
-        if (!List.of("ready", NOT_READY, SILENT).contains(state())) {
-            problems.add("The annotation " + STATE + " must be ready, not-ready or silent");
+        if (!List.of("ready", NOT_READY, SimulationKeys.SILENT).contains(state())) {
+            problems.add(
+                    "The annotation "
+                            + SimulationKeys.NODE_STATE
+                            + " must be ready, not-ready or silent");
         }
         if (pressures().size() < pressureNames().size()) {
             problems.add("The annotation " + PRESSURE + " must be a list of memory, disk and pid");

@@ -3,12 +3,9 @@ package io.leme.gateway.node;
 import io.leme.gateway.apiclient.ApiKind;
 import io.leme.gateway.config.SimulationSettings;
 import io.leme.gateway.informer.ControllerContext;
-import io.leme.gateway.node.pod.Stage;
 
 /// Starts the simulated nodes.
 public final class SimulatedNodes {
-    /// A Node is simulated while this label is `true`.
-    public static final String LABEL = Stage.PREFIX + "node";
 
     private SimulatedNodes() {}
 

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /// A pod as the spec of its Job sees it.
 record JobPod(KubeObject object, JobSpec spec) {
     static final String FINALIZER = "batch.kubernetes.io/job-tracking";
-    static final String INDEX = "batch.kubernetes.io/job-completion-index";
+    static final String INDEX = Pods.COMPLETION_INDEX;
     static final String FAILURES = "batch.kubernetes.io/job-index-failure-count";
     static final String IGNORED_FAILURES = "batch.kubernetes.io/job-index-ignored-failure-count";
 

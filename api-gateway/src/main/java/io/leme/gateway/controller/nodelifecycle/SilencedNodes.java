@@ -6,6 +6,7 @@ import io.leme.gateway.informer.Controller;
 import io.leme.gateway.informer.ControllerContext;
 import io.leme.gateway.informer.Informer;
 import io.leme.gateway.meta.NamespacedName;
+import io.leme.gateway.meta.SimulationKeys;
 import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -38,8 +39,8 @@ final class SilencedNodes {
     }
 
     private static boolean isSilenced(KubeObject node) {
-        return node.annotation("simulation.leme.io/state").orElse("").equals("silent")
-                && "true".equals(node.label("simulation.leme.io/node"));
+        return node.annotation(SimulationKeys.NODE_STATE).orElse("").equals(SimulationKeys.SILENT)
+                && "true".equals(node.label(SimulationKeys.NODE_LABEL));
     }
 
     private void sync(NamespacedName key) {

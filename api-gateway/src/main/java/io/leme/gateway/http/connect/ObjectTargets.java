@@ -3,6 +3,7 @@ package io.leme.gateway.http.connect;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.meta.GroupVersionResource;
 import io.leme.gateway.meta.NamespacedName;
+import io.leme.gateway.meta.SimulationKeys;
 import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.meta.status.ApiException;
 import io.leme.gateway.meta.status.GoText;
@@ -18,7 +19,6 @@ record ObjectTargets(
         Supplier<ResourceCatalog> catalog,
         Backends backends,
         Optional<ContainerSimulation> simulation) {
-    private static final String SIMULATED_LABEL = "simulation.leme.io/node";
 
     /// The newest state of an object of the core group.
     ///
@@ -65,7 +65,10 @@ record ObjectTargets(
     }
 
     private static boolean isSimulated(ObjectNode node) {
-        return node.at("/metadata/labels").path(SIMULATED_LABEL).asText("").equals("true");
+        return node.at("/metadata/labels")
+                .path(SimulationKeys.NODE_LABEL)
+                .asText("")
+                .equals("true");
     }
 
     private SimulatedKubelet simulated(String nodeName) {

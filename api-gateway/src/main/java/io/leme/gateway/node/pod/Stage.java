@@ -2,6 +2,7 @@ package io.leme.gateway.node.pod;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.gateway.apiclient.KubeObject;
+import io.leme.gateway.meta.SimulationKeys;
 import io.leme.gateway.meta.format.Quantity;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -19,7 +20,6 @@ import java.util.stream.Stream;
 ///
 /// @param expected the valid values, for a message
 public record Stage<T>(String name, String expected, Function<String, Optional<T>> parser) {
-    public static final String PREFIX = "simulation.leme.io/";
 
     public static final Stage<BigDecimal> CPU = quantity("cpu");
     public static final Stage<BigDecimal> MEMORY = quantity("memory");
@@ -86,7 +86,7 @@ public record Stage<T>(String name, String expected, Function<String, Optional<T
 
     private Optional<T> read(KubeObject pod, String suffix) {
         return pod.metadata().has("annotations")
-                ? pod.annotation(PREFIX + name + suffix).flatMap(parser)
+                ? pod.annotation(SimulationKeys.PREFIX + name + suffix).flatMap(parser)
                 : Optional.empty();
     }
 
@@ -94,10 +94,11 @@ public record Stage<T>(String name, String expected, Function<String, Optional<T
     static List<String> problems(KubeObject pod, Predicate<String> isContainer) {
         List<String> problems = new ArrayList<>();
         for (Map.Entry<String, JsonNode> each : pod.metadata().path("annotations").properties()) {
-            if (!each.getKey().startsWith(PREFIX)) {
+            if (!each.getKey().startsWith(SimulationKeys.PREFIX)) {
                 continue;
             }
-            String[] parts = each.getKey().substring(PREFIX.length()).split("\\.", 2);
+            String[] parts =
+                    each.getKey().substring(SimulationKeys.PREFIX.length()).split("\\.", 2);
             Stage<?> stage = BY_NAME.get(parts[0]);
             if (stage == null) {
                 continue;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.meta.ObjectMeta;
+import io.leme.gateway.meta.SimulationKeys;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -67,7 +68,7 @@ record PodContainer(ObjectNode pod, String name) {
     /// The annotation `simulation.leme.io/TOPIC.CONTAINER`, or else `simulation.leme.io/TOPIC`.
     Optional<StreamAnnotation> annotation(String topic) {
         JsonNode annotations = pod.at("/metadata/annotations");
-        String general = StreamAnnotation.PREFIX + topic;
+        String general = SimulationKeys.PREFIX + topic;
         return Stream.of(general + "." + name, general)
                 .filter(annotations::has)
                 .findFirst()

@@ -1,6 +1,7 @@
 package io.leme.gateway.node.stream;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.meta.SimulationKeys;
 import io.leme.gateway.meta.option.PodLogOptions;
 import io.leme.gateway.node.stream.shell.SimulatedShell;
 import io.leme.gateway.node.stream.shell.Stdio;
@@ -88,9 +89,9 @@ public final class SimulatedContainers {
                     .annotate(
                             container.meta(),
                             Map.of(
-                                    StreamAnnotation.PREFIX + "run-for." + container.name(),
+                                    SimulationKeys.PREFIX + "run-for." + container.name(),
                                     "0s",
-                                    StreamAnnotation.PREFIX + "exit-code." + container.name(),
+                                    SimulationKeys.PREFIX + "exit-code." + container.name(),
                                     Integer.toString(exitCode)));
         }
     }

@@ -14,7 +14,6 @@ import java.util.OptionalInt;
 
 /// An annotation that says what a container answers. Most hold a map in YAML or JSON.
 record StreamAnnotation(String key, String text) {
-    static final String PREFIX = "simulation.leme.io/";
 
     /// Loaded with the first annotation that is a map.
     private static final class Parser {
