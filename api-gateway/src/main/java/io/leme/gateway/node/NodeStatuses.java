@@ -31,17 +31,18 @@ final class NodeStatuses {
 
     static ObjectNode of(SimulatedNode node, AddressPool addresses, Instant now) {
         ObjectNode status = node.object().copy().withObjectProperty("status");
-        addResources(status);
+        ObjectNode endpoint = status.withObject("/daemonEndpoints/kubeletEndpoint");
+        boolean firstReport = endpoint.path("Port").asInt() == 0;
+        if (firstReport) {
+            endpoint.put("Port", KUBELET_PORT);
+        }
+        addResources(status, firstReport);
         if (node.address().isEmpty()) {
             ArrayNode all = status.withArrayProperty("addresses");
             all.insertObject(0).put("type", "InternalIP").put("address", addresses.next());
             if (!all.findValuesAsText("type").contains("Hostname")) {
                 all.addObject().put("type", "Hostname").put("address", node.name());
             }
-        }
-        ObjectNode endpoint = status.withObject("/daemonEndpoints/kubeletEndpoint");
-        if (endpoint.path("Port").asInt() == 0) {
-            endpoint.put("Port", KUBELET_PORT);
         }
         addSystem(status.withObjectProperty("nodeInfo"), node.object());
         for (NodePressure pressure : NodePressure.values()) {
@@ -58,9 +59,14 @@ final class NodeStatuses {
         return status;
     }
 
-    private static void addResources(ObjectNode status) {
+    /// A new node may name a resource in either list. From then on, as with a kubelet, all of an
+    /// extended resource's capacity is allocatable, and removing the capacity removes the resource.
+    private static void addResources(ObjectNode status, boolean firstReport) {
         ObjectNode capacity = status.withObjectProperty("capacity");
         ObjectNode allocatable = status.withObjectProperty("allocatable");
+        if (!firstReport) {
+            allocatable.properties().removeIf(each -> each.getKey().contains("/"));
+        }
         allocatable
                 .properties()
                 .forEach(each -> capacity.putIfAbsent(each.getKey(), each.getValue()));
