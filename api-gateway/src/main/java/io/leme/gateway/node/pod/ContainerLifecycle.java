@@ -39,7 +39,8 @@ final class ContainerLifecycle {
         return spec.isSidecar() ? report.isStarted() : report.hasSucceeded();
     }
 
-    /// Whether this step has found the container unfinished when it was told to stop.
+    /// Whether this step has stopped a container that was running, or was still to start or
+    /// restart.
     boolean wasInterrupted() {
         return interrupted;
     }
@@ -66,10 +67,14 @@ final class ContainerLifecycle {
 
     /// Ends the run at once and without a backoff, because the spec has changed.
     void restart() {
+        stopForNewSpec();
+        tryStart(0);
+    }
+
+    private void stopForNewSpec() {
         report.terminate(spec.isService() ? ExitStatus.COMPLETED : ExitStatus.SIGTERM, step.now());
         report.awaitRestart();
         step.events().add(restarting("definition changed"));
-        tryStart(0);
     }
 
     private void run(Optional<GracePeriod> stop) {
@@ -81,16 +86,15 @@ final class ContainerLifecycle {
         RunPlan.Exit exit = exitOf(plan, stop);
         if (step.reached(exit.at())) {
             report.terminate(exit.status(), step.now());
-            if (stop.isEmpty() && spec.restartsAfter(exit.status().code())) {
+            boolean restarts = spec.restartsAfter(exit.status().code());
+            interrupted |= stop.isPresent() && restarts;
+            if (stop.isEmpty() && restarts) {
                 report.awaitRestart();
             } else if (spec.role() == ContainerSpec.Role.INIT && !spec.isSidecar()) {
                 report.setProbed(false, report.hasSucceeded());
             }
         } else if (stop.isEmpty() && !report.image().equals(spec.image())) {
-            restart();
-            if (report.isRunning()) {
-                run(stop);
-            }
+            stopForNewSpec();
         } else {
             probe(plan);
         }
