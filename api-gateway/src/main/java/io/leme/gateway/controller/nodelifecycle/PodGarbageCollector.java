@@ -125,6 +125,8 @@ final class PodGarbageCollector {
             for (KubeObject pod : orphans) {
                 remove(pod, new PodStatusPatch(pod).disrupted("DeletionByPodGC", message, now));
             }
+            // Pods that replace these get a new quarantine, or they would be replaced in a loop.
+            missingSince.remove(node);
         }
     }
 
