@@ -21,6 +21,7 @@ final class CommandLog extends OutputStream implements ShellClock {
     private static final int MAX_COMMANDS = 200;
     private static final int MAX_FILE_BYTES = 256 * 1024;
     private static final int MAX_BYTES = 64 * 1024;
+    private static final int MAX_LINES = 1000;
 
     private final List<LogLine> lines = new ArrayList<>();
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
@@ -57,7 +58,7 @@ final class CommandLog extends OutputStream implements ShellClock {
 
     @Override
     public void write(int value) throws IOException {
-        if (++bytes > MAX_BYTES) {
+        if (++bytes > MAX_BYTES || lines.size() == MAX_LINES) {
             throw new IOException("the log is full");
         }
         if (value == '\n') {

@@ -30,6 +30,11 @@ record ContainerRun(int number, Instant started, Optional<Instant> finished) {
         if (previous && last.isMissingNode()) {
             throw ApiErrors.badRequest("previous terminated " + subject + " not found");
         }
+        if (!previous
+                && state.has("terminated")
+                && !state.path("terminated").hasNonNull("startedAt")) {
+            throw ApiErrors.badRequest(subject + " is terminated");
+        }
         if (!previous && (state.has("running") || state.has("terminated"))) {
             return of(
                     number,

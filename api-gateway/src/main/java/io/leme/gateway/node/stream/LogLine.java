@@ -2,11 +2,12 @@ package io.leme.gateway.node.stream;
 
 import io.leme.gateway.codec.GoDuration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /// A line of a container's log.
 ///
@@ -15,34 +16,36 @@ record LogLine(Instant time, String text) {
     private static final Pattern DELAYED = Pattern.compile("\\+(\\S+) (.*)");
 
     /// All lines that a run will write: those of the annotation, else those of the container's
-    /// command, else one about its start.
-    static List<LogLine> of(PodContainer container, Instant started) {
+    /// command, else one about its start. The lines of an annotation are parsed as they are read,
+    /// because all of them would take many times the memory of their text.
+    static Stream<LogLine> of(PodContainer container, Instant started) {
         Optional<StreamAnnotation> annotation = container.annotation("logs");
         if (annotation.isPresent()) {
-            return parse(annotation.get().text(), started);
+            return annotation
+                    .get()
+                    .text()
+                    .lines()
+                    .gather(
+                            Gatherers.scan(
+                                    () -> new LogLine(started, ""),
+                                    (before, line) -> before.next(line, started)));
         }
         List<LogLine> printed = CommandLog.of(container, started);
         String image = container.spec().path("image").asText("");
         String start = "Started simulated container " + container.name() + " with image " + image;
-        return printed.isEmpty() ? List.of(new LogLine(started, start)) : printed;
+        return printed.isEmpty() ? Stream.of(new LogLine(started, start)) : printed.stream();
     }
 
-    /// A line that begins with `+DURATION ` is written so long after the start, and any other with
-    /// the line before it.
-    private static List<LogLine> parse(String script, Instant started) {
-        List<LogLine> lines = new ArrayList<>();
-        for (String line : script.lines().toList()) {
-            Instant earliest = lines.isEmpty() ? started : lines.getLast().time;
-            Matcher parts = DELAYED.matcher(line);
-            Optional<Instant> time =
-                    parts.matches()
-                            ? GoDuration.parse(parts.group(1)).map(started::plus)
-                            : Optional.empty();
-            lines.add(
-                    new LogLine(
-                            time.filter(earliest::isBefore).orElse(earliest),
-                            time.isPresent() ? parts.group(2) : line));
-        }
-        return lines;
+    /// Parses the line after this one. It has the time of this one, unless it begins with
+    /// `+DURATION ` and that time after the start is later.
+    private LogLine next(String line, Instant started) {
+        Matcher parts = DELAYED.matcher(line);
+        Optional<Instant> delayed =
+                parts.matches()
+                        ? GoDuration.parse(parts.group(1)).map(started::plus)
+                        : Optional.empty();
+        return new LogLine(
+                delayed.filter(time::isBefore).orElse(time),
+                delayed.isPresent() ? parts.group(2) : line);
     }
 }

@@ -9,11 +9,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.List;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /// The log of one run of a container. One that is followed gets the lines that become due or are
 /// added to the annotation, and ends with the run.
@@ -24,16 +26,24 @@ final class LogStream extends InputStream {
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSSSSS'Z '", Locale.ROOT)
                     .withZone(ZoneOffset.UTC);
 
+    /// A read renders lines until it has this much text.
+    private static final int PIECE_CHARS = 16 * 1024;
+
     private final CurrentPods pods;
     private final PodLogOptions options;
     private final Instant since;
     private final CountDownLatch closed = new CountDownLatch(1);
     private PodContainer container;
     private ContainerRun run;
-    private List<LogLine> script;
-    private int nextLine;
+    private Instant now;
     private long remainingBytes;
-    private ByteArrayInputStream pending;
+    private ByteArrayInputStream pending = new ByteArrayInputStream(new byte[0]);
+
+    /// The first line that is not rendered yet, its number, and the lines after it.
+    private @Nullable LogLine next;
+
+    private long nextNumber;
+    private Iterator<LogLine> later = Collections.emptyIterator();
 
     /// @throws ApiException BadRequest if the container has no such log
     LogStream(PodContainer container, PodLogOptions options, CurrentPods pods) {
@@ -41,15 +51,24 @@ final class LogStream extends InputStream {
         this.options = options;
         this.container = container;
         this.run = ContainerRun.forLog(container, options.previous());
-        this.script = LogLine.of(container, run.started());
         this.remainingBytes = options.limitBytes().orElse(Long.MAX_VALUE);
-        Instant now = pods.clock().instant();
+        this.now = pods.clock().instant();
         this.since =
                 options.sinceSeconds()
                         .map(seconds -> now.minusSeconds(Math.min(seconds, now.getEpochSecond())))
                         .or(options::sinceTime)
                         .orElse(Instant.MIN);
-        this.pending = takeDueLines(options.tailLines().orElse(Long.MAX_VALUE));
+        seek(options.tailLines().map(tail -> Math.max(0, countDueLines() - tail)).orElse(0L));
+    }
+
+    private long countDueLines() {
+        return LogLine.of(container, run.started()).takeWhile(this::isDue).count();
+    }
+
+    private void seek(long lineNumber) {
+        later = LogLine.of(container, run.started()).skip(lineNumber).iterator();
+        next = later.hasNext() ? later.next() : null;
+        nextNumber = lineNumber;
     }
 
     @Override
@@ -60,7 +79,7 @@ final class LogStream extends InputStream {
 
     @Override
     public int read(byte[] target, int offset, int length) throws IOException {
-        while (pending.available() == 0) {
+        while (pending.available() == 0 && !renderDueLines()) {
             boolean more = options.follow() && run.finished().isEmpty() && remainingBytes > 0;
             if (!more || awaitClosed()) {
                 return -1;
@@ -80,41 +99,39 @@ final class LogStream extends InputStream {
     }
 
     private void refresh() {
-        Optional<PodContainer> later = pods.current(container);
-        run = run.in(later, pods.clock().instant());
-        if (later.isPresent()) {
-            if (!later.get().annotation("logs").equals(container.annotation("logs"))) {
-                script = LogLine.of(later.get(), run.started());
-            }
-            container = later.get();
+        Optional<PodContainer> current = pods.current(container);
+        Optional<StreamAnnotation> before = container.annotation("logs");
+        now = pods.clock().instant();
+        run = run.in(current, now);
+        container = current.orElse(container);
+        if (!container.annotation("logs").equals(before)) {
+            seek(nextNumber);
         }
-        pending = takeDueLines(Long.MAX_VALUE);
     }
 
-    /// @param tailLines how many of them to keep, from the end
-    private ByteArrayInputStream takeDueLines(long tailLines) {
-        Instant end = run.finished().orElseGet(pods.clock()::instant);
-        int due = nextLine;
-        while (due < script.size() && isDue(script.get(due), end)) {
-            due++;
-        }
+    /// @return whether there are new bytes to read
+    private boolean renderDueLines() {
         var text = new StringBuilder();
-        for (int i = (int) Math.max(nextLine, due - tailLines); i < due; i++) {
-            LogLine line = script.get(i);
-            if (!line.time().isBefore(since)) {
-                text.append(options.timestamps() ? TIMESTAMP.format(line.time()) : "");
-                text.append(line.text()).append('\n');
+        while (next != null && isDue(next) && text.length() < PIECE_CHARS) {
+            if (!next.time().isBefore(since)) {
+                text.append(options.timestamps() ? TIMESTAMP.format(next.time()) : "");
+                text.append(next.text()).append('\n');
             }
+            next = later.hasNext() ? later.next() : null;
+            nextNumber++;
         }
-        nextLine = due;
         byte[] bytes = text.toString().getBytes(StandardCharsets.UTF_8);
         int length = (int) Math.min(bytes.length, remainingBytes);
         remainingBytes -= length;
-        return new ByteArrayInputStream(bytes, 0, length);
+        pending = new ByteArrayInputStream(bytes, 0, length);
+        return length > 0;
     }
 
-    /// The first lines are always due, also if cluster time began anew with a restart of Leme.
-    private boolean isDue(LogLine line, Instant end) {
+    /// Whether the container has written the line by now.
+    private boolean isDue(LogLine line) {
+        // A status has whole seconds, so a run may have lasted to the end of its last second.
+        Instant end = run.finished().map(time -> time.plusSeconds(1).minusNanos(1)).orElse(now);
+        // A line without a delay is due even if the clock was set back to before the start.
         return !line.time().isAfter(end) || line.time().equals(run.started());
     }
 

@@ -116,7 +116,7 @@ final class Builtins {
                 .machine()
                 .clock()
                 .sleep(time.orElseThrow(() -> new CommandFailure("invalid number '" + text + "'")));
-        return call.shell().afterWait();
+        return call.shell().afterSleep();
     }
 
     private static int date(Invocation call) throws IOException {

@@ -16,6 +16,9 @@ record SimpleCommand(List<String> words, List<Redirection> redirections, String 
     private static final Set<String> SEPARATORS = Set.of(";", "\n", "&&", "||", "|");
     private static final int MAX_REDIRECTIONS = 4;
 
+    /// Counted for each word beside its characters, so that empty words are bounded too.
+    private static final int WORD_CHARS = 32;
+
     /// @param target a path; empty if the operator names another stream
     record Redirection(String operator, String target) {}
 
@@ -37,7 +40,7 @@ record SimpleCommand(List<String> words, List<Redirection> redirections, String 
             } else {
                 redirections.add(redirection(token.text(), lexer));
             }
-            chars += token.text().length();
+            chars += WORD_CHARS + token.text().length();
             if (chars > ShellLexer.MAX_COMMAND_CHARS || redirections.size() > MAX_REDIRECTIONS) {
                 throw ShellLexer.tooLong();
             }
@@ -54,6 +57,11 @@ record SimpleCommand(List<String> words, List<Redirection> redirections, String 
             throw new CommandFailure("syntax error: " + operator + " needs a file", 2);
         }
         return new Redirection(operator, target.text());
+    }
+
+    /// About the memory that the words take.
+    long heapBytes() {
+        return words.stream().mapToLong(word -> 2L * (WORD_CHARS + word.length())).sum();
     }
 
     boolean isEmpty() {

@@ -22,6 +22,10 @@ public final class SimulatedShell {
     private static final Pattern ASSIGNMENT = Pattern.compile("(?s)([A-Za-z_]\\w*)=(.*)");
     private static final int MAX_DEPTH = 4;
     private static final int MAX_ASSIGNED_CHARS = 1024 * 1024;
+
+    /// Counted for each variable beside its characters.
+    private static final int VARIABLE_CHARS = 64;
+
     private static final int NOT_FOUND = 127;
     private static final int KILLED = 137;
 
@@ -54,7 +58,7 @@ public final class SimulatedShell {
         try {
             return shell.run(command, stdio.withLineDiscipline());
         } finally {
-            shell.releaseBuffers();
+            shell.releaseAll();
         }
     }
 
@@ -103,17 +107,27 @@ public final class SimulatedShell {
                 call.withArguments(
                         call.arguments().stream().takeWhile(Invocation::isOption).toList());
         child.exitsOnError = options.has('e');
-        if (words.isEmpty()) {
-            child.runInput(call.stdio());
-        } else if (options.has('c')) {
-            child.parameters = words.size() > 1 ? words.subList(1, words.size()) : child.parameters;
-            child.runScript(words.getFirst(), call.stdio());
-        } else {
-            child.parameters = words;
-            byte[] script = machine.files().read(path(words.getFirst()));
-            child.runScript(new String(script, StandardCharsets.UTF_8), call.stdio());
+        try {
+            if (words.isEmpty()) {
+                child.runInput(call.stdio());
+            } else if (options.has('c')) {
+                child.parameters =
+                        words.size() > 1 ? words.subList(1, words.size()) : child.parameters;
+                child.runScript(words.getFirst(), call.stdio());
+            } else {
+                child.parameters = words;
+                child.runScript(readScript(words.getFirst()), call.stdio());
+            }
+        } finally {
+            child.releaseAll();
         }
         return child.lastExitCode;
+    }
+
+    private String readScript(String name) {
+        byte[] script = machine.files().read(path(name));
+        hold(2L * script.length);
+        return new String(script, StandardCharsets.UTF_8);
     }
 
     private void runInput(Stdio stdio) throws IOException, InterruptedException {
@@ -189,6 +203,7 @@ public final class SimulatedShell {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
+        hold(command.heapBytes());
         var pipe = new BoundedBuffer(this);
         boolean piped = command.separator().equals("|");
         lastExitCode =
@@ -229,10 +244,12 @@ public final class SimulatedShell {
         if (!parts.matches()) {
             return false;
         }
-        if (word.length() > MAX_ASSIGNED_CHARS - assignedChars) {
+        int chars = VARIABLE_CHARS + word.length();
+        if (chars > MAX_ASSIGNED_CHARS - assignedChars) {
             throw new CommandFailure("out of memory for variables");
         }
-        assignedChars += word.length();
+        machine.files().chargeBuffer(2L * chars);
+        assignedChars += chars;
         variables.put(parts.group(1), parts.group(2));
         return true;
     }
@@ -247,6 +264,12 @@ public final class SimulatedShell {
 
     private void releaseBuffers() {
         hold(-heldBytes);
+    }
+
+    /// Releases the memory of the buffers and the variables, when the shell has ended.
+    private void releaseAll() {
+        releaseBuffers();
+        machine.files().chargeBuffer(-2L * assignedChars);
     }
 
     Map<String, String> variables() {
@@ -278,8 +301,9 @@ public final class SimulatedShell {
         return exitCode;
     }
 
-    /// The exit code of a command that has waited.
-    int afterWait() {
+    /// The exit code of `sleep`: 0, or 137 if the container has ended meanwhile. In that case the
+    /// shell exits too.
+    int afterSleep() {
         return machine.clock().isRunning() ? 0 : exit(KILLED);
     }
 }
