@@ -5,8 +5,8 @@ import io.leme.gateway.http.wire.BytePipe;
 import io.leme.gateway.http.wire.ChunkOutputStream;
 import io.leme.gateway.http.wire.WebSocketConnection;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -53,19 +53,17 @@ final class ChannelSocket implements AutoCloseable {
     /// Reads messages until the client closes, which ends all inputs.
     void receive() throws IOException {
         try {
-            for (byte[] message = socket.receive(); message != null; message = socket.receive()) {
-                if (message.length > 1) {
-                    deliver(message);
-                }
+            for (var message = socket.receive(); message != null; message = socket.receive()) {
+                deliver(message);
             }
         } finally {
             inputs.values().forEach(BytePipe::finish);
         }
     }
 
-    private void deliver(byte[] message) throws IOException {
-        int channel = Byte.toUnsignedInt(message[0]) - (base64 ? '0' : 0);
-        BytePipe input = inputs.get(channel == CLOSE ? Byte.toUnsignedInt(message[1]) : channel);
+    private void deliver(InputStream message) throws IOException {
+        int channel = message.read() - (base64 ? '0' : 0);
+        BytePipe input = inputs.get(channel == CLOSE ? message.read() : channel);
         if (input == null) {
             return;
         }
@@ -73,12 +71,8 @@ final class ChannelSocket implements AutoCloseable {
             input.finish();
             return;
         }
-        byte[] data = Arrays.copyOfRange(message, 1, message.length);
-        try {
-            input.put(base64 ? Base64.getDecoder().decode(data) : data);
-        } catch (IllegalArgumentException e) {
-            throw new IOException("a message is not base64", e);
-        }
+        InputStream data = base64 ? Base64.getDecoder().wrap(message) : message;
+        data.transferTo(new ChunkOutputStream(input::put));
     }
 
     @Override

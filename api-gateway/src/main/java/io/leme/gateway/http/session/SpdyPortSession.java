@@ -27,6 +27,7 @@ record SpdyPortSession(PortServer server) implements Reply.Session {
         if (type.equals("error")
                 && errorStreams.size() < SpdyConnection.MAX_STREAMS
                 && errorStreams.putIfAbsent(request, stream) == null) {
+            stream.dropInput();
             return;
         }
         SpdyStream errors = type.equals("data") ? errorStreams.remove(request) : null;

@@ -27,13 +27,31 @@ import java.util.function.Consumer;
 public final class SpdyConnection {
     public static final int MAX_STREAMS = 256;
 
+    /// Each open stream keeps its headers. Those of Kubernetes' clients are three short ones.
+    private static final int MAX_HEADERS = 8;
+
+    private static final int MAX_HEADER_BYTES = 512;
+
     private final FrameReader reader;
     private final FrameWriter writer;
     private final Map<Integer, SpdyStream> streams = new ConcurrentHashMap<>();
     private int nextStreamId = 1;
 
+    /// Drops settings, which Netty would collect: one frame may have two million.
+    private static final class Decoder extends SpdyFrameCodec {
+        private static final int MAX_CHUNK_BYTES = 8192;
+
+        /// The last three arguments are the smallest for a compressor, which is not used here.
+        Decoder() {
+            super(SpdyVersion.SPDY_3_1, MAX_CHUNK_BYTES, MAX_HEADER_BYTES, 0, 9, 1);
+        }
+
+        @Override
+        public void readSetting(int id, int value, boolean persistValue, boolean persisted) {}
+    }
+
     public SpdyConnection(DuplexStream below) {
-        this.reader = new FrameReader(below.in(), new SpdyFrameCodec(SpdyVersion.SPDY_3_1));
+        this.reader = new FrameReader(below.in(), new Decoder());
         this.writer = new FrameWriter(below.out(), new SpdyFrameCodec(SpdyVersion.SPDY_3_1));
     }
 
@@ -75,7 +93,7 @@ public final class SpdyConnection {
             throws IOException {
         int id = frame.streamId();
         boolean valid = !frame.isInvalid() && !frame.isTruncated() && !streams.containsKey(id);
-        if (!valid || streams.size() >= MAX_STREAMS) {
+        if (!valid || frame.headers().size() > MAX_HEADERS || streams.size() >= MAX_STREAMS) {
             writer.write(new DefaultSpdyRstStreamFrame(id, SpdyStreamStatus.REFUSED_STREAM));
             return;
         }

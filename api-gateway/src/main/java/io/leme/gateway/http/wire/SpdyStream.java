@@ -41,6 +41,11 @@ public final class SpdyStream implements DuplexStream {
         return new ChunkOutputStream(chunk -> connection.send(id, chunk, false));
     }
 
+    /// Drops what the peer has sent and will send.
+    public void dropInput() {
+        received.close();
+    }
+
     /// Tells the peer that nothing more will be sent.
     public void finish() {
         try {
@@ -54,7 +59,7 @@ public final class SpdyStream implements DuplexStream {
 
     @Override
     public void close() {
-        received.close();
+        dropInput();
         finish();
         connection.forget(id);
     }

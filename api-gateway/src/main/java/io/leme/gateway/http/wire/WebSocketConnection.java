@@ -1,23 +1,18 @@
 package io.leme.gateway.http.wire;
 
 import io.leme.gateway.http.DuplexStream;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.websocketx.BinaryWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
-import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
-import io.netty.handler.codec.http.websocketx.WebSocket13FrameDecoder;
 import io.netty.handler.codec.http.websocketx.WebSocket13FrameEncoder;
 import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
-import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
-import io.netty.handler.codec.http.websocketx.WebSocketFrame;
-import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -25,43 +20,38 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Threads: one receives; any may send and close.
 public final class WebSocketConnection implements DuplexStream {
-    private static final int MAX_MESSAGE_BYTES = 4 * 1024 * 1024;
-
-    private static final WebSocketDecoderConfig DECODING =
-            WebSocketDecoderConfig.newBuilder()
-                    .maxFramePayloadLength(MAX_MESSAGE_BYTES)
-                    .closeOnProtocolViolation(false)
-                    .build();
+    private static final int CHUNK_BYTES = 16 * 1024;
 
     private final DuplexStream below;
-    private final FrameReader reader;
+    private final WebSocketReader reader;
     private final FrameWriter writer;
-    private final InputStream in = new ChunkInputStream(this::receive);
+    private final InputStream in = new ChunkInputStream(this::nextChunk);
     private final OutputStream out = new ChunkOutputStream(this::send);
     private final AtomicBoolean closed = new AtomicBoolean();
 
     public WebSocketConnection(DuplexStream below) {
         this.below = below;
-        this.reader =
-                new FrameReader(
-                        below.in(),
-                        new WebSocket13FrameDecoder(DECODING),
-                        new WebSocketFrameAggregator(MAX_MESSAGE_BYTES));
         this.writer = new FrameWriter(below.out(), new WebSocket13FrameEncoder(false));
+        this.reader = new WebSocketReader(below.in(), this::answerPing);
     }
 
-    /// The next text or binary message; null when the client has closed. Answers pings meanwhile.
-    public byte @Nullable [] receive() throws IOException {
-        while (reader.next() instanceof WebSocketFrame frame) {
-            if (frame instanceof CloseWebSocketFrame) {
-                break;
-            } else if (frame instanceof PingWebSocketFrame) {
-                writer.write(new PongWebSocketFrame(frame.content()));
-            } else if (!(frame instanceof PongWebSocketFrame)) {
-                return ByteBufUtil.getBytes(frame.content());
-            }
+    private void answerPing(byte[] payload) throws IOException {
+        writer.write(new PongWebSocketFrame(Unpooled.wrappedBuffer(payload)));
+    }
+
+    /// The next text or binary message; null when the client has closed. What was not read of the
+    /// message before is skipped.
+    public @Nullable InputStream receive() throws IOException {
+        return reader.nextMessage() ? reader : null;
+    }
+
+    private byte @Nullable [] nextChunk() throws IOException {
+        byte[] chunk = new byte[CHUNK_BYTES];
+        int count = reader.read(chunk);
+        if (count >= 0) {
+            return Arrays.copyOf(chunk, count);
         }
-        return null;
+        return reader.nextMessage() ? new byte[0] : null;
     }
 
     /// Sends a binary message.
