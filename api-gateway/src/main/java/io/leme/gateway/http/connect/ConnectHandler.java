@@ -9,6 +9,7 @@ import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.request.RequestInfo;
+import io.leme.gateway.memory.MemoryBudget;
 import io.leme.gateway.meta.GroupVersionResource;
 import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.status.RouteErrors;
@@ -25,9 +26,20 @@ public final class ConnectHandler implements Handler {
 
     private final Supplier<ResourceCatalog> catalog;
     private final AdmissionChain admission;
+    private final StreamBudget budget;
     private final PodStreams streams;
     private final Proxies proxies;
     private final Handler others;
+
+    /// A handler with a memory budget of its own.
+    public ConnectHandler(
+            Supplier<ResourceCatalog> catalog,
+            AdmissionChain admission,
+            Backends backends,
+            Optional<ContainerSimulation> simulation,
+            Handler others) {
+        this(catalog, admission, backends, simulation, MemoryBudget.ofHeap(), others);
+    }
 
     /// @param simulation empty if this gateway simulates no nodes
     public ConnectHandler(
@@ -35,11 +47,17 @@ public final class ConnectHandler implements Handler {
             AdmissionChain admission,
             Backends backends,
             Optional<ContainerSimulation> simulation,
+            MemoryBudget memory,
             Handler others) {
-        var targets = new ObjectTargets(catalog, backends, simulation);
+        this.budget = new StreamBudget(memory);
+        var targets =
+                new ObjectTargets(
+                        catalog,
+                        backends,
+                        simulation.map(each -> new SimulatedKubelet(each, budget)));
         this.catalog = catalog;
         this.admission = admission;
-        this.streams = new PodStreams(targets);
+        this.streams = new PodStreams(targets, budget);
         this.proxies = new Proxies(targets, backends);
         this.others = others;
     }
@@ -66,8 +84,8 @@ public final class ConnectHandler implements Handler {
             case "log" -> streams.log(name, exchange.request());
             case "proxy" -> {
                 ObjectNode options = admit(exchange, resource, name, served.get());
-                yield proxies.pass(
-                        info, ProxyRequest.of(exchange, options.path("path").asText("")));
+                var request = ProxyRequest.of(exchange, options.path("path").asText(""));
+                yield budget.open(exchange.request(), 0, () -> proxies.pass(info, request));
             }
             default -> {
                 // A WebSocket begins with a GET, which must not be enough to run a command.

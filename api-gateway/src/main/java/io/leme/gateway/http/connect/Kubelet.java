@@ -9,6 +9,9 @@ import java.util.List;
 
 /// What answers for the pods of a node.
 interface Kubelet {
+    /// The memory that a connection to this pod keeps in the gateway, beside its buffers.
+    long keptBytes(ObjectNode pod);
+
     /// @param verified false if the client waives the check of the kubelet's certificate
     /// @throws ApiException if there is no such log
     InputStream log(ObjectNode pod, String container, PodLogOptions options, boolean verified);

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 record ObjectTargets(
         Supplier<ResourceCatalog> catalog,
         Backends backends,
-        Optional<ContainerSimulation> simulation) {
+        Optional<SimulatedKubelet> simulation) {
 
     /// The newest state of an object of the core group.
     ///
@@ -72,10 +72,9 @@ record ObjectTargets(
     }
 
     private SimulatedKubelet simulated(String nodeName) {
-        return new SimulatedKubelet(
-                simulation.orElseThrow(() ->
-                        ApiErrors.serviceUnavailable(
-                                "node %s is simulated, and this gateway runs without --nodes"
-                                        .formatted(GoText.quoted(nodeName)))));
+        return simulation.orElseThrow(() ->
+                ApiErrors.serviceUnavailable(
+                        "node %s is simulated, and this gateway runs without --nodes"
+                                .formatted(GoText.quoted(nodeName))));
     }
 }

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /// Checks requests for the logs, processes and ports of pods, and hands them to their kubelets.
-record PodStreams(ObjectTargets targets) {
+record PodStreams(ObjectTargets targets, StreamBudget budget) {
     private static final int OK = 200;
     private static final int NO_CONTENT = 204;
     private static final List<String> CONTAINER_LISTS =
@@ -35,6 +35,10 @@ record PodStreams(ObjectTargets targets) {
         Kubelet kubelet = kubelet(pod);
         boolean verified = !query.flag("insecureSkipTLSVerifyBackend").orElse(false);
         Supplier<InputStream> log = () -> kubelet.log(pod, container, options, verified);
+        return budget.open(request, kubelet.keptBytes(pod), () -> send(log, request));
+    }
+
+    private static Reply send(Supplier<InputStream> log, Request request) {
         Optional<UpgradeRequest> upgrade =
                 UpgradeRequest.of(request).filter(UpgradeRequest::isWebSocket);
         if (upgrade.isPresent()) {
@@ -48,7 +52,13 @@ record PodStreams(ObjectTargets targets) {
     Reply connect(String subresource, NamespacedName name, ObjectNode options, Request request) {
         ObjectNode pod = targets.get("pods", name);
         if (subresource.equals("portforward")) {
-            return kubelet(pod).portForward(pod, ConnectOptions.ports(options), upgrade(request));
+            Kubelet kubelet = kubelet(pod);
+            return budget.open(
+                    request,
+                    kubelet.keptBytes(pod),
+                    () ->
+                            kubelet.portForward(
+                                    pod, ConnectOptions.ports(options), upgrade(request)));
         }
         String container = container(pod, options.path("container").asText(""));
         Kubelet kubelet = kubelet(pod);
@@ -57,9 +67,8 @@ record PodStreams(ObjectTargets targets) {
                 subresource.equals("exec")
                         ? Optional.of(ConnectOptions.command(options))
                         : Optional.empty();
-        return kubelet.command(
-                new CommandRequest(pod, container, ConnectOptions.streams(options), command),
-                upgrade);
+        var asked = new CommandRequest(pod, container, ConnectOptions.streams(options), command);
+        return budget.open(request, kubelet.keptBytes(pod), () -> kubelet.command(asked, upgrade));
     }
 
     private Kubelet kubelet(ObjectNode pod) {

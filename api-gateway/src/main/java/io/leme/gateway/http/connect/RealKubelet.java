@@ -69,6 +69,11 @@ record RealKubelet(String host, int port, boolean speaksWebSocket, Backends back
     }
 
     @Override
+    public long keptBytes(ObjectNode pod) {
+        return 0;
+    }
+
+    @Override
     public InputStream log(
             ObjectNode pod, String container, PodLogOptions options, boolean verified) {
         String target = target("containerLogs", pod, "/" + container, options.parameters());

@@ -2,6 +2,8 @@ package io.leme.gateway.http.connect;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.codec.JsonText;
+import io.leme.gateway.codec.TreeCost;
 import io.leme.gateway.http.DuplexStream;
 import io.leme.gateway.http.NotFoundPage;
 import io.leme.gateway.http.Reply;
@@ -19,9 +21,23 @@ import java.io.InputStream;
 import java.util.List;
 
 /// Answers as the kubelet and the container runtime of a simulated node.
-record SimulatedKubelet(ContainerSimulation containers) implements Kubelet {
+record SimulatedKubelet(ContainerSimulation containers, StreamBudget budget) implements Kubelet {
     private static final int OK = 200;
     private static final int INTERNAL_ERROR = 500;
+
+    /// The buffers of one forwarded connection, with its request.
+    private static final long PORT_BYTES = 96 * 1024;
+
+    /// The pod, and what is parsed from its annotations.
+    @Override
+    public long keptBytes(ObjectNode pod) {
+        return treeBytes(pod);
+    }
+
+    private static long treeBytes(JsonNode tree) {
+        byte[] text = JsonText.compact(tree);
+        return TreeCost.ofJson(text) + TreeCost.ofText(text.length);
+    }
 
     @Override
     public InputStream log(
@@ -56,8 +72,15 @@ record SimulatedKubelet(ContainerSimulation containers) implements Kubelet {
 
     @Override
     public Reply portForward(ObjectNode pod, List<Integer> ports, UpgradeRequest upgrade) {
+        long bytes = PORT_BYTES + treeBytes(pod.path("metadata"));
         return Subprotocols.portForward(
-                upgrade, ports, (port, connection) -> serve(pod, port, connection));
+                upgrade,
+                ports,
+                (port, connection) -> {
+                    try (var _ = budget.charge(bytes)) {
+                        serve(pod, port, connection);
+                    }
+                });
     }
 
     private void serve(ObjectNode pod, int port, DuplexStream connection) throws IOException {

@@ -4,8 +4,8 @@
 /// [ConnectHandler] authorizes and admits a request. [ObjectTargets] finds its pod and node, and a
 /// [Kubelet] answers it: a real one over the network, or a [ContainerSimulation].
 ///
-/// Invariants: the caller's credentials never reach a backend, and no connection is opened for a
-/// simulated node or its pods.
+/// Invariants: the caller's credentials never reach a backend, no connection is opened for a
+/// simulated node or its pods, and the [StreamBudget] is charged before a backend is asked.
 ///
 /// Called by the routes. Threads: that of the request.
 @NullMarked
