@@ -5,8 +5,8 @@ import io.leme.gateway.informer.ObjectIndex;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Hands out the addresses of a /16 that no object of a kind has. It goes round the range, so it
-/// does not repeat an address whose write is still under way.
+/// Hands out the addresses of a /16 that no pod, or no node, has yet. It takes them in turn, so an
+/// address is not handed out twice while its first owner is still being written.
 ///
 /// The ranges are in 198.18.0.0/15, which is reserved for tests and not routed, so that a client
 /// that connects to a simulated pod or node reaches no real host.

@@ -90,7 +90,8 @@ record KubeletAdmission(KubeObject pod, KubeObject node, List<KubeObject> neighb
                 .reduce(ResourceVector.NONE, ResourceVector::plus);
     }
 
-    /// A pod whose resize is deferred holds only its old size, like one whose resize is infeasible.
+    /// The requests that count for a neighbor. While its resize is pending they are the old ones,
+    /// which [EffectiveRequests] returns only for the reason `Infeasible`.
     private static ResourceVector held(KubeObject neighbor) {
         if (!Conditions.isTrue(neighbor.status(), PodResize.PENDING)) {
             return EffectiveRequests.of(neighbor);

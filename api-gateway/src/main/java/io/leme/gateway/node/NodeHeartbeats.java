@@ -13,8 +13,8 @@ import io.leme.gateway.meta.NamespacedName;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Renews the Lease of each simulated node that is not silent. Each node has its own moment in the
-/// period, so that the writes are spread evenly.
+/// Renews the Lease of each simulated node that is not silent. Each node renews at its own offset
+/// in the period, so that the writes are spread evenly.
 final class NodeHeartbeats {
     private static final int WORKERS = 16;
     private static final String NAMESPACE = "kube-node-lease";

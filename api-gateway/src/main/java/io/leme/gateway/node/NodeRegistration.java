@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Creates the nodes `node-1` to `node-N` once at the start, and deletes those that an earlier
-/// start has made beyond them. As with a kubelet, a deleted node comes back only with a restart.
+/// Creates the nodes `node-1` to `node-N` once at the start, and deletes those that a start with a
+/// larger N has created. As with a kubelet, a deleted node comes back only with a restart.
 final class NodeRegistration {
     private static final int WORKERS = 32;
     private static final String ORIGIN = SimulationKeys.PREFIX + "origin";
@@ -23,7 +23,7 @@ final class NodeRegistration {
     private static final Pattern NAME = Pattern.compile(NAME_PREFIX + "([1-9][0-9]{0,8})");
     private static final List<String> ZONES = List.of("zone-a", "zone-b", "zone-c");
 
-    /// The key of the search for surplus nodes.
+    /// The key in the work queue whose sync deletes the surplus nodes.
     private static final String SURPLUS = "surplus";
 
     private final ControllerContext context;

@@ -70,7 +70,8 @@ final class PodLoads {
                 Stage.MEMORY.ofContainer(pod, name).orElse(usual.bytes()));
     }
 
-    /// The pod's own amount plus its share of the total; empty if it has neither.
+    /// The amount in the pod's own annotation, plus its share of the workload's total; empty if
+    /// neither is annotated.
     private Optional<BigDecimal> ofPod(
             KubeObject pod, Stage<BigDecimal> own, Stage<BigDecimal> total) {
         Optional<KubeObject> workload =

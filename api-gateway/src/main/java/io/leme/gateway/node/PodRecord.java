@@ -26,7 +26,8 @@ final class PodRecord {
         return uid.equals(pod.uid());
     }
 
-    /// The pod counts as admitted before the informer has its first status.
+    /// Marks the pod as admitted, so that it counts for its neighbors before the informer has its
+    /// status.
     void admit() {
         admitted = true;
     }
@@ -52,14 +53,15 @@ final class PodRecord {
                 Instant.ofEpochSecond(Math.clamp(end - grace, 0, now.getEpochSecond())), seen);
     }
 
-    /// A stored time has whole seconds, so a delay counted from it could end up to a second early.
-    /// The time at which the node saw the change is more exact, unless it was down then.
+    /// The exact time of a change. The stored one is rounded down to seconds, so a delay counted
+    /// from it could end early. The time at which the node saw the change is used instead, but at
+    /// most the end of the stored second, because the node may have been down.
     private static Instant refine(Instant stored, Instant seen) {
         Instant latest = stored.plusSeconds(1);
         return seen.isBefore(latest) ? seen : latest;
     }
 
-    /// Those of the notices that did not hold at the last sync.
+    /// Returns the notices that the last sync did not have, and remembers all for the next.
     List<PodEvent> unreported(List<PodEvent> notices) {
         List<PodEvent> fresh = notices.stream().filter(each -> !reported.contains(each)).toList();
         reported = List.copyOf(notices);

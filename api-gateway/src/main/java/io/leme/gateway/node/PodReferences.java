@@ -17,8 +17,9 @@ import java.util.function.Function;
 ///
 /// Threads: any.
 final class PodReferences {
-    /// On a pod or its namespace: the pod starts without them. That is for objects that a real
-    /// container would have made, such as the certificate from the hook of a chart.
+    /// The annotation of a pod or its namespace that lets the pod start although objects are
+    /// missing. It is for objects that a real container would create, such as a Secret from a
+    /// chart's hook.
     private static final String IGNORE = SimulationKeys.PREFIX + "ignore-missing";
 
     /// Every pod mounts it, but only a gateway with a CA publishes it.
@@ -38,7 +39,7 @@ final class PodReferences {
         this.namespaces = context.informer(ApiKind.NAMESPACE);
     }
 
-    /// Those whose changes can let a pod start.
+    /// The informers whose changes can let a waiting pod start.
     List<Informer> informers() {
         return List.of(configMaps, secrets, claims, namespaces);
     }
@@ -95,7 +96,8 @@ final class PodReferences {
         return Optional.of("error processing PVC " + key + ": " + why);
     }
 
-    /// The scheduler goes by the annotation, which the volume binder writes before the phase.
+    /// The annotation counts too: the binder writes it before the phase, and the scheduler binds
+    /// the pod as soon as it sees it.
     private static boolean isBound(KubeObject claim) {
         String phase = claim.status().path("phase").asText("");
         return phase.equals("Bound")
@@ -157,7 +159,7 @@ final class PodReferences {
                 .map(_ -> key);
     }
 
-    /// Empty if the reference is absent or need not be met.
+    /// The name of the object; empty if there is no reference, or if it is optional.
     private static String requiredName(JsonNode reference) {
         String name = reference.path("secretName").asText(reference.path("name").asText(""));
         return reference.path("optional").asBoolean() || name.equals(ROOT_CA) ? "" : name;

@@ -53,7 +53,7 @@ record PodTriggers(Informer pods, Controller controller) {
         }
     }
 
-    /// All of a node that its pods depend on.
+    /// The parts of a node that the statuses of its pods depend on; empty if it runs no pods.
     private static Optional<List<Object>> forPods(KubeObject object) {
         return SimulatedNode.of(object)
                 .filter(SimulatedNode::runsPods)

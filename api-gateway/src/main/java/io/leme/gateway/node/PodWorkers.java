@@ -137,7 +137,7 @@ final class PodWorkers {
                 || (record != null && record.isOf(pod) && record.isAdmitted());
     }
 
-    /// The answers for one sync of a pod.
+    /// The node and the cluster as one sync of a pod sees them.
     private final class Host implements PodHost {
         private final KubeObject pod;
         private final SimulatedNode node;

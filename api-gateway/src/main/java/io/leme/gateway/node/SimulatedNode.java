@@ -83,8 +83,8 @@ record SimulatedNode(KubeObject object) {
                 .orElse(List.of());
     }
 
-    /// The pressures that evict pods. One does so only once the node has its taint, because the
-    /// scheduler would put the replacements on the same node before.
+    /// The pressures that evict pods: those whose taint the node already has. Without the taint,
+    /// the scheduler would put the replacements on the same node.
     List<NodePressure> evictingPressures() {
         return pressures().stream()
                 .filter(pressure -> Taint.ofNode(object).contains(pressure.taint()))

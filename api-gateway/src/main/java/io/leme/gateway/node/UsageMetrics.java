@@ -120,7 +120,8 @@ public final class UsageMetrics {
         return sample(NODE_METRICS, node).set("usage", total.toJson());
     }
 
-    /// The window is empty, because an autoscaler ignores a pod that became ready within it.
+    /// Metrics without the usage. The window is `0s`, because an autoscaler ignores the CPU of a
+    /// pod that became ready within the window.
     private ObjectNode sample(ApiKind kind, KubeObject subject) {
         String now = KubernetesTime.seconds(context.now());
         ObjectNode metrics = kind.newObject(subject.namespace(), subject.name());

@@ -2,8 +2,8 @@
 /// `simulation.leme.io/node=true`. All of them share a few work queues, and each writes as the user
 /// `system:node:NAME`.
 ///
-/// Invariant: what is kept in memory only avoids repeated events and rounding to whole seconds, so
-/// nodes and pods go on from their stored state after a restart.
+/// Invariant: nodes and pods go on from their stored state after a restart. What is kept only in
+/// memory avoids repeated events, and makes times more exact than the stored seconds.
 @NullMarked
 package io.leme.gateway.node;
 

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 final class ServiceQueue {
     private static final int WORKERS = 2;
 
-    /// A backend costs a sync as much as reading this many pods, because it builds its endpoint.
+    /// For pacing, a backend counts as this many pods, because a sync also builds its endpoint.
     private static final int COST_PER_BACKEND = 5;
 
     /// Services by the first label of their selector, which each of their pods must have.

@@ -6,7 +6,8 @@ import io.leme.gateway.apiclient.KubeObject;
 import java.util.List;
 import java.util.Set;
 
-/// What one EndpointSlice holds, or what several of the same address type and ports are to hold.
+/// An address type, ports and endpoints: those of one EndpointSlice, or those that are to be spread
+/// over several.
 ///
 /// @param addressType `IPv4` or `IPv6`
 record SliceContent(String addressType, List<BackendPort> ports, List<JsonNode> endpoints) {

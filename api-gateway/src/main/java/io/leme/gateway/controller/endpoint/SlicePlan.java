@@ -18,7 +18,8 @@ final class SlicePlan {
     private final List<SliceContent> created = new ArrayList<>();
     private final List<KubeObject> deleted;
 
-    /// @param wanted no two are compatible; one without endpoints gets one empty slice
+    /// @param wanted one entry for each address type and set of ports; an entry without endpoints
+    ///   gets one empty slice
     SlicePlan(List<KubeObject> existing, List<SliceContent> wanted, int maxPerSlice) {
         this.maxPerSlice = maxPerSlice;
         this.deleted = new ArrayList<>(existing);
@@ -93,7 +94,8 @@ final class SlicePlan {
         }
     }
 
-    /// Saves a write. The address type of a slice can't be changed.
+    /// Puts new content into a slice that would be deleted, which saves a write. The address type
+    /// must match, because it is immutable.
     private boolean reuseDeleted(SliceContent content) {
         for (KubeObject slice : deleted) {
             if (slice.tree().path("addressType").asText("").equals(content.addressType())) {
@@ -105,7 +107,7 @@ final class SlicePlan {
         return false;
     }
 
-    /// Pods in the network of their node share an address.
+    /// Includes the name of the pod, because pods with `hostNetwork` share their node's address.
     private static String identity(JsonNode endpoint) {
         return endpoint.path("addresses").path(0).asText("")
                 + " "

@@ -18,7 +18,8 @@ import java.util.function.Consumer;
 /// Keeps the EndpointSlices that carry the name of one controller in their label `managed-by`.
 final class SliceWriter {
 
-    /// Kubernetes sets this annotation at each write, so its value is wrong after a write of ours.
+    /// Kubernetes updates this annotation at each write. It is removed here, because it would go
+    /// stale.
     static final String TRIGGER_TIME = "endpoints.kubernetes.io/last-change-trigger-time";
 
     private static final String SERVICE_NAME = "kubernetes.io/service-name";
@@ -39,7 +40,7 @@ final class SliceWriter {
         this.maxPerSlice = maxPerSlice;
     }
 
-    /// Reports the service of each of these slices that changes.
+    /// Calls the listener with the service of each slice of this controller that changes.
     void listen(ControllerContext context, Consumer<NamespacedName> listener) {
         context.listen(
                 slices,
@@ -70,7 +71,7 @@ final class SliceWriter {
     }
 
     /// @param owner the Service or the Endpoints
-    /// @param labels is changed
+    /// @param labels for the slices; the service's name and `managed-by` are added to this object
     /// @param annotate changes the annotations of a slice
     void write(
             KubeObject owner,

@@ -50,7 +50,7 @@ final class HeartbeatMonitor {
         checks.enqueueAfterWallTime(CHECK, PERIOD);
     }
 
-    /// Ends the grace period of a node, until its next heartbeat.
+    /// Makes a node count as silent at once, until its next heartbeat.
     void expire(String node) {
         checksLeft.replace(node, -1);
         onSilence.accept(node);

@@ -69,7 +69,8 @@ final class NodeHealth {
         return status;
     }
 
-    /// The taints that a node should have: those of others, and those of its conditions.
+    /// The taints that a node should have: those that follow from its conditions, and all that this
+    /// controller does not manage.
     ///
     /// @param evict whether a node that is not ready gets a `NoExecute` taint
     static List<JsonNode> taints(KubeObject node, boolean evict, Instant now) {

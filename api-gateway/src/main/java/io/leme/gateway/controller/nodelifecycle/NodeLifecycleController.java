@@ -102,7 +102,7 @@ final class NodeLifecycleController {
 
     private void sync(KubeObject node) {
         if (heartbeats.isSilent(node.name()) && !NodeHealth.isUnknown(node)) {
-            // The change causes the sync that does the rest.
+            // This write triggers another sync, which updates the taints and the pods.
             client.updateStatus(node, NodeHealth.unknownStatus(node, context.now()));
             if (NodeHealth.isReady(node)) {
                 String message = "Node " + node.name() + " status is now: NodeNotReady";

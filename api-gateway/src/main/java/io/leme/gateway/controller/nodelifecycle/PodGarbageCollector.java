@@ -150,7 +150,7 @@ final class PodGarbageCollector {
         if (!Pods.isTerminal(pod)) {
             patch.failed().send(client);
         }
-        // With a grace period of zero, only its finalizers keep a pod.
+        // A pod whose grace period is already zero waits only for its finalizers.
         if (pod.metadata().path("deletionGracePeriodSeconds").asLong(1) > 0) {
             client.deleteNow(pod);
         }

@@ -102,8 +102,9 @@ final class TaintEvictionController {
         }
     }
 
-    /// A controller may put each replacement on the same node, so its pods stay until the second of
-    /// their creation is over. Kubernetes slows that loop by the rate limit of its clients.
+    /// A pod with a controller is not evicted in the second of its creation, because each
+    /// replacement may land on the same node. In Kubernetes the clients' rate limit slows that
+    /// loop.
     private static Instant deadline(KubeObject pod, Instant tolerationEnd) {
         Instant earliest =
                 pod.controller().isPresent() ? pod.created().plusSeconds(1) : Instant.MIN;

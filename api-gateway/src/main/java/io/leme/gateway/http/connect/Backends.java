@@ -28,7 +28,8 @@ public record Backends(KubeletSettings settings, Tls tls, Predicate<InetAddress>
         /// @param verified false to accept any certificate, whatever the settings say
         SSLContext forKubelets(boolean verified) throws IOException;
 
-        /// Shows no certificate and verifies none, as kube-apiserver's proxy.
+        /// Presents no client certificate and does not verify the server's, as kube-apiserver's
+        /// proxy.
         SSLContext forProxies() throws IOException;
     }
 

@@ -43,7 +43,8 @@ record ProxyRequest(Request request, ProxyName name, String prefix, String path)
                             + "|transfer-encoding|sec-websocket-(key|version|protocol)"
                             + "|x-stream-protocol-version|x-forwarded-uri");
 
-    /// A backend must not open the API to the scripts of other origins either.
+    /// Fields that describe one connection, those that the gateway sets, and those of CORS, with
+    /// which a backend could open the API to scripts of other origins.
     private static final Pattern DROPPED_FROM_REPLIES =
             Pattern.compile(
                     "access-control-allow-.*|audit-id|connection|content-length|date|keep-alive"

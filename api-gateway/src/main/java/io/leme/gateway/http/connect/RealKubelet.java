@@ -197,7 +197,7 @@ record RealKubelet(String host, int port, boolean speaksWebSocket, Backends back
         return parameters.isEmpty() ? path : path + "?" + String.join("&", parameters);
     }
 
-    /// Only the kubelet's own port sees the gateway's certificate.
+    /// Presents the gateway's client certificate only to the kubelet's own port.
     @Override
     public Reply proxy(ProxyRequest request) {
         ProxyName name = request.name();

@@ -35,7 +35,7 @@ record ChannelPortSession(boolean base64, List<Integer> ports, PortServer server
         }
     }
 
-    /// The tasks of the ports end by themselves, because their input ends.
+    /// The tasks of the ports need no interrupt: they end when their input does.
     @Override
     public void run(DuplexStream client) throws IOException {
         try (var socket = new ChannelSocket(client, base64)) {

@@ -18,7 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class ChannelSocket implements AutoCloseable {
     private static final int BUFFER_BYTES = 32 * 1024;
 
-    /// The channel whose messages name a channel that the client has closed.
+    /// A message on this channel holds the number of a channel that the client has closed.
     private static final int CLOSE = 255;
 
     private final WebSocketConnection socket;

@@ -27,7 +27,7 @@ public record SpdyCommandClient(DuplexStream kubelet, StreamOptions options)
     private static final int VERSION = 4;
     private static final int MAX_STATUS_BYTES = 16 * 1024;
 
-    /// The status follows all output, which a client may take long to read.
+    /// The wait for the outputs. The status must follow them, however slowly the client reads.
     private static final Duration UNLIMITED = Duration.ofDays(365);
 
     @Override

@@ -14,7 +14,7 @@ import java.util.Map;
 /// The server's side of port forwarding over SPDY. For each connection the client opens a stream
 /// for errors and then one for data, both with the same `requestID`.
 record SpdyPortSession(PortServer server) implements Reply.Session {
-    /// The tasks of connections end by themselves, because their input ends.
+    /// The tasks of the connections need no interrupt: they end when their input does.
     @Override
     public void run(DuplexStream client) throws IOException {
         Map<String, SpdyStream> errorStreams = new HashMap<>();

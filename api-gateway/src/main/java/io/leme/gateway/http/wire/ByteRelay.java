@@ -15,8 +15,8 @@ public record ByteRelay(DuplexStream backend) implements Reply.Session {
         }
     }
 
-    /// If the backend takes no more, its last bytes are still to be read. So only the end of the
-    /// client closes it.
+    /// Closes the backend only when the client has ended. After a failed write it stays open,
+    /// because its last output is still to be read.
     private void sendRequests(DuplexStream client) throws IOException {
         client.in().transferTo(backend.out());
         backend.close();

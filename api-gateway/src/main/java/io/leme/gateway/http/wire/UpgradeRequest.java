@@ -47,8 +47,8 @@ public record UpgradeRequest(Protocol protocol, List<String> subprotocols, Strin
         return new UpgradeRequest(Protocol.SPDY, subprotocols, "");
     }
 
-    /// Armeria drops `Upgrade` unless it names WebSocket. So SPDY is known by its subprotocols,
-    /// without which kubelets refuse it too.
+    /// A SPDY upgrade is recognized by `X-Stream-Protocol-Version`, which kubelets require too,
+    /// because Armeria drops the `Upgrade` header unless it names WebSocket.
     ///
     /// @throws ApiException BadRequest if a WebSocket handshake is not valid
     public static Optional<UpgradeRequest> of(Request request) {

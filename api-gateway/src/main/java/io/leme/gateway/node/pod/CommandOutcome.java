@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 
 /// How long the command of a container runs and how it ends, as far as that is obvious: `sleep`,
 /// `exit`, `true`, `false` and endless loops, alone or in a row in a shell script. Any other
-/// program runs for ever in a service, and succeeds at once elsewhere.
+/// program runs for ever in a long-running container, and succeeds at once in other containers.
 record CommandOutcome(Duration runFor, int exitCode) {
     private static final CommandOutcome ENDLESS = new CommandOutcome(Delays.ENDLESS, 0);
     private static final Set<String> SHELLS = Set.of("sh", "bash", "ash", "dash", "zsh");
@@ -34,7 +34,7 @@ record CommandOutcome(Duration runFor, int exitCode) {
         words.addAll(words(container.json().path("args")));
         return container.json().path("stdin").asBoolean() && readsInput(words)
                 ? ENDLESS
-                : read(statements(words), container.isService());
+                : read(statements(words), container.isLongRunning());
     }
 
     static CommandOutcome ofHook(JsonNode command) {
@@ -73,9 +73,9 @@ record CommandOutcome(Duration runFor, int exitCode) {
         return List.of(new ShellStatement(words, true));
     }
 
-    private static CommandOutcome read(List<ShellStatement> script, boolean service) {
+    private static CommandOutcome read(List<ShellStatement> script, boolean longRunning) {
         Duration elapsed = Duration.ZERO;
-        boolean ends = !service;
+        boolean ends = !longRunning;
         for (ShellStatement statement : script) {
             String program = statement.program();
             Optional<Duration> wait = waitOf(statement);
@@ -85,7 +85,7 @@ record CommandOutcome(Duration runFor, int exitCode) {
             } else if (wait.isPresent()) {
                 elapsed = elapsed.plus(wait.get());
                 ends = true;
-            } else if (!NEUTRAL.contains(program) && service) {
+            } else if (!NEUTRAL.contains(program) && longRunning) {
                 return ENDLESS;
             }
             if (!Delays.isFinite(elapsed)) {

@@ -39,13 +39,13 @@ final class ContainerLifecycle {
         return spec.isSidecar() ? report.isStarted() : report.hasSucceeded();
     }
 
-    /// Whether this step has stopped a container that was running, or was still to start or
-    /// restart.
+    /// Whether this step has stopped a container that was running, or was due to start or restart.
     boolean wasInterrupted() {
         return interrupted;
     }
 
-    /// Runs and restarts the container. The loop ends, because a second restart has a backoff.
+    /// Starts, runs and restarts the container. The loop ends, because only the first restart is
+    /// immediate.
     ///
     /// @param mayStart whether a container that waits may start
     void advance(boolean mayStart) {
@@ -72,7 +72,8 @@ final class ContainerLifecycle {
     }
 
     private void stopForNewSpec() {
-        report.terminate(spec.isService() ? ExitStatus.COMPLETED : ExitStatus.SIGTERM, step.now());
+        report.terminate(
+                spec.isLongRunning() ? ExitStatus.COMPLETED : ExitStatus.SIGTERM, step.now());
         report.awaitRestart();
         step.events().add(restarting("definition changed"));
     }
@@ -100,7 +101,8 @@ final class ContainerLifecycle {
         }
     }
 
-    /// The first of the ends that the command, a failed probe and the request to stop lead to.
+    /// The earliest exit of the run: by its own command, after a failed probe, or because the pod
+    /// stops.
     private RunPlan.Exit exitOf(RunPlan plan, Optional<GracePeriod> stop) {
         RunPlan.Exit exit = plan.ownExit();
         RunPlan.ProbeFailure failure = plan.probeFailure();

@@ -137,7 +137,8 @@ record ContainerReport(ObjectNode json) {
         waitFor("ContainerCreating", "");
     }
 
-    /// Ends a container that waits, with its last run if it had one.
+    /// Marks a waiting container as terminated when its pod ends. It gets the exit of its last run,
+    /// or 137 if it never ran.
     void abandon() {
         if (hasEarlierRun()) {
             json.set(STATE, json.get(LAST_STATE));

@@ -38,8 +38,8 @@ record ContainerSpec(KubeObject pod, Role role, JsonNode json) {
         return role == Role.INIT && json.path("restartPolicy").asText("").equals("Always");
     }
 
-    /// Whether the container is meant to run until it is stopped.
-    boolean isService() {
+    /// Whether the container is meant to run until it is stopped: its restart policy is `Always`.
+    boolean isLongRunning() {
         return isSidecar() || (role == Role.MAIN && restartPolicy().equals("Always"));
     }
 
@@ -61,7 +61,7 @@ record ContainerSpec(KubeObject pod, Role role, JsonNode json) {
                 return true;
             }
         }
-        return isService() || (exitCode != 0 && !restartPolicy().equals("Never"));
+        return isLongRunning() || (exitCode != 0 && !restartPolicy().equals("Never"));
     }
 
     private String restartPolicy() {

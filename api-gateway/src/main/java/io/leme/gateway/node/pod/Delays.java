@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/// Durations that may be endless. An endless one is so long that it can be added and compared like
-/// any other.
+/// Durations that may be endless. An endless one is 1,000 years, so that it can be added and
+/// compared like any other.
 final class Delays {
     static final Duration ENDLESS = Duration.ofDays(1000 * 365);
 

@@ -8,7 +8,8 @@ import java.util.Optional;
 
 /// Why a pod is stopped before its containers have ended.
 ///
-/// @param failure what the status says; empty for a deletion, after which the exit codes decide
+/// @param failure the reason and message for the status; empty for a deletion, where the exit codes
+///   decide the phase
 record PodEnding(GracePeriod grace, Optional<PodHost.Refusal> failure) {
     static final String EVICTED = "Evicted";
 

@@ -30,7 +30,7 @@ public interface PodHost {
     /// Why the node has no room for the resources in the spec; empty if it has.
     Optional<Refusal> resizeRefusal();
 
-    /// How many pods have failed at the work that this pod does for its Job.
+    /// How many pods of the same Job and completion index have failed.
     long failedPredecessors();
 
     /// The reason and the message with which a node refuses something.

@@ -32,7 +32,8 @@ public final class PodLifecycle {
         this.ephemerals = containers(ContainerSpec.Role.EPHEMERAL);
     }
 
-    /// Does all that is due, so that a pod without delays needs one write.
+    /// Makes all changes that are due by `now` at once, so that a pod without delays needs one
+    /// write.
     public static PodStep step(KubeObject pod, PodHost host, Instant now) {
         return new PodLifecycle(pod, host, now).advance();
     }
@@ -166,10 +167,10 @@ public final class PodLifecycle {
         }
     }
 
-    /// Stops the ephemeral containers and the sidecars, last first, each when the one before has
-    /// ended.
+    /// Stops the ephemeral containers and then the sidecars, one at a time and in the reverse order
+    /// of the spec.
     ///
-    /// @param ofPod empty if the pod ends by itself
+    /// @param ofPod the grace period of a pod that is told to stop; empty if the pod ends by itself
     /// @return whether all have ended
     private boolean stopCompanions(Optional<GracePeriod> ofPod) {
         Instant begin =

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// The outcome of one look at a pod: its status, its events, and when it changes next.
+/// The outcome of one sync of a pod: its status, its events, and when it changes next.
 ///
 /// Threads: one.
 public final class PodStep {
@@ -30,12 +30,13 @@ public final class PodStep {
         return status;
     }
 
-    /// What has happened in this step.
+    /// The events for changes that this step has made.
     public List<PodEvent> events() {
         return events;
     }
 
-    /// What holds at this step, and may have been reported at the one before.
+    /// The events for lasting states, such as a failed mount. Each step repeats them while the
+    /// state lasts, so the caller emits only the new ones.
     public List<PodEvent> notices() {
         return notices;
     }
@@ -49,7 +50,8 @@ public final class PodStep {
         return now;
     }
 
-    /// Whether the time has come. If not, the next step is due then at the latest.
+    /// Whether the time has come. If not, it also schedules the next step for that time at the
+    /// latest.
     boolean reached(Instant time) {
         if (!time.isAfter(now)) {
             return true;

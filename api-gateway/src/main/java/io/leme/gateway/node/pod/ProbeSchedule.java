@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
 
-/// The times at which a probe runs. A container without the probe has one that notices everything
-/// at once and never fails.
+/// The times at which a probe runs. An absent probe passes as soon as the container is healthy, and
+/// never fails.
 ///
 /// @param first the time of the first attempt
 record ProbeSchedule(JsonNode probe, Instant first) {
@@ -15,14 +15,14 @@ record ProbeSchedule(JsonNode probe, Instant first) {
         return new ProbeSchedule(probe, Delays.later(containerStart.plus(delay), enabled));
     }
 
-    /// When the probe has passed, if its attempts succeed from a time on.
+    /// When the probe reaches its success threshold, if all attempts since `from` succeed.
     Instant passes(Instant from) {
         return probe.isMissingNode()
                 ? Delays.later(first, from)
                 : attempt(from, probe.path("successThreshold").asLong(1));
     }
 
-    /// When the probe has failed, if its attempts fail from a time on.
+    /// When the probe reaches its failure threshold, if all attempts since `from` fail.
     Instant fails(Instant from) {
         return probe.isMissingNode()
                 ? first.plus(Delays.ENDLESS)

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 /// its container ID, which clients treat as opaque.
 ///
 /// @param started to the millisecond, unlike `startedAt`
-/// @param backoffs how many runs directly before this one were short
+/// @param backoffs how many runs in a row have ended within 10 minutes before this one
 record RunId(Instant started, int backoffs) {
     private static final String SCHEME = "leme://";
     private static final Pattern FORM =

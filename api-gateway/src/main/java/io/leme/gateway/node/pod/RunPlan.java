@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/// What happens when in one run of a container, by its command, its probes and its stages.
+/// The times of one run of a container, which follow from its command, its probes and its stages.
 final class RunPlan {
     private final ContainerSpec spec;
     private final Instant start;
@@ -16,7 +16,7 @@ final class RunPlan {
     /// The end of a run.
     record Exit(Instant at, ExitStatus status) {}
 
-    /// A probe that has the container stopped.
+    /// A failed probe, after which the node stops the container.
     ///
     /// @param probe `Startup` or `Liveness`
     record ProbeFailure(String probe, GracePeriod grace) {}
@@ -46,7 +46,8 @@ final class RunPlan {
                 .filter(after(Stage.READY, Duration.ZERO)::isAfter);
     }
 
-    /// The end of a run that nothing stops. An exit code alone ends an endless command at once.
+    /// The exit if nothing stops the container. With the stage `exit-code` but no `run-for`, a
+    /// command that would run for ever exits at once.
     Exit ownExit() {
         CommandOutcome command = CommandOutcome.of(spec);
         Optional<ExitStatus> told = stage(Stage.EXIT_CODE);
@@ -56,7 +57,7 @@ final class RunPlan {
                 told.orElseGet(() -> ExitStatus.of(command.exitCode())));
     }
 
-    /// Its time is endlessly far if no probe fails.
+    /// The first probe that fails. If none does, its time is [Delays#ENDLESS] away.
     ProbeFailure probeFailure() {
         Instant givenUp = startup.fails(start);
         if (givenUp.isBefore(started())) {
@@ -75,14 +76,15 @@ final class RunPlan {
         return new ProbeFailure(name, GracePeriod.of(at, grace));
     }
 
-    /// The end of a run that is told to stop. A service shuts down in order, other work is cut off.
+    /// The exit after SIGTERM: 0 for a long-running container, 143 for others, and 137 if the grace
+    /// period ends first.
     Exit stoppedIn(GracePeriod grace) {
         Duration own = spec.stage(Stage.STOPPED).orElse(Duration.ZERO);
         Instant done = grace.begin().plus(spec.preStop()).plus(own);
         if (!done.isBefore(grace.end())) {
             return new Exit(grace.end(), ExitStatus.SIGKILL);
         }
-        return new Exit(done, spec.isService() ? ExitStatus.COMPLETED : ExitStatus.SIGTERM);
+        return new Exit(done, spec.isLongRunning() ? ExitStatus.COMPLETED : ExitStatus.SIGTERM);
     }
 
     private ProbeSchedule probe(String field) {

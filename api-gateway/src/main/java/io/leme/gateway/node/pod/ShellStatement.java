@@ -16,11 +16,13 @@ record ShellStatement(List<String> words, boolean failureEnds) {
 
     private static final Pattern STATEMENT = Pattern.compile("((?:[^;&\n<>]++|[<>]&?|&>)++)(&&)?");
 
-    /// From here on it is not certain what runs.
+    /// The start of a branch, loop, group, function or here-document. It is not certain what runs
+    /// after it.
     private static final Pattern BRANCH =
             Pattern.compile("^(?:if|for|while|until|case|function)\\b|(?<!\\S)[({]|\\(\\)|<<");
 
-    /// Before `&&`, these are conditions and not steps. Of a pipeline, the last command counts.
+    /// A command that tests something, so that it is not certain whether what follows its `&&`
+    /// runs. In a pipeline only the last command counts.
     private static final Pattern TEST =
             Pattern.compile("^! |(?:^|\\| *+)(?:test |\\[|grep )[^|]*+$");
 
@@ -47,7 +49,7 @@ record ShellStatement(List<String> words, boolean failureEnds) {
                 statements.add(endless ? PAUSE : UNKNOWN);
                 break;
             }
-            // A command is taken to succeed, so its alternative does not run.
+            // In `a || b`, `a` is taken to succeed, so `b` is left out.
             List<String> words = List.of(text.split("\\|\\|", -1)[0].split("\\s+"));
             if (!text.isEmpty()) {
                 boolean last = each.end() >= plain.length() - 1;

@@ -13,7 +13,7 @@ final class ContainerEnvironment {
     private static final Pattern MAP_ENTRY =
             Pattern.compile("metadata\\.(labels|annotations)\\['(.+)'\\]");
 
-    /// References can double a value with each variable.
+    /// A bound on expansion, because each variable can double the one before it: `B=$(A)$(A)`.
     private static final int MAX_EXPANDED_CHARS = 256 * 1024;
 
     private final Map<String, String> variables = new LinkedHashMap<>();

@@ -9,8 +9,8 @@ import java.util.Optional;
 
 /// Follows containers through later states of their pods.
 ///
-/// Those who wait look again at a fixed interval of wall time. A timer in cluster time would let a
-/// client that follows a log move the cluster's clock.
+/// Logs and commands that wait poll in wall time. A timer in cluster time would let a client that
+/// follows a log move the cluster's clock.
 ///
 /// @param clock cluster time
 record CurrentPods(SimulatedPods pods, InstantSource clock) {
@@ -24,7 +24,8 @@ record CurrentPods(SimulatedPods pods, InstantSource clock) {
                 .map(found -> version(found) < version(pod) ? pod : found);
     }
 
-    /// The cache may be behind the state that a request has read.
+    /// Tells which of two states is newer, because the cache may lag behind what a request has
+    /// read.
     private static long version(ObjectNode pod) {
         return pod.at("/metadata/resourceVersion").asLong(0);
     }

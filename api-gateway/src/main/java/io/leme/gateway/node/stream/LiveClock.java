@@ -11,7 +11,7 @@ record LiveClock(PodContainer container, CurrentPods pods) implements ShellClock
         return pods.clock().instant();
     }
 
-    /// False also after a restart.
+    /// False also if the container has restarted since the command began.
     @Override
     public boolean isRunning() {
         return pods.current(container)

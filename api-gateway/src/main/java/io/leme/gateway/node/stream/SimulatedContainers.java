@@ -58,7 +58,8 @@ public final class SimulatedContainers {
         return SimulatedShell.exec(machine, command, stdio);
     }
 
-    /// Gives a shell if the container is one with an open input, and else the new lines of its log.
+    /// Runs a shell if the container is an interactive one. Otherwise it sends the new lines of the
+    /// log.
     public void attach(ObjectNode pod, String container, Stdio stdio)
             throws IOException, InterruptedException {
         var target = new PodContainer(pod, container);

@@ -28,7 +28,8 @@ public final class SimulatedProvisioner {
     private final Informer volumes;
     private final Informer classes;
 
-    /// The role of the binder is the standard role that may provision, resize and delete volumes.
+    /// Acts as the volume binder, because no other standard role may create, resize and delete
+    /// volumes.
     private SimulatedProvisioner(ControllerContext context) {
         this.client = context.clientOf("persistent-volume-binder");
         this.events = context.events(client, NAME);

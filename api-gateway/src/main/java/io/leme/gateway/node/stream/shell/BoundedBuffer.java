@@ -2,7 +2,8 @@ package io.leme.gateway.node.stream.shell;
 
 import java.io.ByteArrayOutputStream;
 
-/// Collects the output for a file or a pipe. Its shell holds the memory until the pipeline ends.
+/// Collects the output for a file or a pipe. Its bytes are charged to the shell until the pipeline
+/// ends.
 final class BoundedBuffer extends ByteArrayOutputStream {
     private final SimulatedShell shell;
 

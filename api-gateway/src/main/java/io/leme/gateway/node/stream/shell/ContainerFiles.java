@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// The files of one container: those that are given, below the changes of its commands. Paths are
-/// absolute and normal, as from [#resolve].
+/// The files of one container: those of its annotation, overlaid with what its commands have
+/// changed. Paths are absolute and normalized, as from [#resolve].
 public final class ContainerFiles {
     private static final int MAX_PATH_CHARS = 1024;
     private static final FileEntry DIRECTORY = new FileEntry.Directory();

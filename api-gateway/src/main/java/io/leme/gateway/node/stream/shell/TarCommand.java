@@ -47,7 +47,7 @@ final class TarCommand {
         return 0;
     }
 
-    /// The first word holds options also without a dash.
+    /// As in tar, the first word holds options even without a dash: `tar cf -`.
     private void parse(Deque<String> words) {
         for (boolean first = true; !words.isEmpty(); first = false) {
             String word = words.remove();

@@ -25,8 +25,8 @@ public final class WrittenFiles {
         long bytes;
     }
 
-    /// @param maxTotalBytes one container gets a quarter of it. The buffers of running commands get
-    ///   three quarters more.
+    /// @param maxTotalBytes for the files of all containers; one container may use a quarter.
+    ///   Running commands may buffer another three quarters of this amount.
     public WrittenFiles(long maxTotalBytes) {
         this.maxTotalBytes = maxTotalBytes;
     }
