@@ -40,10 +40,12 @@ final class NodeSearch {
     private static final int MIN_PERCENT = 5;
     private static final int MIN_NODES = 100;
 
-    /// What kube-scheduler's plugin for dynamic resources adds to the message of each pod.
+    /// The text that kube-scheduler's plugin DynamicResources adds to the message of an
+    /// unschedulable pod, also of one without resource claims.
     private static final String NO_DEALLOCATION = " no new claims to deallocate, ";
 
-    /// What that plugin adds instead if the pod was rejected before any node was looked at.
+    /// The text that DynamicResources adds instead if the pod was rejected before any node was
+    /// checked.
     private static final String NO_PLUGIN_STATE = " not found";
 
     private static final String NO_DYNAMIC_RESOURCES =

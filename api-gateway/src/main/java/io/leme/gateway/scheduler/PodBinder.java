@@ -173,7 +173,8 @@ final class PodBinder {
         }
         if (!assignment.volumesRequested) {
             assignment.volumesRequested = volumes.request(plan);
-            // The next sync sees these writes. After a conflict, the newer state causes one.
+            // The next sync sees these writes. After a conflict, the informer's event for the newer
+            // object enqueues the pod.
             if (assignment.volumesRequested) {
                 controller.enqueue(assignment.pod.key());
             }
@@ -187,8 +188,9 @@ final class PodBinder {
         return volumes.isDone(plan, node);
     }
 
-    /// Waits for the informer, because the response has no resource version for `awaitWrites`, and
-    /// the cluster must count as busy until the nodes have heard of the pod.
+    /// Writes the binding, and waits until the informer shows it. `awaitWrites` can't do that,
+    /// because the response has no resource version. Without the wait, the cluster would count as
+    /// idle, and its time could run ahead, before the node has seen the pod.
     private void send(Assignment assignment) {
         KubeObject pod = assignment.pod;
         String node = assignment.plan.node();
@@ -207,8 +209,8 @@ final class PodBinder {
         }
     }
 
-    /// A request with an unknown outcome may have bound the pod. The informers catch up first, so
-    /// that the loop does not give its room away.
+    /// Reports a failure after the informers have caught up. A request that timed out may have
+    /// bound the pod, and the loop must not give its room to another pod then.
     private void fail(Assignment assignment, String message) {
         finish(assignment);
         try {

@@ -50,7 +50,7 @@ record PodTracker(
         reservations.reserve(pod.key(), plan);
     }
 
-    /// Frees what was assumed or kept for a pending pod.
+    /// Ends the assumption, the nomination and the volume reservations of a pending pod.
     void forget(PendingPod pod) {
         release(pod);
         remove(pod.key());

@@ -31,7 +31,8 @@ final class Preemption {
             NodeRejection.unresolvable(
                     Obstacle.NODE, "No preemption victims found for incoming pod");
 
-    /// The search ends with candidates on a tenth of the nodes, but on at least this many.
+    /// The search ends when it has candidates on a tenth of the nodes and at least this many,
+    /// provided that one of them violates no disruption budget.
     private static final int MIN_CANDIDATES = 100;
 
     private final ClusterModel model;
@@ -95,7 +96,7 @@ final class Preemption {
                 continue;
             }
             VictimSet victims = selection.fewestOn(node);
-            // There are no victims if an informer has changed the pod's obstacle in the meantime.
+            // Filters read informers, so the node may have begun to fit since it was rejected.
             if (!victims.victims().isEmpty()) {
                 found.add(victims);
                 budgetsCanBeKept |= victims.budgetViolations() == 0;

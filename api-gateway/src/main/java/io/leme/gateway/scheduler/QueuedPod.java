@@ -26,7 +26,8 @@ final class QueuedPod {
     /// What kept the pod off the nodes in its last attempt.
     Set<Obstacle> obstacles = Set.of();
 
-    /// Whether its victims are being deleted. It is not tried meanwhile, or it would choose more.
+    /// Whether its victims are being deleted. It is not tried meanwhile, because it would choose
+    /// further victims.
     boolean preempting;
 
     /// Whether a change that could help came while it was preempting.

@@ -20,9 +20,10 @@ import org.jspecify.annotations.Nullable;
 /// The pending pods. Each is ready for an attempt, waiting for a change, backing off after an
 /// error, or taken by the loop.
 ///
-/// A change is noted as a hint: a test of whether it could help a waiting pod. The test runs only
-/// when the pod's turn has come. So when one place becomes free, one of a thousand waiting pods is
-/// tried, and the others find the place taken.
+/// A change is noted as a hint: a predicate that says whether it could help a waiting pod. Hints
+/// are evaluated in queue order, each pod just before its attempt. So when room for one pod becomes
+/// free, only the first of a thousand waiting pods is tried: for the others, the hint finds the
+/// room taken.
 ///
 /// Threads: the scheduling loop.
 final class SchedulingQueue {

@@ -20,8 +20,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Tries out which pods must leave a node so that a pod passes its filters. Each method leaves the
-/// node as it found it.
+/// Finds out which pods must leave a node so that a pod passes its filters. Each method undoes its
+/// changes to the node.
 record VictimSelection(FilterChain filters, Informer pods, Informer budgets) {
     /// @return null if the pod would fit once all pods of lower priority are gone
     @Nullable NodeRejection checkWithoutLowerPods(NodeInfo node) {

@@ -20,9 +20,9 @@ import java.util.concurrent.ConcurrentHashMap;
 /// Decides when a HorizontalPodAutoscaler is evaluated: when its spec changes, when a window or a
 /// policy period ends, at a fixed interval, and when its target or its pods change.
 ///
-/// A change of the pods causes an evaluation only once the target has exactly its replicas, all
-/// ready. The states on the way there say nothing about the load, and acting on them would feed
-/// each rescaling into the next.
+/// A change of the pods or of the target causes an evaluation only if the target has exactly its
+/// replicas, all ready. While pods start or stop, their metrics do not show the lasting load, and
+/// each rescaling would cause the next.
 public final class AutoscalerController {
     private static final String NAME = "horizontal-pod-autoscaler";
     private static final int WORKERS = 2;
@@ -155,7 +155,8 @@ public final class AutoscalerController {
         state.evaluated(autoscaler, wallTime(), nextChange);
     }
 
-    /// The bounds need no metrics, so they are enforced on a target that has not settled too.
+    /// Whether the evaluation waits until the target has settled. It does not if the target is
+    /// outside `minReplicas` and `maxReplicas`, because correcting that needs no metrics.
     private static boolean canWait(
             ScaleTarget target, List<KubeObject> pods, KubeObject autoscaler) {
         return !target.isSettled(pods)

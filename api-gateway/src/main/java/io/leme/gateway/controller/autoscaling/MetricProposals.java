@@ -92,8 +92,9 @@ record MetricProposals(
         return value;
     }
 
-    /// Pods without a valid sample are assumed to speak against the change that the others ask for.
-    /// The size changes only if the direction holds even so.
+    /// As in Kubernetes, pods without a valid sample dampen the change: they count as idle before a
+    /// scale-up, and those without metrics count as busy before a scale-down. If that reverses the
+    /// direction, the size stays.
     private int replicas(UsageTarget target, TargetUsage.Samples samples) {
         double measuredRatio = target.ratio(samples.measured());
         Map<KubeObject, Long> assumed = new HashMap<>(samples.measured());

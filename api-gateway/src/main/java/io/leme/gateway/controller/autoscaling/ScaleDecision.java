@@ -2,5 +2,5 @@ package io.leme.gateway.controller.autoscaling;
 
 /// A size for the target of an autoscaler.
 ///
-/// @param reason for the event, if the size is another than the present one
+/// @param reason for the event `SuccessfulRescale`
 record ScaleDecision(int replicas, String reason) {}

@@ -37,7 +37,8 @@ record ScalingBehavior(
         return 1 - down.tolerance() <= ratio && ratio <= 1 + up.tolerance();
     }
 
-    /// Moves only as far as all recommendations in the window of that direction agree.
+    /// Applies the stabilization windows: scales up at most to the lowest recent recommendation,
+    /// and down at most to the highest. Without a `behavior`, the highest always counts.
     int stabilize(int current, ScalingHistory history, Instant now) {
         int highest = history.recommendations(down.window(), now).max().orElseThrow();
         int lowest = history.recommendations(up.window(), now).min().orElseThrow();

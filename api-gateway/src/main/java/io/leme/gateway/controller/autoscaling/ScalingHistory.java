@@ -15,7 +15,8 @@ final class ScalingHistory {
     /// The longest window that the API accepts; policy periods are shorter.
     private static final Duration RETENTION = Duration.ofHours(1);
 
-    /// Of each list. An evaluation every 15 seconds adds at most 240 entries in an hour.
+    /// The bound of each of the two lists. An evaluation every 15 seconds adds at most 240 entries
+    /// in an hour.
     private static final int MAX_ENTRIES = 1024;
 
     /// The former recommendations, each with the time when it was replaced.

@@ -24,7 +24,8 @@ final class TargetUsage {
     /// For this long after its start, the CPU usage of a pod may be that of its start-up.
     private static final Duration CPU_INITIALIZATION = Duration.ofMinutes(5);
 
-    /// A pod that is unready since this soon after its start has never been ready.
+    /// An unready pod whose condition `Ready` last changed within this time after its start is
+    /// taken to have never been ready.
     private static final Duration INITIAL_READINESS = Duration.ofSeconds(30);
 
     private final ApiClient client;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/// The usage at which a metric wants its pods.
+/// The `target` of a resource metric.
 sealed interface UsageTarget {
     static UsageTarget of(JsonNode target, PodResource resource, List<KubeObject> pods)
             throws MetricUnavailableException {

@@ -77,7 +77,7 @@ public final class CronJobController {
                         .ifPresent(times -> startDueJob(cronJob, times, status));
             }
         } finally {
-            // A refused job must not hold up the history, which may be what fills the quota.
+            // The history is trimmed also if a new job was refused, because it may fill the quota.
             status.write();
             deleteHistory(cronJob, owned, Jobs.COMPLETE, "successfulJobsHistoryLimit");
             deleteHistory(cronJob, owned, Jobs.FAILED, "failedJobsHistoryLimit");

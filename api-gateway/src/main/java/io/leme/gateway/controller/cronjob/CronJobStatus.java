@@ -47,8 +47,8 @@ final class CronJobStatus {
         status.path("active").forEach(reference -> observeListed(reference, byUid));
         Instant recorded = lastScheduleTime().orElse(Instant.MIN);
         for (KubeObject job : owned) {
-            // An interruption between the creation of a job and the next write leaves it
-            // unrecorded.
+            // Records a job whose creation was not followed by a write of the status, as after a
+            // crash.
             ScheduledJobs.scheduledTime(cronJob, job)
                     .filter(recorded::isBefore)
                     .ifPresent(time -> started(job, time));

@@ -16,7 +16,7 @@ final class ScheduleChanges {
 
     private record Seen(String schedule, Optional<Instant> changed) {}
 
-    /// Notes the present schedule.
+    /// Records the present schedule, and returns when it last changed; empty if no change was seen.
     Optional<Instant> lastChange(KubeObject cronJob, Instant now) {
         String schedule =
                 cronJob.spec().path("timeZone").asText("")

@@ -13,7 +13,7 @@ record DaemonNode(String name, DaemonTemplate.Fit fit, List<KubeObject> pods) {
     private static final Comparator<KubeObject> ORDER =
             Comparator.<KubeObject, Boolean>comparing(pod -> Pods.nodeName(pod).isEmpty())
                     .thenComparing(KubeObject::created)
-                    // Times are whole seconds, and a rollout may take less.
+                    // Creation times are whole seconds, so an old and a new pod may tie.
                     .thenComparing(pod -> !Pods.isReady(pod))
                     .thenComparing(KubeObject::name);
 

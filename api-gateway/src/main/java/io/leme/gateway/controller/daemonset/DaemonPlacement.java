@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
-/// Decides what gives each wanted node one pod, and the excluded ones none. During an update with
-/// surge a node may have two: an outdated and an updated one.
+/// Decides which pods to create and delete, so that each wanted node has one pod and each excluded
+/// node none. During an update with surge a node may have two: an outdated and an updated one.
 final class DaemonPlacement {
     private DaemonPlacement() {}
 
@@ -45,7 +45,8 @@ final class DaemonPlacement {
         return steps;
     }
 
-    /// The first updated pod, and the first outdated one for as long as it serves in its place.
+    /// Keeps the first updated pod. The first outdated one is kept too while it is ready and the
+    /// updated one is not available.
     private static List<KubeObject> keptInSurge(DaemonSetState state, List<KubeObject> running) {
         Predicate<KubeObject> isUpdated = state.template()::isUpdated;
         Optional<KubeObject> updated = running.stream().filter(isUpdated).findFirst();

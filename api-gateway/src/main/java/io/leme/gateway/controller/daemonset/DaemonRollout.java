@@ -26,7 +26,8 @@ final class DaemonRollout {
         return rollout.steps;
     }
 
-    /// [DaemonPlacement] then creates the updated pods.
+    /// Without surge: deletes outdated pods. [DaemonPlacement] creates their successors in a later
+    /// sync.
     private void deleteFirst() {
         long allowed = Math.max(1, state.limit("maxUnavailable", desired));
         List<KubeObject> candidates = new ArrayList<>();
@@ -43,8 +44,9 @@ final class DaemonRollout {
         candidates.stream().limit(Math.max(0, allowed)).forEach(steps.delete()::add);
     }
 
-    /// [DaemonPlacement] then deletes the outdated pods. It does not on nodes that get no new pod,
-    /// so these lose theirs here, as long as the desired number stays available.
+    /// With surge: creates updated pods, whose predecessors [DaemonPlacement] deletes in a later
+    /// sync. An outdated pod on a node that gets no new pod is deleted here, as long as the desired
+    /// number of pods stays available.
     private void createFirst() {
         long allowed = state.limit("maxSurge", desired);
         long spare = -desired;

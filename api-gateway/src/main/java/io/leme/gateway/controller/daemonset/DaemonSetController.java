@@ -29,7 +29,8 @@ public final class DaemonSetController {
     private static final String NAME = "daemonset-controller";
     private static final int WORKERS = 2;
 
-    /// The following sync does the rest, so that the status stays up to date.
+    /// Of creations, and of deletions, in one sync. The next sync does the rest, so that the status
+    /// is written in between.
     private static final int MAX_WRITES = 250;
 
     private final ControllerContext context;
@@ -112,7 +113,8 @@ public final class DaemonSetController {
         return steps.isEmpty() ? DaemonRollout.of(state) : steps;
     }
 
-    /// Reports a pod that has ended and is to be deleted now, or sets the timer for it.
+    /// Whether a failed or succeeded pod may be deleted now. If so, this records the event; if not,
+    /// it sets a timer for the end of the backoff.
     private boolean mayDelete(
             DaemonSetState state, FailedPodBackoff backoff, DaemonNode node, KubeObject pod) {
         String found =

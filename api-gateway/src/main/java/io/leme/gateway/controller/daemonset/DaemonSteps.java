@@ -8,7 +8,7 @@ import java.util.List;
 ///
 /// @param create the names of the nodes
 record DaemonSteps(List<String> create, List<KubeObject> delete) {
-    /// Steps that are yet to be added to.
+    /// Empty lists, to which the caller may add.
     static DaemonSteps none() {
         return new DaemonSteps(new ArrayList<>(), new ArrayList<>());
     }

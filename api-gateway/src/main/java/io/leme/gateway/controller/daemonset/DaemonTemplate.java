@@ -32,7 +32,7 @@ final class DaemonTemplate {
     private final Set<String> updatedHashes;
     private final Optional<String> generation;
 
-    /// What a node is to a set.
+    /// Whether a node should run a pod of the set.
     enum Fit {
         /// The node should have a pod.
         WANTED,
@@ -125,7 +125,7 @@ final class DaemonTemplate {
         }
     }
 
-    /// Replaces a toleration that differs only in its seconds.
+    /// Adds a toleration, or replaces one that differs only in `tolerationSeconds`.
     private static void tolerate(ArrayNode all, String key, String effect) {
         ObjectNode wanted = all.objectNode().put("key", "node.kubernetes.io/" + key);
         wanted.put("operator", "Exists").put("effect", effect);

@@ -72,7 +72,7 @@ final class BudgetStatus {
     private static ObjectNode withCondition(
             ObjectNode status, String reason, String message, Instant now) {
         boolean allowed = status.path("disruptionsAllowed").asInt() > 0;
-        // This type of condition has a message even if it is empty.
+        // A `metav1.Condition` has the field `message` even if it is empty.
         ObjectNode condition =
                 Conditions.of("DisruptionAllowed", allowed, reason, "").put("message", message);
         if (status.has("observedGeneration")) {

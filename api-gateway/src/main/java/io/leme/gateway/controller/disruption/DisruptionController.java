@@ -122,7 +122,8 @@ public final class DisruptionController {
         disrupted.nextExpiry().ifPresent(at -> controller.enqueueAt(budget.key(), at));
     }
 
-    /// If the number is unknown, this allows no disruption until a retry succeeds.
+    /// If the replicas of a workload can't be read, this sets `disruptionsAllowed` to zero and
+    /// throws.
     private int expectedPods(KubeObject budget, List<KubeObject> selected) {
         if (!BudgetStatus.needsScale(budget)) {
             return budget.spec().has("minAvailable") ? selected.size() : 0;

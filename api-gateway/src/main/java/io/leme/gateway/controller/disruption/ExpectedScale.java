@@ -63,7 +63,8 @@ final class ExpectedScale {
                 Integer.MAX_VALUE);
     }
 
-    /// The surge of a rollout is not expected, so a Deployment counts instead of its ReplicaSets.
+    /// A Deployment counts instead of its ReplicaSets, because their replicas include the surge of
+    /// a rollout.
     private KubeObject deploymentOrItself(KubeObject workload) {
         return cachedControllerOf(workload)
                 .filter(owner -> owner.kind().equals(ApiKind.DEPLOYMENT))

@@ -39,14 +39,15 @@ final class StaleDisruptionTargets {
         context.listen(targets.pods, targets::podChanged);
     }
 
-    /// The state before a change counts too, so that a timer that is no longer needed ends.
+    /// Also syncs a pod that has just stopped waiting for its deletion, which cancels its timer.
     private void podChanged(Change change) {
         if (change.states().stream().anyMatch(StaleDisruptionTargets::awaitsDeletion)) {
             controller.enqueue(change.object().key());
         }
     }
 
-    /// A kubelet ends a pod without deleting it, and may take longer.
+    /// Whether the condition announces a deletion that has not begun. The reason
+    /// `TerminationByKubelet` announces none, because a kubelet stops a pod without deleting it.
     private static boolean awaitsDeletion(KubeObject pod) {
         JsonNode condition = Conditions.find(pod.status(), CONDITION);
         return condition.path("status").asText().equals("True")

@@ -45,7 +45,8 @@ public final class RevisionData {
         return sorted(data);
     }
 
-    /// Go writes the keys of a map in order, and the gateway stores them as they arrive.
+    /// Sorts the keys as Go's encoder does for a map, because the gateway stores them in the order
+    /// in which they arrive.
     private static JsonNode sorted(JsonNode value) {
         if (value instanceof ArrayNode list) {
             return list.arrayNode().addAll(list.valueStream().map(RevisionData::sorted).toList());

@@ -66,8 +66,9 @@ public final class RevisionHistory {
         return new Revisions(latest, older, collisionCount);
     }
 
-    /// Like [#record], but without a write; empty if the present template has no revision. It is
-    /// for a set that is being deleted, whose revisions the garbage collector must not see return.
+    /// Like [#record], but creates and renumbers no revision; empty if the present template has
+    /// none. It is for a set that is being deleted, because a revision that the garbage collector
+    /// has deleted must not be created again.
     public Optional<Revisions> read(KubeObject set) {
         List<KubeObject> older = claim(set);
         int collisionCount = set.status().path("collisionCount").asInt(0);

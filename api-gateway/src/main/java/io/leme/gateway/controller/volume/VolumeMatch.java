@@ -29,13 +29,15 @@ final class VolumeMatch {
                 .orElseGet(() -> object.spec().path("storageClassName").asText(""));
     }
 
-    /// False if the claim leaves its class open, which differs from asking for no class.
+    /// False if `storageClassName` is absent, which allows a default class. An empty name asks for
+    /// a volume without a class.
     static boolean namesClass(KubeObject claim) {
         return claim.annotation(BETA_CLASS).isPresent()
                 || claim.spec().hasNonNull("storageClassName");
     }
 
-    /// The best of the volumes that refer to the claim. Their class and labels do not matter.
+    /// The best of the volumes whose `claimRef` names the claim. Their class and labels do not
+    /// matter.
     static Optional<KubeObject> bestReserved(KubeObject claim, List<KubeObject> volumes) {
         return volumes.stream()
                 .filter(volume -> VolumeBindings.refersTo(volume, claim))

@@ -69,7 +69,7 @@ final class VolumeReclaimer {
                                 .or(() -> client.find(ApiKind.VOLUME_CLAIM, name).filter(same)));
     }
 
-    /// Gives up a volume whose claim was bound to another one.
+    /// Releases or unbinds a volume whose claim is bound to another volume.
     private void check(KubeObject volume, KubeObject claim) {
         String chosen = VolumeBindings.volumeName(claim);
         if (chosen.isEmpty() && !VolumeMatch.sameVolumeMode(volume, claim)) {
@@ -100,7 +100,7 @@ final class VolumeReclaimer {
                         + "\" to requested PersistentVolumeClaim due to incompatible volumeMode.");
     }
 
-    /// A reservation that the user has made stays.
+    /// Makes a volume available. A `claimRef` that a user has set stays, without its uid.
     private void unbind(KubeObject volume) {
         KubeObject free =
                 client.update(

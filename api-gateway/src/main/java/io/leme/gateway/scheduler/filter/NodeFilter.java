@@ -9,7 +9,8 @@ public interface NodeFilter {
     /// @return null if the node passes
     @Nullable NodeRejection check(NodeInfo node);
 
-    /// Tells a filter that has counted pods across nodes to suppose one more or one less.
+    /// Adjusts the counts of this filter as if a pod were added to a node or removed from it, like
+    /// kube-scheduler's `AddPod` and `RemovePod`.
     ///
     /// @param delta 1 or -1
     default void suppose(PodFootprint other, NodeInfo node, int delta) {}

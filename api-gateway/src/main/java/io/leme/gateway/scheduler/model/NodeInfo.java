@@ -102,8 +102,8 @@ public final class NodeInfo {
         return nominated.values();
     }
 
-    /// Changes only this node. A caller other than [ClusterModel] is trying something out, and must
-    /// undo it.
+    /// Does not update the [PodCensus]. Callers other than [ClusterModel] use it for a trial, and
+    /// must undo it.
     public void add(PodFootprint pod) {
         pods.put(pod.key(), pod);
         podsByPriority.merge(pod.priority(), 1, Integer::sum);

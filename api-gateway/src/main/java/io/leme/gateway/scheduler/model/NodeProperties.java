@@ -17,7 +17,7 @@ public record NodeProperties(
             new NodeProperties(Map.of(), List.of(), true, ResourceVector.NONE);
 
     static NodeProperties of(KubeObject node) {
-        // Scores look up the same keys and domains on every node; equal references compare fastest.
+        // Interned, because scores compare the same keys and values for every node.
         Map<String, String> labels = new HashMap<>();
         PodFootprint.labelsOf(node)
                 .forEach((key, value) -> labels.put(key.intern(), value.intern()));

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What a pod on a node means for the scheduling of other pods.
+/// The properties of a pod that affect the scheduling of other pods.
 ///
 /// @param scoredRequests like `requests`, with a small default for containers that have none, so
 ///   that such pods do not all go to one node

@@ -78,7 +78,7 @@ final class PreferenceScores {
         return count;
     }
 
-    /// Maps `floor` to no points and the highest value to all, in place.
+    /// Scales the values in place, so that `floor` becomes 0 and the highest value 100.
     private static long[] scaled(long[] values, long floor) {
         long range = Arrays.stream(values).max().orElseThrow() - floor;
         Arrays.setAll(

@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 /// Finds the pods from which a pod is spread by default: those that its Services and its
 /// ReplicaSet, StatefulSet or ReplicationController all select.
 final class SiblingSelectors {
-    /// Files a Service under one label of its selector, since a pod that it selects has all of
-    /// them.
+    /// Indexes a Service by one label of its selector. That suffices, because a pod that it selects
+    /// has all of them.
     private static final ObjectIndex SELECTED_LABEL =
             new ObjectIndex(service ->
                     service.spec()

@@ -17,8 +17,9 @@ final class SpreadScore {
     private final PendingPod pod;
     private final List<NodeInfo> nodes;
 
-    /// A node that lacks the label of one of the pod's own constraints gets no points. With the
-    /// default constraints it does, because many clusters have no zones.
+    /// The nodes that are scored. With the pod's own constraints, these are the nodes that have all
+    /// topology keys. With the default constraints they are all nodes, because many clusters have
+    /// no zones.
     private final Predicate<NodeInfo> takesPart;
 
     private final double[] penalties;

@@ -24,7 +24,7 @@ record DelayedClaim(
         Optional<String> selectedNode,
         List<Candidate> candidates,
         Provisioning provisioning) {
-    /// Volumes by the claim that they are meant for, and the others by their class.
+    /// Volumes with a `claimRef` by `NAMESPACE/NAME` of that claim, and the others by their class.
     private static final ObjectIndex TAKER =
             new ObjectIndex(volume -> {
                 JsonNode claim = volume.spec().path("claimRef");
@@ -69,7 +69,8 @@ record DelayedClaim(
         return Optional.empty();
     }
 
-    /// A volume that is already meant for the claim excludes all others.
+    /// If a suitable volume is pre-bound to the claim or reserved for it, no free volume is a
+    /// candidate.
     private static List<Candidate> candidates(
             KubeObject claim, long bytes, Informer volumes, VolumeReservations reservations) {
         List<KubeObject> own = volumes.indexed(TAKER, claim.key().path());

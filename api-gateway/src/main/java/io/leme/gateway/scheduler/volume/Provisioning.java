@@ -10,8 +10,9 @@ import java.util.List;
 
 /// Where a storage class can make a new volume of one size.
 ///
-/// @param topologies the nodes must match one; none if the class has no provisioner
-/// @param withCapacity the nodes must match one of these too
+/// @param topologies the `allowedTopologies`, of which a node must match one; empty if the class
+///   has no provisioner
+/// @param withCapacity the topologies with enough capacity, of which a node must also match one
 record Provisioning(List<LabelSelector> topologies, List<LabelSelector> withCapacity) {
     private static final List<LabelSelector> ALL_NODES = List.of(LabelSelector.EVERYTHING);
 

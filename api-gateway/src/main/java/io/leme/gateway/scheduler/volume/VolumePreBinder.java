@@ -88,7 +88,8 @@ public record VolumePreBinder(ApiClient client, StorageObjects storage) {
         return done;
     }
 
-    /// A provisioner that can't serve the node removes the annotation.
+    /// Fails if the request for an unbound claim was withdrawn. A provisioner that can't serve the
+    /// selected node removes that annotation.
     private void requireUnderWay(VolumePlan plan, KubeObject claim) throws PlanFailedException {
         String volume = plan.existing().get(claim.key());
         if (volume != null) {

@@ -21,7 +21,7 @@ final class VolumeZoneFilter implements NodeFilter {
 
     private final List<Location> locations = new ArrayList<>();
 
-    /// @param newKey read on nodes that lack `key`
+    /// @param newKey the successor of a deprecated `key`, for nodes that lack `key`
     private record Location(String key, String newKey, List<String> values) {
         boolean contains(NodeInfo node) {
             String value = node.label(key) == null ? node.label(newKey) : node.label(key);
