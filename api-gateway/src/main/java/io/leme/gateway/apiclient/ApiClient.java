@@ -116,22 +116,18 @@ public final class ApiClient {
     ///
     /// @return false if it was gone already, also if another object has its name now
     public boolean delete(KubeObject object) {
-        return delete(object, Optional.empty());
+        return delete(object, Optional.empty(), Optional.of(PropagationPolicy.BACKGROUND));
     }
 
-    /// Like [#delete(KubeObject)], with a grace period of zero.
+    /// Like [#delete(KubeObject)], with a grace period of zero and no propagation policy, which
+    /// would remove the finalizer `orphan` or `foregroundDeletion` of an earlier deletion.
     public boolean deleteNow(KubeObject object) {
-        return delete(object, Optional.of(0L));
+        return delete(object, Optional.of(0L), Optional.empty());
     }
 
-    private boolean delete(KubeObject object, Optional<Long> graceSeconds) {
-        var options =
-                new ApiDeleteOptions(
-                        false,
-                        object.uid(),
-                        "",
-                        graceSeconds,
-                        Optional.of(PropagationPolicy.BACKGROUND));
+    private boolean delete(
+            KubeObject object, Optional<Long> graceSeconds, Optional<PropagationPolicy> policy) {
+        var options = new ApiDeleteOptions(false, object.uid(), "", graceSeconds, policy);
         try {
             transport.send(new ApiRequest.Delete(object.kind(), object.key(), options));
             return true;
