@@ -22,6 +22,7 @@ import io.leme.gateway.http.probe.HealthHandler;
 import io.leme.gateway.http.probe.MetricsHandler;
 import io.leme.gateway.http.probe.VersionHandler;
 import io.leme.gateway.http.resource.ResourceHandler;
+import io.leme.gateway.memory.MemoryBudget;
 import io.leme.gateway.meta.status.ApiException;
 import io.leme.gateway.meta.status.ApiStatus;
 import io.leme.gateway.meta.status.StatusDetails;
@@ -63,9 +64,10 @@ final class GatewayRoutes {
             ReadinessChecks checks,
             GatewayServer.Settings settings,
             RequestMetrics metrics,
-            ProtobufWriter writer,
+            MemoryBudget memory,
             Optional<ContainerSimulation> simulation) {
         var schemas = api.schemas();
+        var writer = new ProtobufWriter(schemas.builtIn());
         var resources =
                 new ResourceHandler(
                         api::catalog,
@@ -107,7 +109,8 @@ final class GatewayRoutes {
                 Backends.of(
                         settings.kubelets(), new KubeletTls(settings.kubelets(), binding::ensure));
         var connections =
-                new ConnectHandler(api::catalog, api.admission(), backends, simulation, resources);
+                new ConnectHandler(
+                        api::catalog, api.admission(), backends, simulation, memory, resources);
         return new ForwardingHandler(api.remote(), api::isLocal, new Routes(connections, others));
     }
 

@@ -299,7 +299,7 @@ public final class GatewayServer implements AutoCloseable {
                         checks,
                         settings.withPort(address().getPort()),
                         metrics,
-                        writer,
+                        memory,
                         simulates
                                 ? Optional.of(SimulationAdapter.of(api::catalog, api.clock()))
                                 : Optional.empty()),

@@ -143,6 +143,7 @@ final class StreamingGateway implements AutoCloseable {
                         new AdmissionChain(List.of(new AlwaysPullImages(), new OfTest())),
                         backends(),
                         Optional.of(SimulationAdapter.of(() -> catalog, Clock.systemUTC())),
+                        MemoryBudget.ofHeap(),
                         resources);
         var discovery = new DiscoveryHandler(catalog, "127.0.0.1", writer);
         return new Routes(connections, Map.of("/api", discovery, "/apis", discovery));

@@ -31,16 +31,6 @@ public final class ConnectHandler implements Handler {
     private final Proxies proxies;
     private final Handler others;
 
-    /// A handler with a memory budget of its own.
-    public ConnectHandler(
-            Supplier<ResourceCatalog> catalog,
-            AdmissionChain admission,
-            Backends backends,
-            Optional<ContainerSimulation> simulation,
-            Handler others) {
-        this(catalog, admission, backends, simulation, MemoryBudget.ofHeap(), others);
-    }
-
     /// @param simulation empty if this gateway simulates no nodes
     public ConnectHandler(
             Supplier<ResourceCatalog> catalog,

@@ -41,9 +41,6 @@ public final class ArmeriaServer implements AutoCloseable {
     /// What an idle connection takes, with its state of TLS.
     private static final int CONNECTION_BYTES = 32 * 1024;
 
-    /// Several times the buffers of an upgraded connection, which no request is charged for.
-    private static final int HEAP_BYTES_PER_UPGRADE = 1024 * 1024;
-
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(90);
     private static final Duration STOP_QUIET_PERIOD = Duration.ofMillis(50);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(3);
@@ -86,8 +83,7 @@ public final class ArmeriaServer implements AutoCloseable {
         ExecutorService workers =
                 Executors.newThreadPerTaskExecutor(
                         Thread.ofVirtual().name("request-", 0).factory());
-        int maxUpgrades = (int) (memory.totalBytes() / HEAP_BYTES_PER_UPGRADE);
-        var service = new ArmeriaService(handler, workers, memory.requests(), maxUpgrades);
+        var service = new ArmeriaService(handler, workers, memory.requests());
         EventLoopGroup eventLoops = EventLoopGroups.newEventLoopGroup(EVENT_LOOPS, "http");
         ServerBuilder builder =
                 Server.builder()

@@ -45,13 +45,12 @@ final class ArmeriaService implements HttpService {
     private final Executor workers;
     private final RequestPool memory;
     private final WebSocketStreams webSockets;
-    private final ConnectionUpgrades upgrades;
+    private final ConnectionUpgrades upgrades = new ConnectionUpgrades();
     private final Set<Reply.Source> openStreams = ConcurrentHashMap.newKeySet();
     private final Map<EventLoop, WatchWriteScheduler> writeSchedulers = new ConcurrentHashMap<>();
     private volatile boolean stopping;
 
-    ArmeriaService(Handler handler, Executor workers, RequestPool memory, int maxUpgrades) {
-        this.upgrades = new ConnectionUpgrades(maxUpgrades);
+    ArmeriaService(Handler handler, Executor workers, RequestPool memory) {
         this.memory = memory;
         this.handler = handler;
         this.workers = workers;

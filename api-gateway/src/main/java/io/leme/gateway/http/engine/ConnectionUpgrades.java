@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,13 +28,8 @@ final class ConnectionUpgrades {
     /// How long a session may read what its client has sent before it disconnected.
     private static final long LAST_INPUT_SECONDS = 5;
 
-    private final Semaphore free;
     private final Set<UpgradedChannel> open = ConcurrentHashMap.newKeySet();
     private volatile boolean stopping;
-
-    ConnectionUpgrades(int maxSessions) {
-        this.free = new Semaphore(maxSessions);
-    }
 
     /// Returns when the session has ended.
     ///
@@ -45,14 +39,7 @@ final class ConnectionUpgrades {
             if (call.context().sessionProtocol().isMultiplex()) {
                 return Optional.of(ApiErrors.badRequest("an upgrade needs HTTP/1.1"));
             }
-            if (!free.tryAcquire()) {
-                return Optional.of(ApiErrors.tooManyRequests("too many streams are open", 1));
-            }
-            try {
-                serve(call, upgrade.fields(), session);
-            } finally {
-                free.release();
-            }
+            serve(call, upgrade.fields(), session);
             return Optional.empty();
         }
     }
