@@ -23,8 +23,9 @@ record DisruptedPods(Map<String, Instant> pending, List<KubeObject> notDeleted) 
     /// A pod that has replaced an evicted one of the same name is not disrupted.
     ///
     /// @param deleted the names of the evicted pods that are known to be gone
+    /// @param expiredUntil an eviction has expired if its two minutes end by this time
     static DisruptedPods of(
-            KubeObject budget, List<KubeObject> pods, Set<String> deleted, Instant now) {
+            KubeObject budget, List<KubeObject> pods, Set<String> deleted, Instant expiredUntil) {
         JsonNode granted = budget.status().path("disruptedPods");
         Map<String, Instant> pending = new TreeMap<>();
         List<KubeObject> notDeleted = new ArrayList<>();
@@ -37,7 +38,7 @@ record DisruptedPods(Map<String, Instant> pending, List<KubeObject> notDeleted) 
             if (pod.created().isAfter(evicted)) {
                 continue;
             }
-            if (evicted.plus(DELETION_TIMEOUT).isAfter(now)) {
+            if (evicted.plus(DELETION_TIMEOUT).isAfter(expiredUntil)) {
                 pending.put(pod.name(), evicted);
             } else {
                 notDeleted.add(pod);

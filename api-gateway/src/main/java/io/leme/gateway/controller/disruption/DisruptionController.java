@@ -33,6 +33,7 @@ public final class DisruptionController {
     private final ExpectedScale scale;
     private final Controller controller;
     private final SyncPacing pacing;
+    private final DeletionGrace grace;
     private final CompletedEvictions completed = new CompletedEvictions();
 
     private DisruptionController(ControllerContext context) {
@@ -44,6 +45,7 @@ public final class DisruptionController {
         this.scale = new ExpectedScale(context, client);
         this.controller = context.controller(NAME, WORKERS, this::sync);
         this.pacing = new SyncPacing(context, controller);
+        this.grace = new DeletionGrace(context, controller);
     }
 
     public static void register(ControllerContext context) {
@@ -103,7 +105,8 @@ public final class DisruptionController {
 
     private void sync(NamespacedName key) {
         Set<String> deleted = completed.of(key);
-        budgets.get(key).ifPresent(budget -> updateStatus(budget, deleted));
+        budgets.get(key)
+                .ifPresentOrElse(budget -> updateStatus(budget, deleted), () -> grace.forget(key));
         completed.forget(key, deleted);
     }
 
@@ -114,12 +117,26 @@ public final class DisruptionController {
                         .map(selector -> pods.select(budget.namespace(), selector))
                         .orElse(List.of());
         int expected = expectedPods(budget, selected);
-        DisruptedPods disrupted = DisruptedPods.of(budget, selected, deleted, now);
+        boolean inGrace = isInGrace(budget);
+        Instant expiredUntil = inGrace ? Instant.MIN : now;
+        DisruptedPods disrupted = DisruptedPods.of(budget, selected, deleted, expiredUntil);
         ObjectNode status = BudgetStatus.of(budget, selected, expected, disrupted, now);
         if (client.updateStatus(budget, status).resourceVersion() != budget.resourceVersion()) {
             recordEvents(budget, selected, disrupted);
         }
-        disrupted.nextExpiry().ifPresent(at -> controller.enqueueAt(budget.key(), at));
+        if (!inGrace) {
+            disrupted.nextExpiry().ifPresent(at -> controller.enqueueAt(budget.key(), at));
+        }
+    }
+
+    /// Whether the granted evictions have changed so recently that none of them may expire.
+    private boolean isInGrace(KubeObject budget) {
+        JsonNode granted = budget.status().path("disruptedPods");
+        if (granted.isEmpty()) {
+            grace.forget(budget.key());
+            return false;
+        }
+        return grace.lasts(budget.key(), granted);
     }
 
     /// If the replicas of a workload can't be read, this sets `disruptionsAllowed` to zero and

@@ -11,6 +11,7 @@ import io.leme.gateway.informer.Change;
 import io.leme.gateway.informer.Controller;
 import io.leme.gateway.informer.ControllerContext;
 import io.leme.gateway.informer.Informer;
+import io.leme.gateway.meta.NamespacedName;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -24,14 +25,14 @@ final class StaleDisruptionTargets {
     private final ApiClient client;
     private final Informer pods;
     private final Controller controller;
+    private final DeletionGrace grace;
 
     private StaleDisruptionTargets(ControllerContext context, ApiClient client) {
         this.context = context;
         this.client = client;
         this.pods = context.informer(ApiKind.POD);
-        this.controller =
-                context.controller(
-                        "stale-disruption-targets", 1, key -> pods.get(key).ifPresent(this::sync));
+        this.controller = context.controller("stale-disruption-targets", 1, this::sync);
+        this.grace = new DeletionGrace(context, controller);
     }
 
     static void register(ControllerContext context, ApiClient client) {
@@ -55,8 +56,13 @@ final class StaleDisruptionTargets {
                 && Pods.isActive(pod);
     }
 
-    private void sync(KubeObject pod) {
-        if (!awaitsDeletion(pod)) {
+    private void sync(NamespacedName key) {
+        KubeObject pod = pods.get(key).filter(StaleDisruptionTargets::awaitsDeletion).orElse(null);
+        if (pod == null) {
+            grace.forget(key);
+            return;
+        }
+        if (grace.lasts(key, Conditions.find(pod.status(), CONDITION))) {
             return;
         }
         Instant now = context.now();
