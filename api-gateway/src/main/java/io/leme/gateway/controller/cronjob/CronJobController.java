@@ -72,7 +72,9 @@ public final class CronJobController {
         var status = new CronJobStatus(client, events, cronJob);
         status.observe(owned);
         try {
-            if (!cronJob.isTerminating() && !cronJob.spec().path("suspend").asBoolean()) {
+            if (cronJob.spec().path("suspend").asBoolean()) {
+                scheduleChanges.noteSuspended(cronJob);
+            } else if (!cronJob.isTerminating()) {
                 Timetable.of(cronJob, events)
                         .ifPresent(times -> startDueJob(cronJob, times, status));
             }

@@ -1,5 +1,6 @@
 package io.leme.gateway.controller.cronjob;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.gateway.apiclient.KubeObject;
 import io.leme.gateway.meta.NamespacedName;
 import java.time.Instant;
@@ -18,10 +19,7 @@ final class ScheduleChanges {
 
     /// Records the present schedule, and returns when it last changed; empty if no change was seen.
     Optional<Instant> lastChange(KubeObject cronJob, Instant now) {
-        String schedule =
-                cronJob.spec().path("timeZone").asText("")
-                        + " "
-                        + cronJob.spec().path("schedule").asText();
+        String schedule = scheduleOf(cronJob);
         return seen.merge(
                         cronJob.key(),
                         new Seen(schedule, Optional.empty()),
@@ -32,7 +30,18 @@ final class ScheduleChanges {
                 .changed();
     }
 
+    /// Records the present schedule as unchanged, because Kubernetes starts its latest missed time
+    /// when the CronJob is resumed.
+    void noteSuspended(KubeObject cronJob) {
+        seen.put(cronJob.key(), new Seen(scheduleOf(cronJob), Optional.empty()));
+    }
+
     void forget(NamespacedName cronJob) {
         seen.remove(cronJob);
+    }
+
+    private static String scheduleOf(KubeObject cronJob) {
+        JsonNode spec = cronJob.spec();
+        return spec.path("timeZone").asText("") + " " + spec.path("schedule").asText();
     }
 }
