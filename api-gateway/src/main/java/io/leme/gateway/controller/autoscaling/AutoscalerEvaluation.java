@@ -63,14 +63,17 @@ final class AutoscalerEvaluation {
                     "ScalingDisabled",
                     "scaling is disabled since the replica count of the target is zero");
             status.desired(0);
-            history.recommend(0, now);
         } else if (!behavior.allows(current)) {
             apply(target, nearestBound(current, behavior), history);
         } else {
-            return new Recommender(client, events, autoscaler, status, now)
-                    .recommend(target, pods, autoscalers, behavior)
-                    .flatMap(recommendation -> approach(recommendation, target, behavior, history));
+            Optional<ScaleDecision> recommendation =
+                    new Recommender(client, events, autoscaler, status, now)
+                            .recommend(target, pods, autoscalers, behavior);
+            if (recommendation.isPresent()) {
+                return approach(recommendation.get(), target, behavior, history);
+            }
         }
+        history.withdraw(now);
         return Optional.empty();
     }
 

@@ -4,13 +4,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The recent recommendations and rescalings of an autoscaler.
 ///
-/// A recommendation holds until the next one replaces it. So a window covers the same span however
-/// seldom the autoscaler is evaluated, as when cluster time runs faster.
+/// A recommendation holds until an evaluation makes another or none. So a window covers the same
+/// span however seldom the autoscaler is evaluated, as when cluster time runs faster.
 final class ScalingHistory {
     /// The longest window that the API accepts; policy periods are shorter.
     private static final Duration RETENTION = Duration.ofHours(1);
@@ -25,18 +26,27 @@ final class ScalingHistory {
     /// The changes of the size, negative for a scale-down.
     private final Deque<Entry> rescalings = new ArrayDeque<>();
 
-    private int recommendation;
+    private OptionalInt recommendation;
 
     private record Entry(int replicas, Instant at) {}
 
     ScalingHistory(int replicas) {
-        this.recommendation = replicas;
+        this.recommendation = OptionalInt.of(replicas);
     }
 
     void recommend(int replicas, Instant now) {
-        if (replicas != recommendation) {
-            append(replaced, new Entry(recommendation, now));
-            recommendation = replicas;
+        replace(OptionalInt.of(replicas), now);
+    }
+
+    /// Ends the present recommendation without a new one.
+    void withdraw(Instant now) {
+        replace(OptionalInt.empty(), now);
+    }
+
+    private void replace(OptionalInt next, Instant now) {
+        if (!next.equals(recommendation)) {
+            recommendation.ifPresent(replicas -> append(replaced, new Entry(replicas, now)));
+            recommendation = next;
         }
     }
 
@@ -47,8 +57,7 @@ final class ScalingHistory {
     /// The recommendations that held at some time in the window, with the present one.
     IntStream recommendations(Duration window, Instant now) {
         return IntStream.concat(
-                IntStream.of(recommendation),
-                within(replaced, window, now).mapToInt(Entry::replicas));
+                recommendation.stream(), within(replaced, window, now).mapToInt(Entry::replicas));
     }
 
     int netChange(Duration period, Instant now) {
