@@ -45,8 +45,13 @@ public final class EffectiveRequests {
         return requests;
     }
 
+    /// Missing for an init container that is no sidecar, because only its spec counts.
     private static JsonNode statusOf(KubeObject pod, JsonNode container) {
-        for (String list : List.of("containerStatuses", "initContainerStatuses")) {
+        List<String> lists =
+                container.path("restartPolicy").asText("").equals("Always")
+                        ? List.of("containerStatuses", "initContainerStatuses")
+                        : List.of("containerStatuses");
+        for (String list : lists) {
             for (JsonNode status : pod.status().path(list)) {
                 if (status.path("name").equals(container.path("name"))) {
                     return status;
