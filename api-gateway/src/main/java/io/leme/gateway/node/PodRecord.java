@@ -6,6 +6,8 @@ import io.leme.gateway.node.pod.PodEvent;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.LongSupplier;
 
 /// What a node remembers of a pod between two syncs.
 ///
@@ -15,6 +17,7 @@ final class PodRecord {
     private final Instant firstSeen;
     private Optional<Instant> deletionSeen = Optional.empty();
     private List<PodEvent> reported = List.of();
+    private OptionalLong failedPredecessors = OptionalLong.empty();
     private volatile boolean admitted;
 
     PodRecord(KubeObject pod, Instant now) {
@@ -59,6 +62,12 @@ final class PodRecord {
     private static Instant refine(Instant stored, Instant seen) {
         Instant latest = stored.plusSeconds(1);
         return seen.isBefore(latest) ? seen : latest;
+    }
+
+    /// Counts only once, so that the stages of a pod stay when other pods fail or are deleted.
+    long failedPredecessors(LongSupplier count) {
+        failedPredecessors = OptionalLong.of(failedPredecessors.orElseGet(count));
+        return failedPredecessors.getAsLong();
     }
 
     /// Returns the notices that the last sync did not have, and remembers all for the next.

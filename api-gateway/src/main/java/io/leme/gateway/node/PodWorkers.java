@@ -197,6 +197,10 @@ final class PodWorkers {
 
         @Override
         public long failedPredecessors() {
+            return record.failedPredecessors(this::failedSiblings);
+        }
+
+        private long failedSiblings() {
             Optional<String> index = pod.annotation(Pods.COMPLETION_INDEX);
             return pod.controller().filter(owner -> owner.is(ApiKind.JOB)).stream()
                     .flatMap(job -> pods.indexed(FAILED_BY_CONTROLLER, job.uid()).stream())

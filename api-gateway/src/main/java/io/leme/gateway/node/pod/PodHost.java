@@ -30,7 +30,7 @@ public interface PodHost {
     /// Why the node has no room for the resources in the spec; empty if it has.
     Optional<Refusal> resizeRefusal();
 
-    /// How many pods of the same Job and completion index have failed.
+    /// How many pods of the same Job and completion index had failed when this was first asked.
     long failedPredecessors();
 
     /// The reason and the message with which a node refuses something.
