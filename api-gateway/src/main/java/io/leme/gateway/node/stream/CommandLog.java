@@ -44,7 +44,9 @@ final class CommandLog extends OutputStream implements ShellClock {
                         InputStream.nullInputStream(), log, OutputStream.nullOutputStream(), false);
         try {
             var machine = AnnotatedMachine.of(container, new WrittenFiles(MAX_FILE_BYTES), log);
-            int _ = SimulatedShell.exec(machine, container.command(), stdio);
+            int _ =
+                    SimulatedShell.exec(
+                            machine, ContainerEnvironment.expandedCommand(container), stdio);
         } catch (IOException _) {
             // The log is full.
         } catch (InterruptedException _) {

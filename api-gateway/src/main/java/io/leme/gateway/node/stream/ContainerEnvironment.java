@@ -3,6 +3,7 @@ package io.leme.gateway.node.stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,27 +17,37 @@ final class ContainerEnvironment {
     /// A bound on expansion, because each variable can double the one before it: `B=$(A)$(A)`.
     private static final int MAX_EXPANDED_CHARS = 256 * 1024;
 
-    private final Map<String, String> variables = new LinkedHashMap<>();
+    /// Those of the spec. A reference can't name the others, because a kubelet does not know them.
+    private final Map<String, String> declared = new LinkedHashMap<>();
+
     private int expandedChars;
 
-    private ContainerEnvironment() {}
-
-    static Map<String, String> of(PodContainer container) {
-        var environment = new ContainerEnvironment();
-        Map<String, String> variables = environment.variables;
-        variables.put("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
-        variables.put("HOSTNAME", container.hostname());
-        variables.put("HOME", "/root");
+    private ContainerEnvironment(PodContainer container) {
         for (JsonNode each : container.spec().path("env")) {
             String name = each.path("name").asText();
             String field = each.at("/valueFrom/fieldRef/fieldPath").asText("");
             if (!field.isEmpty()) {
-                variables.put(name, field(container.pod(), field));
+                declared.put(name, field(container.pod(), field));
             } else if (!each.has("valueFrom")) {
-                variables.put(name, environment.expand(each.path("value").asText("")));
+                declared.put(name, expand(each.path("value").asText("")));
             }
         }
+    }
+
+    static Map<String, String> of(PodContainer container) {
+        Map<String, String> variables = new LinkedHashMap<>();
+        variables.put("PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin");
+        variables.put("HOSTNAME", container.hostname());
+        variables.put("HOME", "/root");
+        variables.putAll(new ContainerEnvironment(container).declared);
         return variables;
+    }
+
+    /// `command` and `args`, with their references to variables replaced.
+    static List<String> expandedCommand(PodContainer container) {
+        return container.command().stream()
+                .map(new ContainerEnvironment(container)::expand)
+                .toList();
     }
 
     private static String field(ObjectNode pod, String path) {
@@ -54,7 +65,7 @@ final class ContainerEnvironment {
                 .matcher(value)
                 .replaceAll(found -> {
                     String name = found.group(1);
-                    String text = name == null ? "$" : variables.getOrDefault(name, found.group());
+                    String text = name == null ? "$" : declared.getOrDefault(name, found.group());
                     if (expandedChars + text.length() > MAX_EXPANDED_CHARS) {
                         return Matcher.quoteReplacement(found.group());
                     }

@@ -16,6 +16,9 @@ record PodContainer(ObjectNode pod, String name) {
     private static final List<String> STATUSES =
             List.of("containerStatuses", "initContainerStatuses", "ephemeralContainerStatuses");
 
+    /// The bound of an annotation's key without its prefix.
+    private static final int MAX_KEY_CHARS = 63;
+
     /// The containers of a pod, the main ones first.
     static List<PodContainer> allOf(ObjectNode pod) {
         return entries(pod.path("spec"), SPECS)
@@ -63,6 +66,15 @@ record PodContainer(ObjectNode pod, String name) {
 
     String hostname() {
         return pod.at("/spec/hostname").asText(meta().name());
+    }
+
+    /// The key of the annotation that sets a stage for this container alone. The name is left out
+    /// if the key would be too long and `spec.containers` has no other.
+    String stageKey(String stage) {
+        String own = stage + "." + name;
+        JsonNode main = pod.at("/spec/containers");
+        boolean alone = main.size() == 1 && main.path(0).path("name").asText().equals(name);
+        return SimulationKeys.PREFIX + (own.length() > MAX_KEY_CHARS && alone ? stage : own);
     }
 
     /// The annotation `simulation.leme.io/TOPIC.CONTAINER`, or else `simulation.leme.io/TOPIC`.

@@ -1,7 +1,6 @@
 package io.leme.gateway.node.stream;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.meta.SimulationKeys;
 import io.leme.gateway.meta.option.PodLogOptions;
 import io.leme.gateway.node.stream.shell.SimulatedShell;
 import io.leme.gateway.node.stream.shell.Stdio;
@@ -90,9 +89,9 @@ public final class SimulatedContainers {
                     .annotate(
                             container.meta(),
                             Map.of(
-                                    SimulationKeys.PREFIX + "run-for." + container.name(),
+                                    container.stageKey("run-for"),
                                     "0s",
-                                    SimulationKeys.PREFIX + "exit-code." + container.name(),
+                                    container.stageKey("exit-code"),
                                     Integer.toString(exitCode)));
         }
     }

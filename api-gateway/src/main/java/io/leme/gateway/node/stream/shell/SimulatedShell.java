@@ -102,10 +102,10 @@ public final class SimulatedShell {
         }
         var child =
                 new SimulatedShell(machine, new LinkedHashMap<>(variables), directory, depth + 1);
-        List<String> words = call.arguments().stream().dropWhile(Invocation::isOption).toList();
-        var options =
-                call.withArguments(
-                        call.arguments().stream().takeWhile(Invocation::isOption).toList());
+        List<String> arguments = call.arguments();
+        int optionWords = countOptionWords(arguments);
+        List<String> words = arguments.subList(optionWords, arguments.size());
+        Invocation options = call.withArguments(arguments.subList(0, optionWords));
         child.exitsOnError = options.has('e');
         try {
             if (words.isEmpty()) {
@@ -122,6 +122,15 @@ public final class SimulatedShell {
             child.releaseAll();
         }
         return child.lastExitCode;
+    }
+
+    /// The options of a shell, and the name that follows `-o`, as in `-euo pipefail`.
+    private static int countOptionWords(List<String> arguments) {
+        int count = 0;
+        while (count < arguments.size() && Invocation.isOption(arguments.get(count))) {
+            count += arguments.get(count).matches("-[a-z]*o[a-z]*") ? 2 : 1;
+        }
+        return Math.min(count, arguments.size());
     }
 
     private String readScript(String name) {
