@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 /// A pod as the spec of its Job sees it.
 record JobPod(KubeObject object, JobSpec spec) {
     static final String FINALIZER = "batch.kubernetes.io/job-tracking";
-    static final String INDEX = Pods.COMPLETION_INDEX;
     static final String FAILURES = "batch.kubernetes.io/job-index-failure-count";
     static final String IGNORED_FAILURES = "batch.kubernetes.io/job-index-ignored-failure-count";
 
@@ -45,7 +44,7 @@ record JobPod(KubeObject object, JobSpec spec) {
 
     /// Negative if the pod has none.
     int index() {
-        return number(INDEX, -1);
+        return number(Pods.COMPLETION_INDEX, -1);
     }
 
     /// False for a pod of an indexed job without a valid index. Its result is not counted.

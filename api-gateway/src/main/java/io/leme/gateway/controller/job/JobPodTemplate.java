@@ -3,6 +3,7 @@ package io.leme.gateway.controller.job;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.apiclient.KubeObject;
+import io.leme.gateway.apiclient.Pods;
 import io.leme.gateway.controller.owner.PodControl;
 import io.leme.gateway.meta.ObjectMeta;
 import java.util.List;
@@ -33,9 +34,9 @@ final class JobPodTemplate {
         String suffix = "-" + index + "-";
         int kept = Math.min(job.name().length(), MAX_NAME_PREFIX - suffix.length());
         metadata.put("generateName", job.name().substring(0, kept) + suffix);
-        metadata.withObjectProperty("labels").put(JobPod.INDEX, Integer.toString(index));
+        metadata.withObjectProperty("labels").put(Pods.COMPLETION_INDEX, Integer.toString(index));
         ObjectNode annotations = metadata.withObjectProperty("annotations");
-        annotations.put(JobPod.INDEX, Integer.toString(index));
+        annotations.put(Pods.COMPLETION_INDEX, Integer.toString(index));
         if (job.spec().has("backoffLimitPerIndex")) {
             annotations.put(JobPod.FAILURES, "0");
             replaced.ifPresent(before -> continueFailureCounts(annotations, before));
@@ -65,7 +66,7 @@ final class JobPodTemplate {
                     .put("name", INDEX_VARIABLE)
                     .putObject("valueFrom")
                     .putObject("fieldRef")
-                    .put("fieldPath", "metadata.labels['" + JobPod.INDEX + "']");
+                    .put("fieldPath", "metadata.labels['" + Pods.COMPLETION_INDEX + "']");
         }
     }
 }

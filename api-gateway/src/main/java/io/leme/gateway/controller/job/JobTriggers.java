@@ -45,7 +45,8 @@ record JobTriggers(Informer jobs, SyncPacing pacing) {
                 && Pods.isReady(before) == Pods.isReady(after)
                 && JobPod.isTracked(before) == JobPod.isTracked(after)
                 && JobPod.restarts(before) == JobPod.restarts(after)
-                && before.annotation(JobPod.INDEX).equals(after.annotation(JobPod.INDEX));
+                && before.annotation(Pods.COMPLETION_INDEX)
+                        .equals(after.annotation(Pods.COMPLETION_INDEX));
     }
 
     private void enqueueOwner(KubeObject pod) {

@@ -67,7 +67,7 @@ abstract class JobFixture extends ClusterFixture {
 
     protected List<String> activeIndexes() {
         return active().stream()
-                .map(name -> get(ApiKind.POD, name).annotation(JobPod.INDEX).orElseThrow())
+                .map(name -> get(ApiKind.POD, name).annotation(Pods.COMPLETION_INDEX).orElseThrow())
                 .toList();
     }
 
