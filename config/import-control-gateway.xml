@@ -201,6 +201,7 @@
 
     <subpackage name="kind">
       <allow class="io.leme.gateway.flow.StandardFlows"/>
+      <allow class="io.leme.gateway.pki.RequestSignature"/>
     </subpackage>
     <!-- Rules of custom kinds: the only place that names the expression language. -->
     <subpackage name="cel">
