@@ -1,6 +1,5 @@
 package io.leme.gateway.cli;
 
-import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.GatewaySettings.KeyPairFiles;
 import io.leme.gateway.config.GatewaySettings.StoreAccess;
 import io.leme.gateway.config.GatewaySettings.TokenKeyFiles;
@@ -174,7 +173,7 @@ public final class UpCommand implements CommandRunner.Command {
                         Optional.of(keys.authority()),
                         Optional.of(proxy.settings())),
                 settings.controllers(),
-                ApiSettings.CLUSTER,
+                settings.api(),
                 KubeletSettings.ofCluster(() -> keyPair(UpCertificates.kubeletClient(folder))));
     }
 

@@ -59,6 +59,18 @@ public record ApiSettings(
                     STANDARD.tokens,
                     true);
 
+    /// The settings of `leme up --nodes`, which also limits each kubelet to its node and its pods.
+    public static final ApiSettings CLUSTER_WITH_NODES =
+            new ApiSettings(
+                    CLUSTER.advertisedAddress,
+                    CLUSTER.serviceNetwork,
+                    new AuthorizationSettings.OfSimulation(),
+                    CLUSTER.anonymous,
+                    BuiltInPlugin.OF_KUBEADM,
+                    CLUSTER.privilegedPods,
+                    CLUSTER.tokens,
+                    CLUSTER.bootstrapTokens);
+
     /// The names in service account tokens.
     ///
     /// @param issuers the one of new tokens first; tokens of all are accepted; empty for the

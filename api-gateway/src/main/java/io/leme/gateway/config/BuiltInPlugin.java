@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The admission plugins of kube-apiserver that the gateway has and that can be switched on and
 /// off.
@@ -47,6 +48,11 @@ public enum BuiltInPlugin {
     static final Set<BuiltInPlugin> STANDARD =
             Arrays.stream(values())
                     .filter(plugin -> plugin.onByDefault)
+                    .collect(Collectors.toUnmodifiableSet());
+
+    /// The plugins of a cluster that kubeadm creates.
+    static final Set<BuiltInPlugin> OF_KUBEADM =
+            Stream.concat(STANDARD.stream(), Stream.of(NODE_RESTRICTION))
                     .collect(Collectors.toUnmodifiableSet());
 
     /// Plugins whose rules always apply here; `AlwaysAdmit` has none.

@@ -37,6 +37,10 @@ public record UpSettings(
         controllers = Set.copyOf(controllers);
     }
 
+    public ApiSettings api() {
+        return cluster.isPresent() ? ApiSettings.CLUSTER_WITH_NODES : ApiSettings.CLUSTER;
+    }
+
     /// These settings with another data directory, which `leme env` has to be told, and another
     /// file of bearer tokens.
     public UpSettings in(Path directory, Path tokenFile) {

@@ -23,6 +23,7 @@ final class AuthorizationWiring {
     private final NodeAuthorizer nodes = new NodeAuthorizer();
     private final AuthorizerChain chain;
     private final Closer closer;
+    private final boolean simulates;
 
     /// @param closer receives all that is started
     AuthorizationWiring(AuthorizationSettings settings, Closer closer) {
@@ -30,10 +31,13 @@ final class AuthorizationWiring {
         closer.add(nodes);
         var watching = new AuthorizerChain.Watching(roles, nodes);
         this.closer = closer;
+        this.simulates = settings instanceof AuthorizationSettings.OfSimulation;
         this.chain =
                 switch (settings) {
                     case AuthorizationSettings.ByFlags flags ->
                             AuthorizerChain.of(flags, watching, Clock.systemUTC());
+                    case AuthorizationSettings.OfSimulation simulation ->
+                            AuthorizerChain.of(simulation.flags(), watching, Clock.systemUTC());
                     case AuthorizationSettings.ByFile(Path path) -> {
                         var file = new AuthorizationFile(path, watching, Clock.systemUTC());
                         closer.add(
@@ -53,7 +57,9 @@ final class AuthorizationWiring {
     /// Starts to watch the objects on which decisions depend.
     void follow(ResourceCatalog catalog) {
         roles.follow(catalog);
-        if (limitsNodes()) {
+        if (simulates) {
+            nodes.followOnDemand(catalog);
+        } else if (limitsNodes()) {
             nodes.follow(catalog);
         }
     }
@@ -65,10 +71,16 @@ final class AuthorizationWiring {
                         ? Optional.of(ClusterRoleAggregator.start(catalog))
                         : Optional.empty();
         aggregation.ifPresent(closer::add);
-        NodeBinding binding = limitsNodes() ? NodeBinding.NOBODY : NodeBinding.ALL_NODES;
-        var started = BootstrapRoles.start(catalog, roles, aggregation, binding);
+        var started = BootstrapRoles.start(catalog, roles, aggregation, nodeBinding());
         closer.add(started);
         return started;
+    }
+
+    private NodeBinding nodeBinding() {
+        if (simulates) {
+            return NodeBinding.WITHDRAWN;
+        }
+        return limitsNodes() ? NodeBinding.NOBODY : NodeBinding.ALL_NODES;
     }
 
     private boolean limitsNodes() {

@@ -5,9 +5,12 @@ import io.leme.gateway.authz.Decision;
 import io.leme.gateway.authz.Rule;
 import io.leme.gateway.meta.selector.FieldRequirement;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// Decides about one action of a kubelet. The reasons are those of kube-apiserver.
-record KubeletAction(String node, Action.OnResource action, NodeGraph graph) {
+///
+/// @param graph asked for only by decisions that depend on it
+record KubeletAction(String node, Action.OnResource action, Supplier<NodeGraph> graph) {
     private static final Decision ALLOWED = new Decision.Allowed("");
     private static final String READ = "get,list,watch";
 
@@ -149,7 +152,7 @@ record KubeletAction(String node, Action.OnResource action, NodeGraph graph) {
             return refused("No Object name found");
         }
         var object = new NodeGraph.Vertex(action.resource(), action.namespace(), action.name());
-        return graph.uses(node, object)
+        return graph.get().uses(node, object)
                 ? ALLOWED
                 : refused("no relationship found between node '" + node + "' and this object");
     }

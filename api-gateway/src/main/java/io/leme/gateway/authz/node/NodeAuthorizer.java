@@ -19,10 +19,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /// Authorizes kubelets, which are the users `system:node:NAME` in the group `system:nodes`.
 ///
-/// Threads: any. While the graph is being read for the first time, kubelets wait for a few seconds.
+/// Threads: any. While the graph is being read for the first time, decisions that depend on it wait
+/// for a few seconds.
 public final class NodeAuthorizer implements Authorizer, AutoCloseable {
     private static final String USER_PREFIX = "system:node:";
     private static final Duration FIRST_READ = Duration.ofSeconds(3);
@@ -30,12 +32,28 @@ public final class NodeAuthorizer implements Authorizer, AutoCloseable {
     private final NodeGraph graph = new NodeGraph();
     private final List<ResourceInformer> informers = new CopyOnWriteArrayList<>();
 
+    /// The catalog to follow at the first decision that needs the graph; guarded by this.
+    private @Nullable ResourceCatalog deferred;
+
     /// Starts to watch the objects from which the graph follows.
     public void follow(ResourceCatalog catalog) {
         watch(catalog, "", "pods", NodeEdges::ofPod);
         watch(catalog, "", "persistentvolumes", NodeEdges::ofPersistentVolume);
         watch(catalog, "storage.k8s.io", "volumeattachments", NodeEdges::ofAssigned);
         watch(catalog, "resource.k8s.io", "resourceslices", NodeEdges::ofAssigned);
+    }
+
+    /// Like [#follow], but only from the first decision that needs the graph. Simulated nodes cause
+    /// none, so a cluster without real kubelets spends neither time nor memory on it.
+    public synchronized void followOnDemand(ResourceCatalog catalog) {
+        deferred = catalog;
+    }
+
+    private synchronized void followDeferred() {
+        if (deferred != null) {
+            follow(deferred);
+            deferred = null;
+        }
     }
 
     private void watch(
@@ -58,8 +76,13 @@ public final class NodeAuthorizer implements Authorizer, AutoCloseable {
         if (node.isEmpty()) {
             return new Decision.NoOpinion("unknown node for user " + GoText.quoted(user.name()));
         }
+        return new KubeletAction(node, asked, this::syncedGraph).decide();
+    }
+
+    private NodeGraph syncedGraph() {
+        followDeferred();
         awaitSynced();
-        return new KubeletAction(node, asked, graph).decide();
+        return graph;
     }
 
     /// An incomplete graph allows less, never more, so the decision is made in any case.
@@ -92,7 +115,8 @@ public final class NodeAuthorizer implements Authorizer, AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
+        deferred = null;
         informers.forEach(ResourceInformer::close);
     }
 

@@ -133,7 +133,7 @@ public final class BootstrapRoles implements AutoCloseable {
 
     private void createAndAwait() throws InterruptedException {
         createAll(catalog, nodes);
-        nodes.check(catalog);
+        nodes.reconcile(catalog);
         if (aggregation.isPresent()) {
             aggregation.get().awaitCurrent();
         }
@@ -202,11 +202,16 @@ public final class BootstrapRoles implements AutoCloseable {
         }
     }
 
+    /// Whether an administrator has exempted a standard role or binding from updates.
+    static boolean isProtected(ObjectNode object) {
+        return ObjectMeta.of(object).annotations().getOrDefault(AUTOUPDATE, "").equals("false");
+    }
+
     /// Adds missing rules and subjects to an existing role or binding.
     static ObjectNode completed(ObjectNode present, ObjectNode expected) {
         ObjectNode completed = present.deepCopy();
         ObjectMeta meta = ObjectMeta.of(present);
-        if (meta.annotations().getOrDefault(AUTOUPDATE, "").equals("false")) {
+        if (isProtected(present)) {
             return completed;
         }
         List<Rule> rules = PolicyRules.of(present);

@@ -19,4 +19,12 @@ public sealed interface AuthorizationSettings {
 
     /// By an AuthorizationConfiguration.
     record ByFile(Path file) implements AuthorizationSettings {}
+
+    /// The modes `Node` and `RBAC`, in the only gateway of a cluster with simulated nodes.
+    record OfSimulation() implements AuthorizationSettings {
+        public ByFlags flags() {
+            return new ByFlags(
+                    List.of(AuthorizationMode.NODE, AuthorizationMode.RBAC), Optional.empty());
+        }
+    }
 }
