@@ -109,7 +109,7 @@ record ProxyRequest(Request request, ProxyName name, String prefix, String path)
             }
             return reply(response, authority);
         } catch (IOException e) {
-            throw unreachable(authority + ": " + e);
+            throw unreachable(authority + ": " + BackendFailure.describe(e));
         }
     }
 

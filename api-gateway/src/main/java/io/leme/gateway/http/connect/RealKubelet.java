@@ -84,7 +84,8 @@ record RealKubelet(String host, int port, boolean speaksWebSocket, Backends back
             }
             return response.body();
         } catch (IOException e) {
-            throw ApiErrors.unknown("Get \"https://" + authority() + target + "\": " + e);
+            throw ApiErrors.unknown(
+                    "Get \"https://" + authority() + target + "\": " + BackendFailure.describe(e));
         }
     }
 
@@ -172,7 +173,8 @@ record RealKubelet(String host, int port, boolean speaksWebSocket, Backends back
                     ? accepted.apply(response)
                     : ProxyRequest.refusedUpgrade(response);
         } catch (IOException e) {
-            throw ApiErrors.unknown("error dialing backend: " + authority() + ": " + e);
+            throw ApiErrors.unknown(
+                    "error dialing backend: " + authority() + ": " + BackendFailure.describe(e));
         }
     }
 
