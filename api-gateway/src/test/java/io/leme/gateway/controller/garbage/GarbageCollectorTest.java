@@ -140,8 +140,7 @@ class GarbageCollectorTest {
                 .delete(RequestContext.GATEWAY, new NamespacedName("default", name), options);
     }
 
-    /// The same kinds, but whatever converts secrets does not answer. Each further attempt would
-    /// fail and be logged, thousands after a large deletion.
+    /// Each further attempt would fail and be logged, thousands after a large deletion.
     @Test
     void aClosedCollectorLeavesTheRemainingGarbage() throws Exception {
         new SystemObjectsBootstrap(catalog).run();
@@ -171,6 +170,7 @@ class GarbageCollectorTest {
         }
     }
 
+    /// The same kinds, but whatever converts secrets does not answer.
     private ResourceCatalog withDeadWebhook() {
         StoredResource secrets = (StoredResource) catalog.find(SECRETS).orElseThrow();
         Resource dead = secrets.as(secrets.definition(), new DeadWebhook());
