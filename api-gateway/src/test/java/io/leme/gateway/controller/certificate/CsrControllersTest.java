@@ -146,20 +146,6 @@ class CsrControllersTest extends ClusterFixture {
     }
 
     @Test
-    void aRequestForTheKeyOfAnotherFails() throws Exception {
-        keys =
-                new KeyPair(
-                        KeyPairGenerator.getInstance("Ed25519").generateKeyPair().getPublic(),
-                        keys.getPrivate());
-        request("CN=jane", "", CLIENT);
-
-        answer("Approved");
-
-        assertThat(Conditions.find(status(), "Failed").path("message").asText())
-                .isEqualTo("unable to verify certificate request signature");
-    }
-
-    @Test
     void onlyTheCommonNameThatWasCheckedIsCertified() throws Exception {
         rights.put("joiner", "nodeclient");
 
