@@ -47,13 +47,26 @@ final class CompactionGuard implements AutoCloseable {
     private @Nullable CompactRangeOptions manual;
 
     /// Must be closed before `database`.
-    CompactionGuard(RocksDB database, ColumnFamilies families, RateLimiter rate, Path directory) {
+    ///
+    /// @param options with which `database` was opened
+    CompactionGuard(
+            RocksDB database, ColumnFamilies families, RocksOptions options, Path directory) {
         this.database = database;
         this.families = families;
-        this.rate = rate;
+        this.rate = options.writeRate();
         this.directory = directory;
+        if (!options.compactsAtOpen()) {
+            pause();
+            freeAtPauseBytes = 0;
+        }
         thread = Thread.ofPlatform().daemon().name("compaction-guard").unstarted(this::watch);
         thread.start();
+    }
+
+    /// Whether compactions may begin while a database in `directory` is opened, before a guard has
+    /// measured its tables. A compaction of large rows can't be aborted in time.
+    static boolean hasRoomForAnyCompaction(Path directory) {
+        return FreeSpace.of(directory).freeBytes() >= PLENTY_BYTES;
     }
 
     /// Lets a manual compaction run alone, until it is cancelled through its `options` for lack of
@@ -106,22 +119,21 @@ final class CompactionGuard implements AutoCloseable {
         return true;
     }
 
-    /// The next flush, and what a compaction of the table with the largest rows writes after it was
-    /// aborted.
+    /// The next flush, and what compactions of all tables write after they were aborted.
     private long bytesToKeep() {
         long unflushed = 0;
-        long most = 0;
+        long afterAbort = 0;
         try {
             unflushed = database.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables");
             for (ColumnFamilyHandle family : families.all()) {
                 long bytes = database.getLongProperty(family, "rocksdb.live-sst-files-size");
                 long rows = database.getLongProperty(family, "rocksdb.estimate-num-keys");
-                most = Math.max(most, bytes / Math.max(1, rows / ROWS_UNTIL_ABORT));
+                afterAbort += bytes / Math.max(1, rows / ROWS_UNTIL_ABORT);
             }
         } catch (RocksDBException e) {
             LOG.debug("cannot measure the tables", e);
         }
-        return unflushed + Math.min(most, PLENTY_BYTES / 2);
+        return unflushed + Math.min(afterAbort, PLENTY_BYTES / 2);
     }
 
     /// @return false if compactions were paused already

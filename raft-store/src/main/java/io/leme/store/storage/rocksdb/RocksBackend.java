@@ -57,7 +57,7 @@ public final class RocksBackend implements Backend {
         this.database = database;
         this.families = families;
         this.latencies = latencies;
-        this.guard = new CompactionGuard(database, families, options.writeRate(), directory);
+        this.guard = new CompactionGuard(database, families, options, directory);
         this.compaction = new ManualCompaction(database, families, directory, guard);
     }
 
@@ -70,7 +70,8 @@ public final class RocksBackend implements Backend {
     public static RocksBackend open(
             Path directory, RocksSettings settings, RocksLatencyMetrics latencies) {
         DurableFiles.createDirectories(directory);
-        var options = new RocksOptions(settings);
+        var options =
+                new RocksOptions(settings, CompactionGuard.hasRoomForAnyCompaction(directory));
         List<ColumnFamilyHandle> handles = new ArrayList<>();
         try {
             RocksDB database =

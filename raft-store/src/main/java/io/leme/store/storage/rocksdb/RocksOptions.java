@@ -62,6 +62,7 @@ final class RocksOptions implements AutoCloseable {
     /// RocksDB's default, which it would replace by the rate of the limiter.
     private static final long DELAYED_BYTES_PER_SECOND = 16 << 20;
 
+    private final boolean compactsAtOpen;
     private final RateLimiter writeRate;
     private final LRUCache cache;
     private final WriteBufferManager memtables;
@@ -73,7 +74,9 @@ final class RocksOptions implements AutoCloseable {
     private final WriteOptions write;
     private final WriteOptions backgroundWrite;
 
-    RocksOptions(RocksSettings settings) {
+    /// @param compactsAtOpen false to leave it to the [CompactionGuard] to start compactions
+    RocksOptions(RocksSettings settings, boolean compactsAtOpen) {
+        this.compactsAtOpen = compactsAtOpen;
         RocksDB.loadLibrary();
         writeRate = new RateLimiter(INITIAL_BYTES_PER_SECOND, RATE_PERIOD_MICROS);
         cache = new LRUCache(settings.cacheBytes(), DEFAULT_SHARDS, false, INDEX_CACHE_FRACTION);
@@ -125,6 +128,7 @@ final class RocksOptions implements AutoCloseable {
                         .setPinL0FilterAndIndexBlocksInCache(true);
         return new ColumnFamilyOptions()
                 .setTableFormatConfig(table)
+                .setDisableAutoCompactions(!compactsAtOpen)
                 .setWriteBufferSize(settings.memtableBytes() / 2)
                 .setArenaBlockSize(
                         Math.min(
@@ -136,6 +140,10 @@ final class RocksOptions implements AutoCloseable {
                 .setLevelCompactionDynamicLevelBytes(true)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
                 .setForceConsistencyChecks(true);
+    }
+
+    boolean compactsAtOpen() {
+        return compactsAtOpen;
     }
 
     DBOptions database() {

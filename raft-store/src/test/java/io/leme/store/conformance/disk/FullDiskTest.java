@@ -79,17 +79,7 @@ class FullDiskTest {
                 RocksBackend state =
                         RocksBackend.open(disk.root().resolve("state"), RocksSettings.DEFAULT)) {
             // Two overlapping files of 36 MB each, whose merged copy does not fit beside them.
-            var random = new Random(1);
-            for (int file = 0; file < 2; file++) {
-                Batch rows = state.newBatch();
-                for (int i = 0; i < 360; i++) {
-                    byte[] value = new byte[100 << 10];
-                    random.nextBytes(value);
-                    rows.put(Table.PAST, Bytes.utf8(i + "/" + file), Bytes.wrap(value));
-                }
-                state.write(rows);
-                state.flush();
-            }
+            writeOverlappingFiles(state, 2, 360);
             long free = FreeSpace.of(disk.root()).freeBytes();
 
             assertThatThrownBy(state::compact).hasMessageContaining("database space exceeded");
@@ -100,6 +90,41 @@ class FullDiskTest {
             state.flush();
             state.compact();
             assertThat(FreeSpace.of(disk.root()).freeBytes()).isGreaterThan(free + (60 << 20));
+        }
+    }
+
+    @Test
+    void aCompactionThatIsDueAtTheStartWaitsForRoom() throws IOException {
+        try (DiskImage disk = DiskImage.create(Format.EXT4, 128)) {
+            Path directory = disk.root().resolve("state");
+            Files.write(disk.root().resolve("other"), new byte[50 << 20]);
+            // The twelfth file makes a compaction due, whose output of 36 MB does not fit.
+            for (int files : new int[] {11, 1}) {
+                try (RocksBackend state = RocksBackend.open(directory, RocksSettings.DEFAULT)) {
+                    writeOverlappingFiles(state, files, 30);
+                }
+            }
+
+            try (RocksBackend state = RocksBackend.open(directory, RocksSettings.DEFAULT)) {
+                writeOverlappingFiles(state, 1, 1);
+                // Waits for a compaction that has begun, and would report its failure.
+                assertThatThrownBy(state::compact).hasMessageContaining("database space exceeded");
+            }
+        }
+    }
+
+    /// Each row has 100 KB.
+    private static void writeOverlappingFiles(RocksBackend state, int files, int rowsEach) {
+        var random = new Random(1);
+        for (int file = 0; file < files; file++) {
+            Batch rows = state.newBatch();
+            for (int i = 0; i < rowsEach; i++) {
+                byte[] value = new byte[100 << 10];
+                random.nextBytes(value);
+                rows.put(Table.PAST, Bytes.utf8(i + "/" + file), Bytes.wrap(value));
+            }
+            state.write(rows);
+            state.flush();
         }
     }
 
