@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +30,9 @@ public final class Informer {
 
     /// Also the lock that is held while a change is applied and reported.
     private final List<Consumer<Change>> listeners = new ArrayList<>();
+
+    /// The uid of the object that is being removed, until the listeners have been told.
+    private volatile @Nullable String removing;
 
     Informer(ApiKind kind, LongConsumer memory) {
         this.cache = new ObjectCache(memory);
@@ -105,6 +109,16 @@ public final class Informer {
         return pending;
     }
 
+    /// Notes a deletion as pending, unless the listeners have been told of it already.
+    void expectDeletion(NamespacedName key, String uid) {
+        // The cache is read first, because `removing` is set before the object leaves it.
+        pending.deleted(
+                uid,
+                () ->
+                        get(key).map(KubeObject::uid).equals(Optional.of(uid))
+                                || uid.equals(removing));
+    }
+
     /// Reports the present objects as added, and from then on all changes.
     void addListener(Consumer<Change> listener) {
         synchronized (listeners) {
@@ -136,9 +150,11 @@ public final class Informer {
 
     void remove(KubeObject object) {
         synchronized (listeners) {
+            removing = object.uid();
             if (cache.remove(object.key())) {
                 report(new Change.Deleted(object));
             }
+            removing = null;
         }
         pending.seenDeletion(object.uid());
     }

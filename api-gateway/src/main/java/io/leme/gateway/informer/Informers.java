@@ -68,13 +68,7 @@ public final class Informers implements AutoCloseable {
             informer.pending().written(Long.parseLong(meta.resourceVersion()));
         } else if (request instanceof ApiRequest.Delete delete) {
             String uid = response.path("details").path("uid").asText("");
-            informer.pending()
-                    .deleted(
-                            uid,
-                            () ->
-                                    informer.get(delete.name())
-                                            .filter(cached -> cached.uid().equals(uid))
-                                            .isPresent());
+            informer.expectDeletion(delete.name(), uid);
         }
     }
 

@@ -14,7 +14,7 @@ final class PendingWrites {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition progressed = lock.newCondition();
 
-    /// Uids of deleted objects that are still cached, with the numbers of their deletions.
+    /// Uids of deleted objects that are not reported yet, with the numbers of their deletions.
     private final SequencedMap<String, Long> deleted = new LinkedHashMap<>();
 
     private long deletions;
@@ -33,10 +33,10 @@ final class PendingWrites {
 
     /// For a deletion whose resource version the response does not tell.
     ///
-    /// @param isCached whether the informer still has the object
-    void deleted(String uid, BooleanSupplier isCached) {
+    /// @param isUnreported whether the informer has yet to report the deletion
+    void deleted(String uid, BooleanSupplier isUnreported) {
         change(() -> {
-            if (isCached.getAsBoolean()) {
+            if (isUnreported.getAsBoolean()) {
                 deleted.putIfAbsent(uid, ++deletions);
             }
         });

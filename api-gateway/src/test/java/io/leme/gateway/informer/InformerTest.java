@@ -46,6 +46,40 @@ class InformerTest {
         assertThat(selected("version in (1,2)")).containsExactly("a");
     }
 
+    /// The watch may be faster than the response to the deletion.
+    @Test
+    void aDeletionIsPendingUntilTheListenersHaveBeenTold() {
+        KubeObject pod = pod("a", "1", 1);
+        informer.pending().listed(1, 0);
+        List<Boolean> waits = new ArrayList<>();
+        informer.put(pod);
+        informer.addListener(change -> {
+            if (change instanceof Change.Deleted) {
+                informer.expectDeletion(pod.key(), pod.uid());
+                waits.add(hasPendingWrites());
+            }
+        });
+
+        informer.remove(pod);
+        informer.expectDeletion(pod.key(), pod.uid());
+        waits.add(hasPendingWrites());
+
+        assertThat(waits).containsExactly(true, false);
+    }
+
+    /// An interrupted thread notices the interrupt only if it has to wait.
+    private boolean hasPendingWrites() {
+        Thread.currentThread().interrupt();
+        try {
+            informer.pending().await();
+            return false;
+        } catch (InterruptedException waiting) {
+            return true;
+        } finally {
+            var _ = Thread.interrupted();
+        }
+    }
+
     private List<String> selected(String selector) {
         return informer.select("default", LabelSelector.parse(selector)).stream()
                 .map(KubeObject::name)
