@@ -1,0 +1,44 @@
+package io.leme.store.server;
+
+import static io.leme.store.config.SettingsFixture.parse;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.leme.store.consensus.ratis.config.RatisSettings;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RatisSettingsFactoryTest {
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    http://10.0.0.1:1,http://127.0.0.1:1      | 10.0.0.1 1, 127.0.0.1 1
+                    http://localhost:1,http://[::1]:2,        | localhost 1, ::1 2
+                    unix:///run/peer.sock,http://etcd_1:3     | etcd_1 3
+                    """)
+    void everyPeerUrlWithTcpIsListenedOn(String urls, String addresses) {
+        RatisSettings settings = settings("--listen-peer-urls=" + urls);
+
+        assertThat(settings.listeners().addresses())
+                .map(address -> address.host() + " " + address.port())
+                .containsExactly(addresses.split(", "));
+    }
+
+    @Test
+    void aMemberWithTwoPeerUrlsIsCalledAtTheFirst() {
+        RatisSettings settings =
+                settings(
+                        "--initial-cluster=default=http://localhost:2380,b=http://b:1,b=http://c:2");
+
+        assertThat(settings.members())
+                .map(member -> member.address().host())
+                .containsExactlyInAnyOrder("localhost", "b");
+    }
+
+    private static RatisSettings settings(String flag) {
+        return RatisSettingsFactory.of(parse(flag), Path.of("unused"));
+    }
+}
