@@ -1,6 +1,9 @@
 package io.leme.store.consensus.ratis.config;
 
+import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.UUID;
+import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 
@@ -21,5 +24,13 @@ public final class PeerIds {
 
     public static RaftGroupId group(long cluster) {
         return RaftGroupId.valueOf(new UUID(GROUP_SPACE, cluster));
+    }
+
+    /// Empty if the id has the wrong length.
+    public static Optional<Long> cluster(RaftGroupIdProto group) {
+        ByteBuffer id = group.getId().asReadOnlyByteBuffer();
+        return id.remaining() == 2 * Long.BYTES
+                ? Optional.of(id.getLong(id.position() + Long.BYTES))
+                : Optional.empty();
     }
 }

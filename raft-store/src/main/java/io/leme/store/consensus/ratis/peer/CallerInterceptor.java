@@ -25,20 +25,20 @@ record CallerInterceptor(PeerTraffic traffic) implements ServerInterceptor {
                 .orElse(served);
     }
 
-    /// The member that has sent a message of Ratis.
-    static Optional<Long> caller(Object message) {
-        Optional<RaftRpcRequestProto> request =
-                switch (message) {
-                    case AppendEntriesRequestProto append -> Optional.of(append.getServerRequest());
-                    case RequestVoteRequestProto vote -> Optional.of(vote.getServerRequest());
-                    case InstallSnapshotRequestProto install ->
-                            Optional.of(install.getServerRequest());
-                    case StartLeaderElectionRequestProto election ->
-                            Optional.of(election.getServerRequest());
-                    default -> Optional.empty();
-                };
-        return request.flatMap(
-                known -> PeerTraffic.parseMember(known.getRequestorId().toStringUtf8()));
+    /// The sender and the recipient of a message of Ratis; empty for other messages.
+    static Optional<RaftRpcRequestProto> header(Object message) {
+        return switch (message) {
+            case AppendEntriesRequestProto append -> Optional.of(append.getServerRequest());
+            case RequestVoteRequestProto vote -> Optional.of(vote.getServerRequest());
+            case InstallSnapshotRequestProto install -> Optional.of(install.getServerRequest());
+            case StartLeaderElectionRequestProto election ->
+                    Optional.of(election.getServerRequest());
+            default -> Optional.empty();
+        };
+    }
+
+    static Optional<Long> caller(RaftRpcRequestProto header) {
+        return PeerTraffic.parseMember(header.getRequestorId().toStringUtf8());
     }
 
     private static final class FirstMessageListener<Q>
@@ -58,7 +58,10 @@ record CallerInterceptor(PeerTraffic traffic) implements ServerInterceptor {
         public void onMessage(Q message) {
             if (!seen) {
                 seen = true;
-                caller(message).flatMap(traffic::ofKnown).ifPresent(incoming::setCaller);
+                header(message)
+                        .flatMap(CallerInterceptor::caller)
+                        .flatMap(traffic::ofKnown)
+                        .ifPresent(incoming::setCaller);
             }
             super.onMessage(message);
         }

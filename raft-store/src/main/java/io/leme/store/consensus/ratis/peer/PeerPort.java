@@ -1,5 +1,6 @@
 package io.leme.store.consensus.ratis.peer;
 
+import io.leme.store.base.Ticker;
 import io.leme.store.consensus.ratis.config.RatisSettings;
 import io.leme.store.consensus.ratis.config.RatisSettings.Address;
 import io.leme.store.consensus.ratis.config.RatisSettings.PeerListeners;
@@ -62,6 +63,8 @@ public final class PeerPort implements GrpcServices.Customizer, AutoCloseable {
     private static final Set<String> SERVED = Set.of(RAFT_SERVICE, PeerProtocol.SERVICE);
 
     private final ServerServiceDefinition service;
+    private final long self;
+    private final long cluster;
     private final PeerListeners listeners;
 
     /// If present, callers must show a certificate.
@@ -79,6 +82,8 @@ public final class PeerPort implements GrpcServices.Customizer, AutoCloseable {
     public PeerPort(ServerServiceDefinition service, RatisSettings settings, PeerTraffic traffic) {
         this.traffic = traffic;
         this.service = service;
+        this.self = settings.self();
+        this.cluster = settings.cluster();
         this.listeners = settings.listeners();
         this.tls = settings.tls();
     }
@@ -117,7 +122,7 @@ public final class PeerPort implements GrpcServices.Customizer, AutoCloseable {
                 .intercept(votes)
                 .intercept(appends)
                 .intercept(new CallerInterceptor(traffic))
-                .intercept(new FormerMemberFilter(former))
+                .intercept(new RaftCallFilter(self, cluster, former, Ticker.SYSTEM))
                 .addStreamTracerFactory(traffic)
                 .intercept(new ServiceFilter(tls.isPresent()))
                 .permitKeepAliveTime(1, TimeUnit.SECONDS)
