@@ -11,7 +11,8 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.TimeDuration;
 import org.jspecify.annotations.Nullable;
 
-/// Has a server use [ElectionTimer], and election timeouts that may change while it runs.
+/// Has a server use [ElectionTimer] and [LockedElection], and election timeouts that may change
+/// while it runs.
 ///
 /// Ratis 3.3.0 creates a timer each time a member becomes a follower, and reads the timeouts once,
 /// when the server starts.
@@ -25,6 +26,7 @@ public final class ElectionTimers extends RoleInfo {
     private long heardTerm = -1;
 
     private final AtomicReference<@Nullable ElectionTimer> current = new AtomicReference<>();
+    private final AtomicReference<@Nullable LockedElection> election = new AtomicReference<>();
 
     private ElectionTimers(RaftServerImpl server, LongSupplier clock, LongConsumer silences) {
         super(server.getId());
@@ -81,6 +83,21 @@ public final class ElectionTimers extends RoleInfo {
     CompletableFuture<Void> shutdownFollowerState() {
         ElectionTimer timer = current.getAndSet(null);
         return timer == null ? CompletableFuture.completedFuture(null) : timer.stopRunning();
+    }
+
+    @Override
+    void startLeaderElection(RaftServerImpl server, boolean force) {
+        var begun = new LockedElection(server, force);
+        if (!election.compareAndSet(null, begun)) {
+            throw new IllegalStateException("this member is a candidate already");
+        }
+        begun.start();
+    }
+
+    @Override
+    CompletableFuture<Void> shutdownLeaderElection() {
+        LockedElection running = election.getAndSet(null);
+        return running == null ? CompletableFuture.completedFuture(null) : running.stop();
     }
 
     private record Timeouts(DivisionProperties others, LongSupplier timeoutMillis)
