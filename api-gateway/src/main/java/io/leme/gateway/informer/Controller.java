@@ -115,11 +115,12 @@ public final class Controller {
 
     private void retry(NamespacedName key, RuntimeException failure) {
         int count = failures.merge(key, 1, Integer::sum);
+        boolean conflict = failure instanceof ApiException api && api.is(StatusReason.CONFLICT);
         if (!(failure instanceof ApiException refused)) {
             if (count == 1) {
                 LOG.warn("{} failed on {}, will retry.", name, key, failure);
             }
-        } else if (refused.is(StatusReason.CONFLICT) && count <= IMMEDIATE_RETRIES) {
+        } else if (conflict && count <= IMMEDIATE_RETRIES) {
             enqueue(key);
             return;
         } else if (count == LOGGED_FAILURE) {
@@ -127,7 +128,8 @@ public final class Controller {
         } else {
             LOG.debug("{} can't sync {}, will retry: {}", name, key, refused.getMessage());
         }
-        Duration backoff = FIRST_BACKOFF.multipliedBy(1L << Math.min(count - 1, Integer.SIZE));
+        int pauses = conflict ? count - IMMEDIATE_RETRIES : count;
+        Duration backoff = FIRST_BACKOFF.multipliedBy(1L << Math.min(pauses - 1, Integer.SIZE));
         enqueueAfterWallTime(key, backoff.compareTo(MAX_BACKOFF) < 0 ? backoff : MAX_BACKOFF);
     }
 }

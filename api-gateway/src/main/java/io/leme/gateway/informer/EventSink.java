@@ -47,6 +47,10 @@ final class EventSink {
     /// When each subject has its whole burst again.
     private final SequencedMap<Subject, Instant> refilled = new LinkedHashMap<>();
 
+    /// The number in the name of the last event, also used by that worker. It only rises, so that
+    /// events of the same instant get different names.
+    private long lastNameNanos;
+
     /// Who reports about which object.
     record Subject(String source, String host, OwnerReference object, String namespace) {}
 
@@ -136,9 +140,10 @@ final class EventSink {
         Instant time = occurrence.time();
         String namespace = subject.namespace().isEmpty() ? "default" : subject.namespace();
         long nanos = ChronoUnit.MICROS.between(Instant.EPOCH, time) * 1000 + random.nextInt(1000);
+        lastNameNanos = Math.max(nanos, lastNameNanos + 1);
         ObjectNode object =
                 ApiKind.EVENT.newObject(
-                        namespace, subject.object().name() + "." + Long.toHexString(nanos));
+                        namespace, subject.object().name() + "." + Long.toHexString(lastNameNanos));
         object.putObject("involvedObject")
                 .put("kind", subject.object().kind())
                 .put("namespace", subject.namespace())

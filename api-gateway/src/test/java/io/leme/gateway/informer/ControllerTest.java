@@ -10,6 +10,7 @@ import io.leme.gateway.apiclient.ApiRequest;
 import io.leme.gateway.apiclient.ApiTransport;
 import io.leme.gateway.apiclient.KubeObject;
 import io.leme.gateway.authn.User;
+import io.leme.gateway.meta.GroupResource;
 import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.server.cluster.ClusterFixture;
@@ -171,6 +172,33 @@ class ControllerTest extends ClusterFixture {
 
         assertThat(events("a")).containsExactly("Bad: again");
         assertThat(list(ApiKind.EVENT).getFirst().tree().path("count").asInt()).isEqualTo(25);
+    }
+
+    @Test
+    void eventsOfOneInstantGetDifferentNames() {
+        KubeObject map = create(ApiKind.CONFIG_MAP, "metadata: {name: a}");
+        ControllerContext context = run(_ -> {});
+        ApiClient client = context.clientOf("job-controller");
+
+        for (int source = 0; source < 150; source++) {
+            context.events(client, "source-" + source).warning(map, "Bad", "at once");
+        }
+        settle();
+
+        assertThat(list(ApiKind.EVENT)).hasSize(150);
+    }
+
+    @Test
+    void theBackoffAfterManyConflictsBeginsWithItsShortestPause() {
+        create(ApiKind.CONFIG_MAP, "metadata: {name: a}");
+        watchConfigMaps((_, key) -> {
+            throw ApiErrors.conflict(new GroupResource("", "configmaps"), key.name(), "stale");
+        });
+        int withoutPause = synced.size();
+
+        advance(Duration.ofMillis(5));
+
+        assertThat(synced).hasSize(withoutPause + 1);
     }
 
     private ControllerContext watchConfigMaps(BiConsumer<Controller, NamespacedName> sync) {
