@@ -64,6 +64,7 @@
   <subpackage name="pki">
     <allow pkg="org.bouncycastle"/>
     <allow pkg="javax.crypto"/>
+    <allow pkg="io.leme.store.x509"/>
     <allow pkg="io.leme.gateway.pki"/>
   </subpackage>
 
@@ -160,6 +161,9 @@
     <allow class="io.leme.gateway.placement.ContainerAmounts"/>
     <allow class="io.leme.gateway.placement.Toleration"/>
     <allow pkg="io.leme.gateway.admission"/>
+    <subpackage name="certificate">
+      <allow pkg="io.leme.gateway.pki"/>
+    </subpackage>
   </subpackage>
 
   <!-- Calls the HTTPS servers of others. -->
@@ -201,7 +205,7 @@
 
     <subpackage name="kind">
       <allow class="io.leme.gateway.flow.StandardFlows"/>
-      <allow class="io.leme.gateway.pki.RequestSignature"/>
+      <allow pkg="io.leme.gateway.pki"/>
     </subpackage>
     <!-- Rules of custom kinds: the only place that names the expression language. -->
     <subpackage name="cel">

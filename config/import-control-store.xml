@@ -37,12 +37,21 @@
     <allow pkg="io.leme.store.error"/>
   </subpackage>
 
+  <!-- Reads and verifies certificates. Knows nothing of the store, because the gateway uses it too. -->
+  <subpackage name="x509">
+    <disallow pkg="io.leme.store.base"/>
+    <disallow pkg="io.leme.store.error"/>
+    <allow pkg="org.bouncycastle"/>
+    <allow pkg="io.leme.store.x509"/>
+  </subpackage>
+
   <subpackage name="tls">
     <!-- Generated certificates are written durably. -->
     <allow class="io.leme.store.storage.files.DurableFiles"/>
     <allow class="io.leme.store.storage.StorageException"/>
     <disallow pkg="io.leme.store.error"/>
     <allow pkg="org.bouncycastle"/>
+    <allow pkg="io.leme.store.x509"/>
     <allow pkg="io.leme.store.tls"/>
   </subpackage>
 
