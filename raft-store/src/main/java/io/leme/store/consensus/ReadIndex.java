@@ -15,6 +15,7 @@ public interface ReadIndex {
     }
 
     /// Completes when a quorum has confirmed, after the call, that this member leads; otherwise
-    /// fails with NOT_LEADER. For work that only the leader may do, such as lease renewals.
+    /// fails with NOT_LEADER. For work that only the leader may do, such as lease renewals. Does
+    /// not wait for the applied index.
     CompletableFuture<Void> confirmLeadership();
 }

@@ -22,7 +22,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.DoubleSupplier;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The read index of linearizable reads, on any member (etcd: ReadIndex).
@@ -125,12 +124,11 @@ public final class RatisReadIndex implements ReadIndex {
     @Override
     public CompletableFuture<Void> confirmLeadership() {
         CompletableFuture<Long> confirmed = confirmation.confirm();
-        Function<Long, CompletableFuture<Void>> apply = index -> applied.reached(index, TIMEOUT);
         // A single voter continues at once; others must leave the event loop that read the reply.
-        CompletableFuture<Void> reached =
+        CompletableFuture<Long> reached =
                 confirmed.isDone()
-                        ? confirmed.thenCompose(apply)
-                        : confirmed.thenComposeAsync(apply, completions);
+                        ? confirmed.copy()
+                        : confirmed.thenApplyAsync(index -> index, completions);
         return reached.orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .handle((done, failure) -> {
                     if (failure != null) {
