@@ -18,7 +18,9 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -75,21 +77,32 @@ public final class RatisSettingsFactory {
     }
 
     /// Leaves out the URLs that no member would connect to. A plaintext port beside one with TLS
-    /// would also let everybody take part in Raft.
+    /// lets everybody take part in Raft, so it is opened only while this member advertises one.
     private static PeerListeners listeners(StoreSettings settings) {
-        boolean secure = settings.member().security().peer().isPresent();
+        boolean onlyTls =
+                settings.member().urls().listenPeers().stream()
+                                .anyMatch(RatisSettingsFactory::isSecure)
+                        && settings.member().urls().peer().stream()
+                                .allMatch(RatisSettingsFactory::isSecure);
         List<Address> addresses = new ArrayList<>();
+        Set<Address> plaintext = new HashSet<>();
         for (URI url : settings.member().urls().listenPeers()) {
-            SocketUrl socket = new SocketUrl(url);
-            if (socket.unixPath().isPresent()) {
+            if (new SocketUrl(url).unixPath().isPresent()) {
                 LOG.warn("--listen-peer-urls: {} is not opened, because members use TCP", url);
-            } else if (secure && !socket.isSecure()) {
+            } else if (isSecure(url)) {
+                addresses.add(address(url));
+            } else if (onlyTls) {
                 LOG.warn("--listen-peer-urls: {} is not opened, because members use TLS", url);
             } else {
                 addresses.add(address(url));
+                plaintext.add(address(url));
             }
         }
-        return new PeerListeners(addresses, settings.member().listeners().reusePort());
+        return new PeerListeners(addresses, settings.member().listeners().reusePort(), plaintext);
+    }
+
+    private static boolean isSecure(URI url) {
+        return new SocketUrl(url).isSecure();
     }
 
     /// A Unix socket gets an address that nobody listens on.

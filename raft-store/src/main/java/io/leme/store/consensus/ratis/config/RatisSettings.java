@@ -95,9 +95,17 @@ public record RatisSettings(
     ///
     /// @param addresses empty for a member that no other can reach
     /// @param reusePort whether other processes may listen on the same ports (`SO_REUSEPORT`)
-    public record PeerListeners(List<Address> addresses, boolean reusePort) {
+    /// @param plaintext those of the addresses that have no TLS, also if there are certificates
+    public record PeerListeners(
+            List<Address> addresses, boolean reusePort, Set<Address> plaintext) {
         public PeerListeners {
             addresses = List.copyOf(addresses);
+            plaintext = Set.copyOf(plaintext);
+        }
+
+        /// Sockets that all have TLS if there are certificates.
+        public PeerListeners(List<Address> addresses, boolean reusePort) {
+            this(addresses, reusePort, Set.of());
         }
     }
 
