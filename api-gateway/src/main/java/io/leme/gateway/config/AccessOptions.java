@@ -19,7 +19,7 @@ final class AccessOptions {
             new Option(
                     "--authorization-mode",
                     "MODE[,MODE...]",
-                    "RBAC",
+                    "Node,RBAC",
                     "RBAC, Node, Webhook, AlwaysAllow or AlwaysDeny, asked in the given order.");
     private static final Option WEBHOOK =
             new Option(

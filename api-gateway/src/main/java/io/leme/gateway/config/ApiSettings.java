@@ -1,7 +1,6 @@
 package io.leme.gateway.config;
 
 import io.leme.gateway.config.access.AnonymousAccess;
-import io.leme.gateway.config.access.AuthorizationMode;
 import io.leme.gateway.config.access.AuthorizationSettings;
 import io.leme.gateway.config.access.IdentityProviders;
 import io.leme.gateway.meta.format.IpNetwork;
@@ -38,8 +37,7 @@ public record ApiSettings(
             new ApiSettings(
                     Optional.empty(),
                     IpNetwork.parse(DEFAULT_SERVICE_NETWORK).orElseThrow(),
-                    new AuthorizationSettings.ByFlags(
-                            List.of(AuthorizationMode.RBAC), Optional.empty()),
+                    AuthorizationSettings.ByFlags.STANDARD,
                     AnonymousAccess.HEALTH_AND_VERSION,
                     BuiltInPlugin.STANDARD,
                     true,
@@ -59,14 +57,14 @@ public record ApiSettings(
                     STANDARD.tokens,
                     true);
 
-    /// The settings of `leme up --nodes`, which also limits each kubelet to its node and its pods.
+    /// The settings of `leme up --nodes`, whose kubelets are mostly simulated.
     public static final ApiSettings CLUSTER_WITH_NODES =
             new ApiSettings(
                     CLUSTER.advertisedAddress,
                     CLUSTER.serviceNetwork,
                     new AuthorizationSettings.OfSimulation(),
                     CLUSTER.anonymous,
-                    BuiltInPlugin.OF_KUBEADM,
+                    CLUSTER.admission,
                     CLUSTER.privilegedPods,
                     CLUSTER.tokens,
                     CLUSTER.bootstrapTokens);

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// The admission plugins of kube-apiserver that the gateway has and that can be switched on and
 /// off.
@@ -28,7 +27,7 @@ public enum BuiltInPlugin {
     MUTATING_WEBHOOK("MutatingAdmissionWebhook", true),
     NAMESPACE_AUTO_PROVISION("NamespaceAutoProvision", false),
     NAMESPACE_EXISTS("NamespaceExists", false),
-    NODE_RESTRICTION("NodeRestriction", false),
+    NODE_RESTRICTION("NodeRestriction", true),
     OWNER_REFERENCE_PERMISSIONS("OwnerReferencesPermissionEnforcement", false),
     POD_NODE_SELECTOR("PodNodeSelector", false),
     POD_SECURITY("PodSecurity", true),
@@ -44,15 +43,11 @@ public enum BuiltInPlugin {
     VALIDATING_WEBHOOK("ValidatingAdmissionWebhook", true),
     VOLUME_CLAIM_RESIZE("PersistentVolumeClaimResize", true);
 
-    /// The plugins that run unless flags say otherwise: the same as in kube-apiserver 1.36.
+    /// The plugins that run unless flags say otherwise: those of kube-apiserver 1.36, and
+    /// `NodeRestriction`, without which a kubelet could create a pod that uses any secret.
     static final Set<BuiltInPlugin> STANDARD =
             Arrays.stream(values())
                     .filter(plugin -> plugin.onByDefault)
-                    .collect(Collectors.toUnmodifiableSet());
-
-    /// The plugins of a cluster that kubeadm creates.
-    static final Set<BuiltInPlugin> OF_KUBEADM =
-            Stream.concat(STANDARD.stream(), Stream.of(NODE_RESTRICTION))
                     .collect(Collectors.toUnmodifiableSet());
 
     /// Plugins whose rules always apply here; `AlwaysAdmit` has none.

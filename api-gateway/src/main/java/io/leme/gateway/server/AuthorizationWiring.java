@@ -36,8 +36,11 @@ final class AuthorizationWiring {
                 switch (settings) {
                     case AuthorizationSettings.ByFlags flags ->
                             AuthorizerChain.of(flags, watching, Clock.systemUTC());
-                    case AuthorizationSettings.OfSimulation simulation ->
-                            AuthorizerChain.of(simulation.flags(), watching, Clock.systemUTC());
+                    case AuthorizationSettings.OfSimulation _ ->
+                            AuthorizerChain.of(
+                                    AuthorizationSettings.ByFlags.STANDARD,
+                                    watching,
+                                    Clock.systemUTC());
                     case AuthorizationSettings.ByFile(Path path) -> {
                         var file = new AuthorizationFile(path, watching, Clock.systemUTC());
                         closer.add(
@@ -60,8 +63,13 @@ final class AuthorizationWiring {
         if (simulates) {
             nodes.followOnDemand(catalog);
         } else if (limitsNodes()) {
-            nodes.follow(catalog);
+            nodes.followIfNeeded(catalog);
         }
+    }
+
+    /// Whether the objects on which decisions depend have been read. Until then, less is allowed.
+    boolean isSynced() {
+        return roles.isSynced() && (!limitsNodes() || nodes.isSynced());
     }
 
     /// Starts to make the roles that Kubernetes has, and to gather the rules of aggregated ones.
@@ -71,16 +79,10 @@ final class AuthorizationWiring {
                         ? Optional.of(ClusterRoleAggregator.start(catalog))
                         : Optional.empty();
         aggregation.ifPresent(closer::add);
-        var started = BootstrapRoles.start(catalog, roles, aggregation, nodeBinding());
+        NodeBinding binding = simulates ? NodeBinding.WITHDRAWN : NodeBinding.KEPT;
+        var started = BootstrapRoles.start(catalog, roles, aggregation, binding);
         closer.add(started);
         return started;
-    }
-
-    private NodeBinding nodeBinding() {
-        if (simulates) {
-            return NodeBinding.WITHDRAWN;
-        }
-        return limitsNodes() ? NodeBinding.NOBODY : NodeBinding.ALL_NODES;
     }
 
     private boolean limitsNodes() {

@@ -249,7 +249,7 @@ class GatewayOptionsTest {
 
     @Test
     void modesOfAuthorizationKeepTheirOrder() {
-        assertThat(modes(STORE)).containsExactly(AuthorizationMode.RBAC);
+        assertThat(modes(STORE)).containsExactly(AuthorizationMode.NODE, AuthorizationMode.RBAC);
         assertThat(modes(STORE, "--authorization-mode=RBAC,Node,AlwaysAllow"))
                 .containsExactly(
                         AuthorizationMode.RBAC,
@@ -281,10 +281,13 @@ class GatewayOptionsTest {
                 gateway(
                         STORE,
                         "--disable-admission-plugins=ServiceAccount,NamespaceLifecycle,PodSecurity",
-                        "--enable-admission-plugins=NodeRestriction,LimitRanger,EventRateLimit");
+                        "--enable-admission-plugins=AlwaysDeny,LimitRanger,EventRateLimit");
 
         assertThat(settings.api().admission())
-                .contains(BuiltInPlugin.LIMIT_RANGER, BuiltInPlugin.NODE_RESTRICTION)
+                .contains(
+                        BuiltInPlugin.LIMIT_RANGER,
+                        BuiltInPlugin.ALWAYS_DENY,
+                        BuiltInPlugin.NODE_RESTRICTION)
                 .doesNotContain(BuiltInPlugin.SERVICE_ACCOUNT, BuiltInPlugin.POD_SECURITY)
                 .hasSize(BuiltInPlugin.STANDARD.size() - 2 + 1);
         assertThat(settings.notices())

@@ -10,18 +10,31 @@ import io.leme.gateway.authz.Decision;
 import io.leme.gateway.authz.node.NodeAuthorizer;
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.BuiltInPlugin;
+import io.leme.gateway.config.GatewaySettings;
 import io.leme.gateway.config.UpSettings;
+import io.leme.gateway.meta.option.ListOptions;
+import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.kind.EngineFixture;
+import io.leme.gateway.storage.ObjectWatch;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// What kubelets may do in `leme up`, with and without `--nodes`.
+/// What kubelets may do in new clusters, and in those of earlier releases.
 class NodeAuthorizationTest extends EngineFixture {
     private static final User KUBELET =
             User.authenticated("system:node:n1", "", List.of(User.NODES));
+
+    private static final String UP = "up";
+    private static final String WITH_NODES = "up --nodes 1";
+    private static final String GATEWAY = "gateway --etcd-servers=http://127.0.0.1:1";
+    private static final String ROLES_ONLY = GATEWAY + " --authorization-mode=RBAC";
 
     private final Closer closer = new Closer();
 
@@ -30,8 +43,9 @@ class NodeAuthorizationTest extends EngineFixture {
         closer.close();
     }
 
-    @Test
-    void withNodesAKubeletReadsOnlyItsPodsSecretsWhateverRanBefore() throws InterruptedException {
+    @ParameterizedTest
+    @ValueSource(strings = {UP, WITH_NODES, GATEWAY})
+    void inANewClusterAKubeletReadsOnlyItsPodsSecrets(String command) throws InterruptedException {
         bootstrap();
         create(
                 resource("", "pods"),
@@ -39,19 +53,72 @@ class NodeAuthorizationTest extends EngineFixture {
                 {'metadata':{'name':'p'},'spec':{'nodeName':'n1',
                  'imagePullSecrets':[{'name':'own'}],'containers':[{'name':'c','image':'i'}]}}
                 """);
-        assertThat(mayRead(start(), "other")).isTrue();
+        Authorizer authorizer = start(command);
 
-        Authorizer withNodes = start("--nodes", "1");
-        eventually(() -> mayRead(withNodes, "own"));
-        assertThat(mayRead(withNodes, "other")).isFalse();
-
-        assertThat(mayRead(start(), "other")).isTrue();
+        eventually(() -> mayRead(authorizer, "own"));
+        assertThat(mayRead(authorizer, "other")).isFalse();
+        assertThat(api(command).admission()).contains(BuiltInPlugin.NODE_RESTRICTION);
     }
 
     @Test
-    void onlyWithNodesAreTheWritesOfKubeletsRestricted() {
-        assertThat(api("--nodes", "0").admission()).contains(BuiltInPlugin.NODE_RESTRICTION);
-        assertThat(api().admission()).doesNotContain(BuiltInPlugin.NODE_RESTRICTION);
+    void rolesAloneGiveKubeletsNothing() throws InterruptedException {
+        bootstrap();
+
+        assertThat(mayRead(start(ROLES_ONLY), "other")).isFalse();
+    }
+
+    @Test
+    void theBindingOfAnEarlierReleaseStaysExceptWithSimulatedNodes() throws InterruptedException {
+        bootstrap();
+        createIn(
+                resource("rbac.authorization.k8s.io", "clusterrolebindings"),
+                "",
+                """
+                {'metadata':{'name':'system:node'},
+                 'roleRef':{'kind':'ClusterRole','name':'system:node'},
+                 'subjects':[{'kind':'Group','name':'system:nodes'}]}
+                """);
+
+        assertThat(mayRead(start(ROLES_ONLY), "other")).isTrue();
+        assertThat(mayRead(start(UP), "other")).isTrue();
+        assertThat(mayRead(start(WITH_NODES), "other")).isFalse();
+        assertThat(mayRead(start(UP), "other")).isFalse();
+    }
+
+    @Test
+    void withStoredNodesTheGraphCountsForReadiness() {
+        Resource pods = resource("", "pods");
+        var readable = new AtomicBoolean();
+        Resource slowPods =
+                new Resource() {
+                    @Override
+                    public ResourceDefinition definition() {
+                        return pods.definition();
+                    }
+
+                    @Override
+                    public ObjectWatch watch(String namespace, ListOptions options) {
+                        eventually(readable::get);
+                        return pods.watch(namespace, options);
+                    }
+                };
+        var slow =
+                new ResourceCatalog(
+                        catalog.all().stream()
+                                .map(each -> each.equals(pods) ? slowPods : each)
+                                .toList());
+        try (var withoutNodes = new NodeAuthorizer();
+                var withNodes = new NodeAuthorizer()) {
+            assertThat(withoutNodes.isSynced()).isFalse();
+            withoutNodes.followIfNeeded(slow);
+            assertThat(withoutNodes.isSynced()).isTrue();
+
+            createIn(resource("", "nodes"), "", "{'metadata':{'name':'n1'}}");
+            withNodes.followIfNeeded(slow);
+            assertThat(withNodes.isSynced()).isFalse();
+            readable.set(true);
+            eventually(withNodes::isSynced);
+        }
     }
 
     /// The catalog is empty, so an attempt to watch pods would fail.
@@ -70,15 +137,19 @@ class NodeAuthorizationTest extends EngineFixture {
         }
     }
 
-    private Authorizer start(String... flags) throws InterruptedException {
-        var wiring = new AuthorizationWiring(api(flags).authorization(), closer);
+    private Authorizer start(String command) throws InterruptedException {
+        var wiring = new AuthorizationWiring(api(command).authorization(), closer);
         wiring.follow(catalog);
         wiring.startRoles(Set.of(), catalog).awaitDone();
         return wiring.authorizer();
     }
 
-    private static ApiSettings api(String... flags) {
-        return ((UpSettings.Request.Start) UpSettings.parse(List.of(flags))).settings().api();
+    private static ApiSettings api(String command) {
+        List<String> words = List.of(command.split(" "));
+        List<String> flags = words.subList(1, words.size());
+        return words.getFirst().equals(UP)
+                ? ((UpSettings.Request.Start) UpSettings.parse(flags)).settings().api()
+                : ((GatewaySettings.Request.Start) GatewaySettings.parse(flags)).settings().api();
     }
 
     private static boolean mayRead(Authorizer authorizer, String secret) {

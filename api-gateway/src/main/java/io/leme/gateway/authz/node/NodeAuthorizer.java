@@ -11,7 +11,10 @@ import io.leme.gateway.authz.node.NodeGraph.Edge;
 import io.leme.gateway.authz.node.NodeGraph.Vertex;
 import io.leme.gateway.meta.GroupVersionResource;
 import io.leme.gateway.meta.NamespacedName;
+import io.leme.gateway.meta.option.ListOptions;
+import io.leme.gateway.meta.status.ApiException;
 import io.leme.gateway.meta.status.GoText;
+import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceInformer;
 import java.time.Duration;
@@ -35,6 +38,8 @@ public final class NodeAuthorizer implements Authorizer, AutoCloseable {
     /// The catalog to follow at the first decision that needs the graph; guarded by this.
     private @Nullable ResourceCatalog deferred;
 
+    private volatile boolean onDemand;
+
     /// Starts to watch the objects from which the graph follows.
     public void follow(ResourceCatalog catalog) {
         watch(catalog, "", "pods", NodeEdges::ofPod);
@@ -47,6 +52,34 @@ public final class NodeAuthorizer implements Authorizer, AutoCloseable {
     /// none, so a cluster without real kubelets spends neither time nor memory on it.
     public synchronized void followOnDemand(ResourceCatalog catalog) {
         deferred = catalog;
+        onDemand = true;
+    }
+
+    /// Like [#follow] if the cluster has nodes, whose kubelets are about to ask, and else like
+    /// [#followOnDemand].
+    public void followIfNeeded(ResourceCatalog catalog) {
+        if (mayHaveNodes(catalog)) {
+            follow(catalog);
+        } else {
+            followOnDemand(catalog);
+        }
+    }
+
+    private static boolean mayHaveNodes(ResourceCatalog catalog) {
+        try {
+            return !resource(catalog, "", NodeGraph.NODES)
+                    .list("", ListOptions.ALL)
+                    .items()
+                    .isEmpty();
+        } catch (ApiException _) {
+            return true;
+        }
+    }
+
+    /// Whether the graph has been read. One that is read on demand does not count, so that no
+    /// request can make a ready gateway unready.
+    public boolean isSynced() {
+        return onDemand || awaitSynced(Duration.ZERO);
     }
 
     private synchronized void followDeferred() {
@@ -63,8 +96,12 @@ public final class NodeAuthorizer implements Authorizer, AutoCloseable {
             BiFunction<Vertex, JsonNode, Set<Edge>> edges) {
         informers.add(
                 ResourceInformer.start(
-                        catalog.find(new GroupVersionResource(group, "v1", resource)).orElseThrow(),
+                        resource(catalog, group, resource),
                         new GraphUpdater(graph, resource, edges)));
+    }
+
+    private static Resource resource(ResourceCatalog catalog, String group, String plural) {
+        return catalog.find(new GroupVersionResource(group, "v1", plural)).orElseThrow();
     }
 
     @Override
@@ -79,22 +116,24 @@ public final class NodeAuthorizer implements Authorizer, AutoCloseable {
         return new KubeletAction(node, asked, this::syncedGraph).decide();
     }
 
+    /// An incomplete graph allows less, never more, so the decision is made in any case.
     private NodeGraph syncedGraph() {
         followDeferred();
-        awaitSynced();
+        var _ = awaitSynced(FIRST_READ);
         return graph;
     }
 
-    /// An incomplete graph allows less, never more, so the decision is made in any case.
-    private void awaitSynced() {
+    private boolean awaitSynced(Duration timeout) {
         try {
             for (ResourceInformer each : informers) {
-                if (!each.awaitSynced(FIRST_READ)) {
-                    return;
+                if (!each.awaitSynced(timeout)) {
+                    return false;
                 }
             }
+            return !informers.isEmpty();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
+            return false;
         }
     }
 

@@ -9,7 +9,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// One block of the table of bootstrap roles: a role and its binding.
 final class BootstrapRole {
@@ -22,12 +24,11 @@ final class BootstrapRole {
     private final ObjectNode role;
     private final ArrayNode rules;
     private final ArrayNode subjects = JsonNodeFactory.instance.arrayNode();
-    private String binding;
+    private @Nullable String binding;
 
     /// @param name without a namespace for a cluster role
     BootstrapRole(NamespacedName name) {
         this.name = name;
-        this.binding = name.name();
         this.role = object("Role", name.name());
         this.rules = role.putArray("rules");
     }
@@ -60,17 +61,19 @@ final class BootstrapRole {
         }
     }
 
-    /// The role, and its binding if it has subjects.
+    /// The role, and its binding if it has subjects or is named.
     List<ObjectNode> objects() {
-        if (subjects.isEmpty()) {
+        if (subjects.isEmpty() && binding == null) {
             return List.of(role);
         }
-        ObjectNode bound = object("RoleBinding", binding);
+        ObjectNode bound = object("RoleBinding", Objects.requireNonNullElse(binding, name.name()));
         bound.putObject("roleRef")
                 .put("apiGroup", RbacResources.GROUP)
                 .put("kind", role.path("kind").asText())
                 .put("name", name.name());
-        bound.set("subjects", subjects);
+        if (!subjects.isEmpty()) {
+            bound.set("subjects", subjects);
+        }
         return List.of(role, bound);
     }
 

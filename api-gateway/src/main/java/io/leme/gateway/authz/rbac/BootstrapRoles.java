@@ -132,7 +132,7 @@ public final class BootstrapRoles implements AutoCloseable {
     }
 
     private void createAndAwait() throws InterruptedException {
-        createAll(catalog, nodes);
+        createAll(catalog);
         nodes.reconcile(catalog);
         if (aggregation.isPresent()) {
             aggregation.get().awaitCurrent();
@@ -142,9 +142,8 @@ public final class BootstrapRoles implements AutoCloseable {
     }
 
     /// @throws ApiException when the store can't be reached
-    static void createAll(ResourceCatalog catalog, NodeBinding nodes) {
+    static void createAll(ResourceCatalog catalog) {
         List<ObjectNode> standard = BootstrapRoleTable.load();
-        nodes.applyTo(standard);
         for (GroupVersionResource kind : KINDS) {
             Resource resource = catalog.find(kind).orElseThrow();
             String name = resource.definition().kind().kind();

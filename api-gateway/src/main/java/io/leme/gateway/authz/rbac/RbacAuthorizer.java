@@ -64,7 +64,7 @@ public final class RbacAuthorizer implements Authorizer, AutoCloseable {
 
     @Override
     public Decision decide(User user, Action action) {
-        if (!isSynced()) {
+        if (!awaitSynced(FIRST_READ)) {
             return new Decision.NoOpinion("RBAC: roles and bindings have not been read yet");
         }
         String namespace = action instanceof Action.OnResource asked ? asked.namespace() : CLUSTER;
@@ -103,14 +103,19 @@ public final class RbacAuthorizer implements Authorizer, AutoCloseable {
         return grants;
     }
 
-    private boolean isSynced() {
+    /// Whether all four kinds have been read once.
+    public boolean isSynced() {
+        return awaitSynced(Duration.ZERO);
+    }
+
+    private boolean awaitSynced(Duration timeout) {
         try {
             for (ResourceInformer each : informers) {
-                if (!each.awaitSynced(FIRST_READ)) {
+                if (!each.awaitSynced(timeout)) {
                     return false;
                 }
             }
-            return true;
+            return !informers.isEmpty();
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             return false;

@@ -12,6 +12,11 @@ public sealed interface AuthorizationSettings {
     /// @param webhook of the mode `Webhook`
     record ByFlags(List<AuthorizationMode> modes, Optional<WebhookSettings> webhook)
             implements AuthorizationSettings {
+        /// The modes of a cluster that kubeadm creates.
+        public static final ByFlags STANDARD =
+                new ByFlags(
+                        List.of(AuthorizationMode.NODE, AuthorizationMode.RBAC), Optional.empty());
+
         public ByFlags {
             modes = List.copyOf(modes);
         }
@@ -20,11 +25,6 @@ public sealed interface AuthorizationSettings {
     /// By an AuthorizationConfiguration.
     record ByFile(Path file) implements AuthorizationSettings {}
 
-    /// The modes `Node` and `RBAC`, in the only gateway of a cluster with simulated nodes.
-    record OfSimulation() implements AuthorizationSettings {
-        public ByFlags flags() {
-            return new ByFlags(
-                    List.of(AuthorizationMode.NODE, AuthorizationMode.RBAC), Optional.empty());
-        }
-    }
+    /// The standard modes, in the only gateway of a cluster with simulated nodes.
+    record OfSimulation() implements AuthorizationSettings {}
 }

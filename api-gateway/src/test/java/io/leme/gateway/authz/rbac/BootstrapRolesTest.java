@@ -27,10 +27,9 @@ class BootstrapRolesTest {
 
     @Test
     void componentsMayDoTheirWork() {
-        BootstrapRoles.createAll(cluster.catalog(), NodeBinding.ALL_NODES);
+        BootstrapRoles.createAll(cluster.catalog());
 
         eventually(() -> cluster.may(SCHEDULER, "list", "nodes", ""));
-        eventually(() -> cluster.may(NODE, "update", "nodes", ""));
         User deployments =
                 ServiceAccountTokens.user(
                         new NamespacedName("kube-system", "deployment-controller"), "");
@@ -39,15 +38,10 @@ class BootstrapRolesTest {
     }
 
     @Test
-    void besideTheNodeAuthorizerKubeletsGetNoRole() {
-        BootstrapRoles.createAll(cluster.catalog(), NodeBinding.NOBODY);
-        assertThat(cluster.get("ClusterRoleBinding", "system:node").path("subjects")).isEmpty();
+    void kubeletsGetNoRole() {
+        BootstrapRoles.createAll(cluster.catalog());
 
-        BootstrapRoles.createAll(cluster.catalog(), NodeBinding.ALL_NODES);
-        BootstrapRoles.createAll(cluster.catalog(), NodeBinding.NOBODY);
-        assertThat(cluster.get("ClusterRoleBinding", "system:node").path("subjects"))
-                .as("what was granted before stays")
-                .hasSize(1);
+        assertThat(cluster.get("ClusterRoleBinding", "system:node").has("subjects")).isFalse();
     }
 
     /// Nothing is awaited here but that the roles are said to be made.
@@ -65,7 +59,7 @@ class BootstrapRolesTest {
                                 cluster.catalog(),
                                 cluster.granted(),
                                 Optional.of(gathered),
-                                NodeBinding.ALL_NODES)) {
+                                NodeBinding.KEPT)) {
             roles.awaitDone();
 
             User cleaner =
@@ -73,7 +67,7 @@ class BootstrapRolesTest {
                             new NamespacedName("kube-system", "cronjob-controller"), "");
             User jane = User.authenticated("jane", "", List.of());
             assertThat(cluster.may(SCHEDULER, "list", "pods", "")).isTrue();
-            assertThat(cluster.may(NODE, "update", "nodes", "")).isTrue();
+            assertThat(cluster.may(NODE, "update", "nodes", "")).isFalse();
             assertThat(cluster.may(cleaner, "delete", "pods", "default")).isTrue();
             assertThat(cluster.may(jane, "create", "secrets", "default")).isTrue();
             assertThat(cluster.may(account("token-cleaner"), "delete", "secrets", "kube-system"))
@@ -87,16 +81,16 @@ class BootstrapRolesTest {
 
     @Test
     void whatIsThereIsCompletedAndKeepsWhatWasAdded() {
-        BootstrapRoles.createAll(cluster.catalog(), NodeBinding.ALL_NODES);
+        BootstrapRoles.createAll(cluster.catalog());
         String role = "system:kube-dns";
         String version = version(role);
-        BootstrapRoles.createAll(cluster.catalog(), NodeBinding.ALL_NODES);
+        BootstrapRoles.createAll(cluster.catalog());
         assertThat(version(role)).isEqualTo(version);
 
         String added = "{'apiGroups':[''],'resources':['pods'],'verbs':['get']}";
         cluster.set("ClusterRole", role, "/rules", "{'value':[" + added + "]}");
         cluster.set("ClusterRoleBinding", role, "/subjects", "{'value':[]}");
-        BootstrapRoles.createAll(cluster.catalog(), NodeBinding.ALL_NODES);
+        BootstrapRoles.createAll(cluster.catalog());
 
         assertThat(cluster.get("ClusterRole", role).path("rules"))
                 .containsExactly(
@@ -113,7 +107,7 @@ class BootstrapRolesTest {
 
     @Test
     void whatIsNotToBeUpdatedStaysAsItIs() {
-        BootstrapRoles.createAll(cluster.catalog(), NodeBinding.ALL_NODES);
+        BootstrapRoles.createAll(cluster.catalog());
         cluster.set(
                 "ClusterRole",
                 "system:kube-dns",
@@ -121,7 +115,7 @@ class BootstrapRolesTest {
                 "{'value':{'rbac.authorization.kubernetes.io/autoupdate':'false'}}");
         cluster.set("ClusterRole", "system:kube-dns", "/rules", "{'value':[]}");
 
-        BootstrapRoles.createAll(cluster.catalog(), NodeBinding.ALL_NODES);
+        BootstrapRoles.createAll(cluster.catalog());
 
         assertThat(cluster.get("ClusterRole", "system:kube-dns").path("rules")).isEmpty();
     }
@@ -129,7 +123,7 @@ class BootstrapRolesTest {
     @Test
     void rolesGatherTheRulesOfOthers() {
         try (var _ = ClusterRoleAggregator.start(cluster.catalog())) {
-            BootstrapRoles.createAll(cluster.catalog(), NodeBinding.ALL_NODES);
+            BootstrapRoles.createAll(cluster.catalog());
             cluster.create(
                     """
                     {'kind':'ClusterRoleBinding','metadata':{'name':'b'},

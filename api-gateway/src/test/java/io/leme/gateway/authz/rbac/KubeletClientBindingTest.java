@@ -23,7 +23,7 @@ class KubeletClientBindingTest extends EngineFixture {
         try (var roles = new RbacAuthorizer();
                 var standard =
                         BootstrapRoles.start(
-                                follow(roles), roles, Optional.empty(), NodeBinding.NOBODY)) {
+                                follow(roles), roles, Optional.empty(), NodeBinding.KEPT)) {
             standard.awaitDone();
 
             new KubeletClientBinding(() -> catalog, roles).ensure(CLIENT.name());

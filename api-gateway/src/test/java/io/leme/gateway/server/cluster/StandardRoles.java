@@ -2,6 +2,7 @@ package io.leme.gateway.server.cluster;
 
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.PrivilegedGroupAuthorizer;
+import io.leme.gateway.authz.node.NodeAuthorizer;
 import io.leme.gateway.authz.rbac.BootstrapRoles;
 import io.leme.gateway.authz.rbac.NodeBinding;
 import io.leme.gateway.authz.rbac.RbacAuthorizer;
@@ -27,11 +28,12 @@ final class StandardRoles {
         var roles = new RbacAuthorizer();
         roles.follow(catalog);
         try (var created =
-                BootstrapRoles.start(catalog, roles, Optional.empty(), NodeBinding.ALL_NODES)) {
+                BootstrapRoles.start(catalog, roles, Optional.empty(), NodeBinding.KEPT)) {
             created.awaitDone();
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }
-        return Authorizer.anyOf(List.of(PrivilegedGroupAuthorizer.ADMINISTRATORS, roles));
+        return Authorizer.anyOf(
+                List.of(PrivilegedGroupAuthorizer.ADMINISTRATORS, new NodeAuthorizer(), roles));
     }
 }
