@@ -1,11 +1,13 @@
 package io.leme.gateway.audit;
 
 import java.time.Duration;
+import java.util.Optional;
 
 /// A completed request.
 ///
 /// @param auditId unique id of the request
 /// @param user name of the caller; `system:anonymous` without credentials
+/// @param impersonatedUser name of the user as whom the request ran; empty if it is the caller
 /// @param remote the caller's address
 /// @param method HTTP method
 /// @param path without the query
@@ -15,6 +17,7 @@ import java.time.Duration;
 public record AuditEvent(
         String auditId,
         String user,
+        Optional<String> impersonatedUser,
         String remote,
         String method,
         String path,

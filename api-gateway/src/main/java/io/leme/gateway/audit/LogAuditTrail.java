@@ -10,11 +10,12 @@ public final class LogAuditTrail implements AuditTrail {
     @Override
     public void record(AuditEvent event) {
         LOG.debug(
-                "{} {} {} by {} from {} in {} ms ({})",
+                "{} {} {} by {}{} from {} in {} ms ({})",
                 event.code(),
                 event.method(),
                 event.path(),
                 event.user(),
+                event.impersonatedUser().map(name -> " as " + name).orElse(""),
                 event.remote(),
                 event.took().toMillis(),
                 event.auditId());

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.meta.NamespacedName;
+import io.leme.gateway.meta.format.NameRules;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -215,8 +216,11 @@ public final class ServiceAccountTokens implements Authenticator {
             return Optional.empty();
         }
         String[] parts = userName.substring(USER_PREFIX.length()).split(":", -1);
-        boolean whole = parts.length == 2 && !parts[0].isEmpty() && !parts[1].isEmpty();
-        return whole ? Optional.of(new NamespacedName(parts[0], parts[1])) : Optional.empty();
+        boolean valid =
+                parts.length == 2
+                        && NameRules.dnsLabel(parts[0]).isEmpty()
+                        && NameRules.dnsSubdomain(parts[1]).isEmpty();
+        return valid ? Optional.of(new NamespacedName(parts[0], parts[1])) : Optional.empty();
     }
 
     /// The user name of a service account.

@@ -27,6 +27,7 @@ public final class Exchange {
     private final List<HttpField> responseFields = new ArrayList<>(2);
     private @Nullable RequestInfo info;
     private User user = User.ANONYMOUS;
+    private @Nullable User impersonator;
     private boolean served;
     private int cutWarningsChars;
     private Runnable createCheck = () -> {};
@@ -55,6 +56,17 @@ public final class Exchange {
     /// The caller; anonymous until the authentication filter has run.
     public User user() {
         return user;
+    }
+
+    /// Who has sent the request in the name of [#user]; empty if that user has sent it.
+    public Optional<User> impersonator() {
+        return Optional.ofNullable(impersonator);
+    }
+
+    /// Lets the rest of the request run as another user.
+    public void impersonate(User other) {
+        impersonator = user;
+        user = other;
     }
 
     /// Marks that the requested resource exists.

@@ -39,7 +39,8 @@ final class AuditFilter implements Filter {
         trail.record(
                 new AuditEvent(
                         id,
-                        exchange.user().name(),
+                        exchange.impersonator().orElse(exchange.user()).name(),
+                        exchange.impersonator().map(_ -> exchange.user().name()),
                         request.remote(),
                         request.method(),
                         request.path(),

@@ -2,10 +2,11 @@ package io.leme.gateway.http.filter;
 
 import io.leme.gateway.authn.ServiceAccountTokens;
 import io.leme.gateway.authn.User;
-import io.leme.gateway.authz.Action;
 import io.leme.gateway.http.Request;
 import io.leme.gateway.meta.NamespacedName;
+import io.leme.gateway.meta.format.NameRules;
 import io.leme.gateway.meta.status.ApiErrors;
+import io.leme.gateway.meta.status.GoText;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -25,7 +26,7 @@ import java.util.stream.Collectors;
 record ImpersonationHeaders(
         String name, String uid, List<String> groups, SortedMap<String, List<String>> extra) {
     private static final String EXTRA = "impersonate-extra-";
-    private static final String AUTHENTICATION = "authentication.k8s.io";
+    private static final String NODE_PREFIX = "system:node:";
 
     /// Reads the headers; empty if the request has none of them.
     ///
@@ -40,7 +41,7 @@ record ImpersonationHeaders(
         if (!headers.name.isEmpty()) {
             return Optional.of(headers);
         }
-        if (!headers.uid.isEmpty() || !headers.groups.isEmpty() || !headers.extra.isEmpty()) {
+        if (!headers.hasNameOnly()) {
             throw ApiErrors.badRequest(
                     "requested " + headers.inGo() + " without impersonating a user name");
         }
@@ -69,37 +70,20 @@ record ImpersonationHeaders(
         }
     }
 
-    /// What the caller has to be allowed: to impersonate the user, and each thing that the headers
-    /// say about it.
-    List<Action> actions() {
-        List<Action> actions = new ArrayList<>();
-        actions.add(
-                account()
-                        .map(each ->
-                                impersonate(
-                                        "", "serviceaccounts", "", each.namespace(), each.name()))
-                        .orElseGet(() -> impersonate("", "users", "", "", name)));
-        groups.forEach(group -> actions.add(impersonate("", "groups", "", "", group)));
-        extra.forEach((key, values) ->
-                values.forEach(value ->
-                        actions.add(impersonate(AUTHENTICATION, "userextras", key, "", value))));
-        if (!uid.isEmpty()) {
-            actions.add(impersonate(AUTHENTICATION, "uids", "", "", uid));
-        }
-        return actions;
-    }
-
-    private static Action impersonate(
-            String group, String resource, String subresource, String namespace, String name) {
-        return new Action.OnResource("impersonate", group, resource, subresource, namespace, name);
+    boolean hasNameOnly() {
+        return uid.isEmpty() && groups.isEmpty() && extra.isEmpty();
     }
 
     /// The user as whom the request runs. A service account gets its default groups if the headers
-    /// name none, and everybody is in the group of authenticated or of unauthenticated users.
-    User user() {
+    /// name none, a node does in a constrained mode, and everybody is in the group of authenticated
+    /// or of unauthenticated users.
+    User user(ImpersonationMode mode) {
         List<String> all = new ArrayList<>(groups);
         if (groups.isEmpty()) {
             account().ifPresent(each -> all.addAll(ServiceAccountTokens.groups(each.namespace())));
+        }
+        if (mode.isConstrained() && node().isPresent()) {
+            all.add(User.NODES);
         }
         boolean anonymous = name.equals(User.ANONYMOUS.name());
         boolean isUnauthenticated = all.contains(User.UNAUTHENTICATED);
@@ -111,7 +95,16 @@ record ImpersonationHeaders(
         return new User(name, uid, all, extra);
     }
 
-    private Optional<NamespacedName> account() {
+    /// The node that the user is; empty for other users.
+    Optional<String> node() {
+        return Optional.of(name)
+                .filter(user -> user.startsWith(NODE_PREFIX))
+                .map(user -> user.substring(NODE_PREFIX.length()))
+                .filter(node -> NameRules.dnsSubdomain(node).isEmpty());
+    }
+
+    /// The service account that the user is; empty for other users.
+    Optional<NamespacedName> account() {
         return ServiceAccountTokens.account(name);
     }
 
@@ -119,22 +112,20 @@ record ImpersonationHeaders(
     private String inGo() {
         String entries =
                 extra.entrySet().stream()
-                        .map(each -> quoted(each.getKey()) + ":" + inGo(each.getValue()))
+                        .map(each -> GoText.quoted(each.getKey()) + ":" + inGo(each.getValue()))
                         .collect(Collectors.joining(", "));
         return "&user.DefaultInfo{Name:\"\", UID:%s, Groups:%s, Extra:map[string][]string%s}"
                 .formatted(
-                        quoted(uid), inGo(groups), extra.isEmpty() ? "(nil)" : "{" + entries + "}");
+                        GoText.quoted(uid),
+                        inGo(groups),
+                        extra.isEmpty() ? "(nil)" : "{" + entries + "}");
     }
 
     private static String inGo(List<String> texts) {
         return texts.isEmpty()
                 ? "[]string(nil)"
                 : texts.stream()
-                        .map(ImpersonationHeaders::quoted)
+                        .map(GoText::quoted)
                         .collect(Collectors.joining(", ", "[]string{", "}"));
-    }
-
-    private static String quoted(String text) {
-        return "\"" + text.replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
     }
 }

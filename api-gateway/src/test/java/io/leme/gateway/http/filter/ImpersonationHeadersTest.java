@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.gateway.authn.Credentials;
 import io.leme.gateway.authn.User;
-import io.leme.gateway.authz.Action;
 import io.leme.gateway.http.Request;
 import io.leme.gateway.http.request.Query;
 import java.util.List;
@@ -16,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Whom `Impersonate-*` headers name, and what that needs.
+/// Whom `Impersonate-*` headers name.
 class ImpersonationHeadersTest {
     @Test
     void headersNameAUserWithUidGroupsAndExtra() {
@@ -30,7 +29,7 @@ class ImpersonationHeadersTest {
                                 "impersonate-extra-50%+", List.of("b")))
                         .orElseThrow();
 
-        assertThat(headers.user())
+        assertThat(headers.user(ImpersonationMode.LEGACY))
                 .isEqualTo(
                         new User(
                                 "jane",
@@ -41,16 +40,6 @@ class ImpersonationHeadersTest {
                                                 "scopes", List.of("view", "edit"),
                                                 "example.com/team", List.of("a"),
                                                 "50%+", List.of("b")))));
-        assertThat(headers.actions())
-                .containsExactlyInAnyOrder(
-                        impersonate("", "users", "", "jane"),
-                        impersonate("", "groups", "", "dev"),
-                        impersonate("", "groups", "", "ops"),
-                        impersonate("authentication.k8s.io", "userextras", "scopes", "view"),
-                        impersonate("authentication.k8s.io", "userextras", "scopes", "edit"),
-                        impersonate("authentication.k8s.io", "userextras", "example.com/team", "a"),
-                        impersonate("authentication.k8s.io", "userextras", "50%+", "b"),
-                        impersonate("authentication.k8s.io", "uids", "", "12"));
     }
 
     @ParameterizedTest
@@ -70,7 +59,7 @@ class ImpersonationHeadersTest {
         User user =
                 read(Map.of("impersonate-user", List.of(name), "impersonate-group", given))
                         .orElseThrow()
-                        .user();
+                        .user(ImpersonationMode.LEGACY);
 
         assertThat(user.groups()).containsExactly(groups.split(" ", -1));
     }
@@ -98,11 +87,6 @@ class ImpersonationHeadersTest {
     @Test
     void otherHeadersNameNobody() {
         assertThat(read(Map.of("accept", List.of("application/json")))).isEmpty();
-    }
-
-    private static Action impersonate(
-            String group, String resource, String subresource, String name) {
-        return new Action.OnResource("impersonate", group, resource, subresource, "", name);
     }
 
     private static Optional<ImpersonationHeaders> read(Map<String, List<String>> headers) {
