@@ -5,6 +5,9 @@ import java.util.Set;
 
 /// The result of an authentication.
 public sealed interface AuthenticationResult {
+    /// The result for a bearer token that nobody knows.
+    Refused INVALID_TOKEN = new Refused("invalid bearer token");
+
     /// The credentials are valid and identify the caller.
     ///
     /// @param audiences accepted audiences that the credentials are valid for

@@ -8,6 +8,18 @@ public interface Authenticator {
     /// Verifies credentials. May wait for a webhook, or for new keys of an OpenID issuer.
     AuthenticationResult authenticate(Credentials credentials);
 
+    /// Gives this result to callers without credentials. As in kube-apiserver, a certificate that
+    /// is neither accepted nor refused counts as none, while a token always counts.
+    default Authenticator orWithoutCredentials(AuthenticationResult stranger) {
+        return credentials -> {
+            AuthenticationResult result = authenticate(credentials);
+            return result instanceof AuthenticationResult.Absent
+                            && credentials.bearerToken().isEmpty()
+                    ? stranger
+                    : result;
+        };
+    }
+
     /// Tries each authenticator until one accepts the credentials. If none does, the last refusal
     /// is the result: one valid credential of several is enough, but an invalid one alone differs
     /// from none.

@@ -9,7 +9,7 @@ import java.util.Optional;
 /// @param certificates certificate chain of the TLS handshake, the caller's own first; the caller
 ///   has proven possession of the key, but the signatures have not been verified yet; empty without
 ///   a client certificate
-/// @param bearerToken token of the `Authorization` header
+/// @param bearerToken token of the `Authorization` header, or of a WebSocket subprotocol
 /// @param audiences a token has to be issued for one of these; empty for the gateway itself
 public record Credentials(
         List<X509Certificate> certificates, Optional<String> bearerToken, List<String> audiences) {
@@ -23,9 +23,13 @@ public record Credentials(
         this(certificates, bearerToken, List.of());
     }
 
-    /// Whether the caller presented no credentials.
-    public boolean areAbsent() {
-        return certificates.isEmpty() && bearerToken.isEmpty();
+    /// The token in the value of an `Authorization` header. As in kube-apiserver, it is the word
+    /// after `Bearer` and one space, and what follows it is ignored.
+    public static Optional<String> bearerTokenIn(String authorization) {
+        String[] words = authorization.strip().split(" ", 3);
+        return words.length > 1 && words[0].equalsIgnoreCase("bearer") && !words[1].isEmpty()
+                ? Optional.of(words[1])
+                : Optional.empty();
     }
 
     @Override

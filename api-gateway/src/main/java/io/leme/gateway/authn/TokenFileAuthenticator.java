@@ -72,7 +72,7 @@ public final class TokenFileAuthenticator implements Authenticator {
         }
         User user = userByDigest.get(TokenDigest.of(credentials.bearerToken().get()));
         return user == null
-                ? new AuthenticationResult.Refused("the bearer token is not known")
+                ? AuthenticationResult.INVALID_TOKEN
                 : new AuthenticationResult.Known(user, audiences);
     }
 

@@ -75,14 +75,15 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
             authenticators.add(
                     new BootstrapTokenAuthenticator(tokenObjects, scope, Clock.systemUTC()));
         }
-        authenticators.addAll(providers(settings.api(), scope, closer));
-        return new AuthenticationWiring(Authenticator.firstOf(authenticators), accounts);
+        return new AuthenticationWiring(
+                withProviders(authenticators, settings.api(), scope, closer), accounts);
     }
 
-    /// The identity providers, and after them the decision about requests without credentials.
-    private static List<Authenticator> providers(ApiSettings api, TokenScope scope, Closer closer) {
+    /// Asks the identity providers after the gateway's own authenticators.
+    private static Authenticator withProviders(
+            List<Authenticator> own, ApiSettings api, TokenScope scope, Closer closer) {
         IdentityProviders providers = api.providers();
-        List<Authenticator> authenticators = new ArrayList<>();
+        List<Authenticator> authenticators = new ArrayList<>(own);
         providers.openId().map(each -> openId(each, scope)).ifPresent(authenticators::add);
         Optional<AuthenticationResult> anonymous = Optional.empty();
         if (providers.file().isPresent()) {
@@ -92,8 +93,8 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
             anonymous = file.anonymous();
         }
         providers.webhook().map(each -> webhook(each, scope)).ifPresent(authenticators::add);
-        authenticators.add(strangers(api.anonymous(), anonymous));
-        return authenticators;
+        return Authenticator.firstOf(authenticators)
+                .orWithoutCredentials(strangers(api.anonymous(), anonymous));
     }
 
     private static Authenticator webhook(WebhookSettings settings, TokenScope scope) {
@@ -146,7 +147,7 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
 
     /// Decides about requests without credentials. [AuthenticationResult.Absent] lets them read
     /// what is open to all.
-    private static Authenticator strangers(
+    private static AuthenticationResult strangers(
             AnonymousAccess access, Optional<AuthenticationResult> ofFile) {
         if (ofFile.isPresent() && access != AnonymousAccess.HEALTH_AND_VERSION) {
             throw new StartupException(
@@ -158,7 +159,6 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
                     case BY_ROLES -> new AuthenticationResult.Known(User.ANONYMOUS);
                     case NONE -> new AuthenticationResult.Refused("it shows no credentials");
                 };
-        AuthenticationResult result = ofFile.orElse(ofFlag);
-        return credentials -> credentials.areAbsent() ? result : new AuthenticationResult.Absent();
+        return ofFile.orElse(ofFlag);
     }
 }

@@ -24,7 +24,6 @@ record ArmeriaCall(
         Reservation memory,
         RequestBodyReader body,
         CompletableFuture<HttpResponse> response) {
-    private static final String BEARER = "bearer ";
     private static final long RESET_MILLIS = 200;
 
     static ArmeriaCall of(ServiceRequestContext context, HttpRequest http, RequestPool pool) {
@@ -71,9 +70,7 @@ record ArmeriaCall(
     }
 
     private Optional<String> token() {
-        String header = http.headers().get(HttpHeaderNames.AUTHORIZATION, "");
-        boolean isBearer = header.regionMatches(true, 0, BEARER, 0, BEARER.length());
-        return isBearer ? Optional.of(header.substring(BEARER.length()).strip()) : Optional.empty();
+        return Credentials.bearerTokenIn(http.headers().get(HttpHeaderNames.AUTHORIZATION, ""));
     }
 
     /// Resets an HTTP/2 stream. Armeria can't do so after it has taken the whole response, or if
