@@ -20,6 +20,15 @@ public final class Routes implements Handler {
         this.handlersByRoot = Map.copyOf(handlersByRoot);
     }
 
+    /// Answers paths that begin with two slashes with 404. kube-apiserver authorizes them like
+    /// those with one, and has no route for them.
+    public static Handler belowRoot(Handler routes) {
+        return exchange ->
+                exchange.info().path().startsWith("//")
+                        ? NotFoundPage.reply()
+                        : routes.handle(exchange);
+    }
+
     @Override
     public Reply handle(Exchange exchange) {
         return switch (exchange.info()) {

@@ -111,7 +111,8 @@ final class GatewayRoutes {
         var connections =
                 new ConnectHandler(
                         api::catalog, api.admission(), backends, simulation, memory, resources);
-        return new ForwardingHandler(api.remote(), api::isLocal, new Routes(connections, others));
+        return Routes.belowRoot(
+                new ForwardingHandler(api.remote(), api::isLocal, new Routes(connections, others)));
     }
 
     /// The roots of the handlers, and the single health checks below them.

@@ -8,22 +8,21 @@ import io.leme.gateway.admission.Requester;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
+import io.leme.gateway.http.Request;
+import io.leme.gateway.http.ResourceRoutes;
 import io.leme.gateway.http.request.RequestInfo;
 import io.leme.gateway.memory.MemoryBudget;
 import io.leme.gateway.meta.GroupVersionResource;
 import io.leme.gateway.meta.NamespacedName;
-import io.leme.gateway.meta.status.RouteErrors;
+import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceDefinition;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /// Handles the requests for kubelets and pods, and hands all others on.
 public final class ConnectHandler implements Handler {
-    private static final int SUBRESOURCE_DEPTH = 3;
-
     private final Supplier<ResourceCatalog> catalog;
     private final AdmissionChain admission;
     private final StreamBudget budget;
@@ -58,17 +57,15 @@ public final class ConnectHandler implements Handler {
             return others.handle(exchange);
         }
         var resource = new GroupVersionResource(info.group(), info.version(), info.resource());
+        Optional<ResourceDefinition> definition =
+                catalog.get().find(resource).map(Resource::definition);
         Optional<ResourceDefinition.Subresource> served =
-                catalog.get()
-                        .find(resource)
-                        .map(Resource::definition)
-                        .filter(definition -> hasPath(definition, info))
-                        .flatMap(definition -> definition.subresource(info.subresource()));
+                definition.flatMap(each -> each.subresource(info.subresource()));
         if (served.isEmpty()) {
             return others.handle(exchange);
         }
         exchange.markServed();
-        requireMethod(exchange.request().method(), info.subresource());
+        ResourceRoutes.requireBuiltIn(exchange.request().method(), info, definition.get());
         var name = new NamespacedName(info.namespace(), info.name());
         return switch (info.subresource()) {
             case "log" -> streams.log(name, exchange.request());
@@ -88,23 +85,9 @@ public final class ConnectHandler implements Handler {
         };
     }
 
-    private static boolean hasPath(ResourceDefinition definition, RequestInfo.OfResource info) {
-        return info.group().isEmpty()
-                && definition.namespaced() != info.namespace().isEmpty()
-                && (info.depth() == SUBRESOURCE_DEPTH || info.subresource().equals("proxy"));
-    }
-
-    private static void requireMethod(String method, String subresource) {
-        List<String> allowed =
-                switch (subresource) {
-                    case "log" -> List.of("GET");
-                    case "proxy" ->
-                            List.of("GET", "POST", "PUT", "PATCH", "DELETE", "HEAD", "OPTIONS");
-                    default -> List.of("GET", "POST");
-                };
-        if (!allowed.contains(method)) {
-            throw RouteErrors.methodNotAllowed();
-        }
+    /// Charges a connection that another handler keeps open, until its reply has ended.
+    public Reply charged(Request request, Supplier<Reply> connect) {
+        return budget.open(request, 0, connect);
     }
 
     /// @return the options, as mutating admission has left them
@@ -113,6 +96,9 @@ public final class ConnectHandler implements Handler {
             GroupVersionResource resource,
             NamespacedName name,
             ResourceDefinition.Subresource subresource) {
+        if (exchange.request().query().first("dryRun").isPresent()) {
+            throw ApiErrors.badRequest("dryRun is not supported");
+        }
         ObjectNode options = ConnectOptions.of(subresource, exchange);
         admission.connect(
                 new AdmissionRequest(

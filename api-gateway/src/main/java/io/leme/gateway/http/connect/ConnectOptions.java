@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.request.Query;
+import io.leme.gateway.http.request.RequestInfo;
 import io.leme.gateway.http.session.PortServer;
 import io.leme.gateway.http.session.StreamOptions;
 import io.leme.gateway.registry.ResourceDefinition;
@@ -21,7 +22,11 @@ final class ConnectOptions {
         ObjectNode options = JsonNodeFactory.instance.objectNode();
         options.put("kind", subresource.kind().kind()).put("apiVersion", "v1");
         switch (subresource.name()) {
-            case "proxy" -> putText(options, "path", ProxyRequest.path(exchange));
+            case "proxy" ->
+                    putText(
+                            options,
+                            "path",
+                            ProxyRequest.path((RequestInfo.OfResource) exchange.info()));
             case "portforward" -> putPorts(options, query);
             default -> {
                 STREAMS.stream()

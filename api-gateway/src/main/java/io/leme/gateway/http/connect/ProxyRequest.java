@@ -24,6 +24,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// A request that is passed to a pod or a node, without the credentials of the caller.
 ///
@@ -32,6 +33,7 @@ import java.util.regex.Pattern;
 record ProxyRequest(Request request, ProxyName name, String prefix, String path) {
     private static final int MOVED_PERMANENTLY = 301;
     private static final int FIRST_ERROR = 400;
+    private static final int SEGMENTS_BEFORE_PATH = 3;
     private static final Set<Integer> WITHOUT_BODY = Set.of(204, 304);
     private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(5);
 
@@ -67,10 +69,16 @@ record ProxyRequest(Request request, ProxyName name, String prefix, String path)
         return "/api/v1" + scope + "/" + info.resource() + "/" + info.name() + "/proxy";
     }
 
-    /// What follows `/proxy` in the path of a request.
-    static String path(Exchange exchange) {
-        String whole = exchange.request().path().replaceAll("/{2,}", "/");
-        return whole.substring(prefix((RequestInfo.OfResource) exchange.info()).length());
+    /// What follows `/proxy` in the path of a request. Empty and `.` segments are dropped before
+    /// admission, so that policies see the path that the target gets.
+    static String path(RequestInfo.OfResource info) {
+        String path =
+                info.shape().segments().stream()
+                        .skip(SEGMENTS_BEFORE_PATH)
+                        .filter(each -> !each.isEmpty() && !each.equals("."))
+                        .map(each -> "/" + each)
+                        .collect(Collectors.joining());
+        return info.path().endsWith("/") ? path + "/" : path;
     }
 
     String method() {

@@ -13,6 +13,7 @@ import io.leme.gateway.http.request.RequestInfo;
 import io.leme.gateway.meta.GroupResource;
 import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.meta.status.ApiException;
+import io.leme.gateway.meta.status.GoText;
 import io.leme.gateway.meta.status.StatusReason;
 import java.util.Set;
 
@@ -28,7 +29,7 @@ public final class AuthorizationFilter implements Filter {
 
     @Override
     public Reply handle(Exchange exchange, Handler next) {
-        Action action = action(exchange.info(), exchange.request().query());
+        Action action = action(exchange);
         require(authorizer, exchange.user(), action);
         if (action instanceof Action.OnResource resource) {
             exchange.setCreateCheck(
@@ -46,6 +47,11 @@ public final class AuthorizationFilter implements Filter {
                     throw forbidden(user.name(), action, decision.reason());
             case Decision.Failed _ -> throw ApiErrors.internal(decision.reason());
         }
+    }
+
+    /// The action of a request, with its selectors.
+    static Action action(Exchange exchange) {
+        return action(exchange.info(), exchange.request().query());
     }
 
     /// The action of a request, without its selectors.
@@ -69,9 +75,10 @@ public final class AuthorizationFilter implements Filter {
         };
     }
 
-    /// Selectors count only where they limit the objects that the request reaches.
+    /// Selectors count only where they limit the objects that the request reaches. As in
+    /// kube-apiserver, they never do after the prefix `watch/`.
     private static Selectors selectors(RequestInfo.OfResource resource, Query query) {
-        return resource.depth() == 1 && SELECTING_VERBS.contains(resource.verb())
+        return !resource.shape().verbInPath() && SELECTING_VERBS.contains(resource.verb())
                 ? new Selectors.OfText(query.text("fieldSelector"), query.text("labelSelector"))
                 : Selectors.NONE;
     }
@@ -82,21 +89,26 @@ public final class AuthorizationFilter implements Filter {
             case Action.OnPath(String verb, String path) ->
                     ApiErrors.of(
                             StatusReason.FORBIDDEN,
-                            "forbidden: User \"%s\" cannot %s path \"%s\"%s"
-                                    .formatted(user, verb, path, because));
+                            "forbidden: User %s cannot %s path %s%s"
+                                    .formatted(quoted(user), verb, quoted(path), because));
             case Action.OnResource resource ->
                     ApiErrors.forbidden(
                             new GroupResource(resource.group(), resource.resource()),
                             resource.name(),
-                            "User \"%s\" cannot %s resource \"%s\" in API group \"%s\" %s%s"
+                            "User %s cannot %s resource %s in API group %s %s%s"
                                     .formatted(
-                                            user,
+                                            quoted(user),
                                             resource.verb(),
-                                            withSubresource(resource),
-                                            resource.group(),
+                                            quoted(withSubresource(resource)),
+                                            quoted(resource.group()),
                                             scope(resource.namespace()),
                                             because));
         };
+    }
+
+    /// Escapes what the caller has chosen, so that a browser does not take it for HTML.
+    private static String quoted(String text) {
+        return GoText.quoted(text).replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
     }
 
     private static String withSubresource(Action.OnResource action) {
@@ -108,6 +120,6 @@ public final class AuthorizationFilter implements Filter {
     private static String scope(String namespace) {
         return namespace.isEmpty()
                 ? "at the cluster scope"
-                : "in the namespace \"" + namespace + "\"";
+                : "in the namespace " + quoted(namespace);
     }
 }

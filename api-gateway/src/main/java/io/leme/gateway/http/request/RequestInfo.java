@@ -1,13 +1,16 @@
 package io.leme.gateway.http.request;
 
-/// The path and method of a request, parsed as in kube-apiserver.
+import java.util.List;
+
+/// The path and method of a request, parsed as in kube-apiserver. Authorization and routing both
+/// decide by this value, and neither reads the path again.
 public sealed interface RequestInfo {
-    /// The path as received, without the query.
+    /// The path as received, decoded, without the query.
     String path();
 
     /// The verb as authorization policies name it: for resources one of `get`, `list`, `watch`,
-    /// `create`, `update`, `patch`, `delete`, `deletecollection`; otherwise the HTTP method in
-    /// lower case.
+    /// `create`, `update`, `patch`, `delete`, `deletecollection`, `proxy`, or empty for another
+    /// method; otherwise the HTTP method in lower case.
     String verb();
 
     /// Whether the response may last as long as the client stays connected.
@@ -35,12 +38,12 @@ public sealed interface RequestInfo {
     /// A request for a resource.
     ///
     /// @param group empty for the core group
-    /// @param namespace empty for cluster-scoped resources and for all namespaces
+    /// @param namespace empty for cluster-scoped resources and for all namespaces; for a namespace
+    ///   itself, its name
     /// @param resource plural name as in the path
     /// @param name of the object, empty for a collection; also set if a field selector selects it
     /// @param subresource empty for the object itself
-    /// @param depth number of path segments from the resource on; only proxies serve paths with
-    ///   more than 3
+    /// @param shape how the path is written
     record OfResource(
             String path,
             String verb,
@@ -50,8 +53,20 @@ public sealed interface RequestInfo {
             String resource,
             String name,
             String subresource,
-            int depth)
-            implements RequestInfo {}
+            Shape shape)
+            implements RequestInfo {
+        /// The number of path segments from the resource on.
+        public int depth() {
+            return shape.segments().size();
+        }
+    }
+
+    /// What routing needs to know of a resource's path, and policies do not see.
+    ///
+    /// @param verbInPath whether the verb precedes the rest, as in `/api/v1/watch/pods`
+    /// @param belowNamespace whether `namespaces/NAMESPACE/` precedes the resource
+    /// @param segments from the resource on; doubled slashes leave empty ones
+    record Shape(boolean verbInPath, boolean belowNamespace, List<String> segments) {}
 
     /// A request for another path: discovery, health or version.
     record OfPath(String path, String verb) implements RequestInfo {}

@@ -1,10 +1,9 @@
 package io.leme.gateway.http.request;
 
 import io.leme.gateway.meta.format.NameRules;
-import io.leme.gateway.meta.selector.FieldSelector;
+import io.leme.gateway.meta.option.ListOptions;
 import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.meta.status.ApiException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -13,10 +12,12 @@ import java.util.Set;
 /// policies mean the same in both.
 ///
 /// `/api/VERSION/...` is the core group, `/apis/GROUP/VERSION/...` any other; then follows
-/// `[namespaces/NAMESPACE/]RESOURCE[/NAME[/SUBRESOURCE]]`. The `status` and `finalize` of a
-/// namespace are subresources of the namespace, not resources in it.
+/// `[VERB/][namespaces/NAMESPACE/]RESOURCE[/NAME[/SUBRESOURCE]]`. The `status` and `finalize` of a
+/// namespace are subresources of the namespace, not resources in it. Slashes at both ends are
+/// ignored, and a doubled slash between them encloses an empty segment.
 public final class RequestInfoParser {
     private static final Set<String> NAMESPACE_SUBRESOURCES = Set.of("status", "finalize");
+    private static final Set<String> VERBS_IN_PATHS = Set.of("watch", "proxy");
 
     private RequestInfoParser() {}
 
@@ -25,78 +26,58 @@ public final class RequestInfoParser {
     /// @param method in upper case
     /// @param path decoded, without the query
     public static RequestInfo parse(String method, String path, Query query) {
+        RequestPath.requireNoParentSegment(path);
         List<String> parts = segments(path);
-        RequestInfo other = new RequestInfo.OfPath(path, method.toLowerCase(Locale.ROOT));
-        if (parts.size() < 3) {
-            return other;
+        if (parts.size() >= 3 && parts.getFirst().equals("api")) {
+            return ofResource(method, path, "", from(1, parts), query);
         }
-        return switch (parts.getFirst()) {
-            case "api" -> ofResource(method, path, "", parts.subList(1, parts.size()), query);
-            case "apis" ->
-                    parts.size() < 4
-                            ? other
-                            : ofResource(
-                                    method,
-                                    path,
-                                    parts.get(1),
-                                    parts.subList(2, parts.size()),
-                                    query);
-            default -> other;
-        };
+        if (parts.size() >= 4 && parts.getFirst().equals("apis")) {
+            return ofResource(method, path, parts.get(1), from(2, parts), query);
+        }
+        return new RequestInfo.OfPath(path, method.toLowerCase(Locale.ROOT));
     }
 
     private static List<String> segments(String path) {
-        List<String> segments = new ArrayList<>();
         int start = 0;
-        while (start < path.length()) {
-            int slash = path.indexOf('/', start);
-            int end = slash < 0 ? path.length() : slash;
-            if (end > start) {
-                segments.add(path.substring(start, end));
-            }
-            start = end + 1;
+        while (start < path.length() && path.charAt(start) == '/') {
+            start++;
         }
-        return segments;
+        // A limit of 0 drops the empty segments at the end.
+        return List.of(path.substring(start).split("/", 0));
+    }
+
+    private static List<String> from(int index, List<String> parts) {
+        return parts.subList(index, parts.size());
     }
 
     /// @param parts path segments from the version on; at least two
     private static RequestInfo ofResource(
             String method, String path, String group, List<String> parts, Query query) {
-        String version = parts.getFirst();
-        List<String> rest = parts.subList(1, parts.size());
-        boolean legacyWatch = rest.getFirst().equals("watch");
-        if (legacyWatch) {
-            rest = rest.subList(1, rest.size());
-            if (rest.isEmpty()) {
-                throw ApiErrors.badRequest(
-                        "unable to determine kind and namespace from url, " + path);
-            }
+        boolean verbInPath = VERBS_IN_PATHS.contains(parts.get(1));
+        List<String> rest = from(verbInPath ? 2 : 1, parts);
+        if (rest.isEmpty()) {
+            throw ApiErrors.internal("unable to determine kind and namespace from url, " + path);
         }
 
-        String namespace = "";
-        if (rest.getFirst().equals("namespaces") && rest.size() > 1) {
-            namespace = rest.get(1);
-            if (rest.size() > 2 && !NAMESPACE_SUBRESOURCES.contains(rest.get(2))) {
-                rest = rest.subList(2, rest.size());
-            }
-        }
+        boolean hasNamespace = rest.getFirst().equals("namespaces") && rest.size() > 1;
+        String namespace = hasNamespace ? rest.get(1) : "";
+        boolean below =
+                hasNamespace && rest.size() > 2 && !NAMESPACE_SUBRESOURCES.contains(rest.get(2));
+        List<String> segments = below ? from(2, rest) : rest;
 
-        String name = rest.size() > 1 ? rest.get(1) : "";
-        String verb = legacyWatch ? "watch" : verb(method, name, query);
-        if (name.isEmpty() && !legacyWatch && (verb.equals("list") || verb.equals("watch"))) {
-            name = nameSelected(query);
-        }
-        String subresource = rest.size() > 2 && !legacyWatch ? rest.get(2) : "";
+        String name = segments.size() > 1 ? segments.get(1) : "";
+        String verb = verbInPath ? parts.get(1) : verb(method, name, query);
+        boolean selects = !verbInPath && (verb.equals("list") || verb.equals("watch"));
         return new RequestInfo.OfResource(
                 path,
                 verb,
                 group,
-                version,
+                parts.getFirst(),
                 namespace,
-                rest.getFirst(),
-                name,
-                subresource,
-                rest.size());
+                segments.getFirst(),
+                selects ? nameSelected(query) : name,
+                segments.size() > 2 && !verb.equals("proxy") ? segments.get(2) : "",
+                new RequestInfo.Shape(verbInPath, below, segments));
     }
 
     private static String verb(String method, String name, Query query) {
@@ -116,11 +97,14 @@ public final class RequestInfoParser {
     }
 
     /// The name of the object that a field selector selects, so that policies for that object
-    /// apply. The selector is parsed as for the list itself: a value that contains commas names no
-    /// object.
+    /// apply. The options are decoded as for the list itself, and name no object if that fails.
     private static String nameSelected(Query query) {
+        if (query.text("fieldSelector").isEmpty()) {
+            return "";
+        }
         try {
-            return FieldSelector.parse(query.text("fieldSelector"))
+            return ListOptions.decode(query)
+                    .fieldSelector()
                     .requiredValue("metadata.name")
                     .filter(name -> NameRules.pathSegment(name).isEmpty())
                     .orElse("");

@@ -5,7 +5,6 @@ import io.leme.gateway.http.HttpField;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.body.EncodingCache;
 import io.leme.gateway.http.request.NegotiatedMediaType;
-import io.leme.gateway.http.request.Query;
 import io.leme.gateway.http.request.Representation;
 import io.leme.gateway.meta.option.ListOptions;
 import io.leme.gateway.meta.status.ApiErrors;
@@ -63,14 +62,13 @@ final class WatchHandler implements VerbHandler {
     /// The options of the watch. The deprecated path of a single object (`/watch/.../NAME`) selects
     /// it by name; an additional field selector must select the same name.
     private static ListOptions options(ResourceCall call) {
-        Query query = call.request().query();
-        if (call.info().depth() == 1) {
-            return ListOptions.forWatch(query);
-        }
+        ListOptions options = ListOptions.forWatch(call.request().query());
         String name = call.info().name();
-        ListOptions options = ListOptions.forWatch(query);
+        if (name.isEmpty()) {
+            return options;
+        }
         if (options.fieldSelector().isEverything()) {
-            return ListOptions.forWatch(query.with("fieldSelector", "metadata.name=" + name));
+            return options.named(name);
         }
         if (!options.fieldSelector().requiredValue("metadata.name").equals(Optional.of(name))) {
             throw ApiErrors.badRequest("fieldSelector metadata.name doesn't match requested name");

@@ -1,5 +1,6 @@
 package io.leme.gateway.meta.option;
 
+import io.leme.gateway.meta.selector.FieldRequirement;
 import io.leme.gateway.meta.selector.FieldSelector;
 import io.leme.gateway.meta.selector.LabelSelector;
 import io.leme.gateway.meta.status.ApiErrors;
@@ -94,6 +95,13 @@ public record ListOptions(
         return read(query, errors);
     }
 
+    /// Parses a query without checking that its options agree.
+    ///
+    /// @throws ApiException BadRequest for unreadable values
+    public static ListOptions decode(QueryParameters query) {
+        return read(query, List.of());
+    }
+
     /// The requested version; empty for the most recent state.
     ///
     /// @throws ApiException when the text is not a number
@@ -181,7 +189,7 @@ public record ListOptions(
     public ListOptions named(String name) {
         return new ListOptions(
                 labelSelector,
-                FieldSelector.parse("metadata.name=" + name),
+                new FieldSelector(List.of(new FieldRequirement("metadata.name", true, name))),
                 resourceVersion,
                 match,
                 limit,

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 ///
 /// This record knows only the syntax; the strategy of a resource decides which fields it supports.
 ///
-/// @param requirements in the order written
+/// @param requirements sorted by their text if they were parsed, as in Kubernetes
 public record FieldSelector(List<FieldRequirement> requirements) {
     public static final FieldSelector EVERYTHING = new FieldSelector(List.of());
 
@@ -70,6 +70,7 @@ public record FieldSelector(List<FieldRequirement> requirements) {
             }
         }
         terms.add(term.toString());
+        terms.sort(null);
         return terms;
     }
 

@@ -7,7 +7,7 @@ import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.Request;
 import io.leme.gateway.http.request.Query;
-import io.leme.gateway.http.request.RequestInfo;
+import io.leme.gateway.http.request.RequestInfoParser;
 import io.leme.gateway.telemetry.RequestMetrics;
 import java.time.InstantSource;
 import java.util.List;
@@ -53,16 +53,8 @@ class MetricsFilterTest {
                                 () -> new byte[0])),
                 exchange -> {
                     exchange.setInfo(
-                            new RequestInfo.OfResource(
-                                    exchange.request().path(),
-                                    "create",
-                                    "apps",
-                                    "v1",
-                                    "n",
-                                    "deployments",
-                                    "",
-                                    "",
-                                    1));
+                            RequestInfoParser.parse(
+                                    "POST", exchange.request().path(), Query.EMPTY));
                     if (served) {
                         exchange.markServed();
                     }

@@ -153,7 +153,7 @@ class ForwardingHandlerTest extends EngineFixture {
         register("a.example");
         assertEventually(() -> assertThat(send("GET", "")).isEqualTo("503 service unavailable\n"));
         assertEventually(() -> assertThat(condition()).startsWith("False ServiceNotFound"));
-        assertThat(send("/apis//a.example/v1/boats", "GET", "")).startsWith("503");
+        assertThat(send("/apis/a.example/v1//boats", "GET", "")).startsWith("503");
 
         createService();
         assertEventually(() -> assertThat(condition()).isEqualTo("True Passed all checks passed"));

@@ -25,6 +25,17 @@ class RequestInfoParserTest {
         "DELETE, namespaces/a/pods/b, delete/a/pods/b/",
         "DELETE, namespaces/a/pods, deletecollection/a/pods//",
         "GET, watch/namespaces/a/pods, watch/a/pods//",
+        "DELETE, watch/namespaces/a/pods/b/log, watch/a/pods/b/log",
+        "POST, proxy/namespaces/a/pods/b/c/d, proxy/a/pods/b/",
+        "GET, proxy/nodes, proxy//nodes//",
+        "OPTIONS, nodes/a/proxy/b, //nodes/a/proxy",
+        "DELETE, namespaces/a/namespaces/b, delete/a/namespaces/b/",
+        "GET, namespaces//pods/b, get//pods/b/",
+        "GET, namespaces/a//pods, get/a//pods/",
+        "GET, namespaces/a/pods//log, list/a/pods//log",
+        "GET, namespaces/a/pods/b//log, get/a/pods/b/",
+        "GET, namespaces/a/./pods, get/a/./pods/",
+        "GET, namespaces/a/pods///, list/a/pods//",
     })
     void pathsAreReadAsKubernetesReadsThem(String method, String path, String expected) {
         var core = parse(method, "/api/v1/" + path);
@@ -65,6 +76,7 @@ class RequestInfoParserTest {
         "metadata.name=foo, foo",
         "'spec.x=1,metadata.name==foo', foo",
         "metadata.name!=foo, ''",
+        "'metadata.name=foo,metadata.name=bar', bar",
         "other.metadata.name=foo, ''",
         "'type!=x\\,metadata.name=foo', ''",
         "'type=x\\,metadata.name\\=foo,metadata.name=bar', bar",
@@ -88,11 +100,39 @@ class RequestInfoParserTest {
         assertThat(info.name()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"limit=many", "labelSelector=a%20in", "timeoutSeconds="})
+    void aSelectorBesideAnUnreadableOptionNamesNoObject(String option) {
+        var query = Query.parse("watch=1&fieldSelector=metadata.name%3Dfoo&" + option);
+        var info = (RequestInfo.OfResource) RequestInfoParser.parse("GET", "/api/v1/pods", query);
+
+        assertThat(spelled(info)).isEqualTo("watch//pods//");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/api/v1/nodes/a%2Fproxy?b=%2F, /api/v1/nodes/a/proxy",
+        "/api/v1/nodes/a%252Fproxy, /api/v1/nodes/a%2Fproxy",
+        "/api//v1/nodes/a;b+c%C3%A4, /api//v1/nodes/a;b+cä"
+    })
+    void aPathIsDecodedOnceAndLosesNothing(String target, String path) {
+        assertThat(RequestPath.decode(target)).isEqualTo(path);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/apis/g/v1/namespaces/a/things/../../b/things", "/healthz/../metrics", "/api/.."})
+    void aPathWithAParentSegmentIsRefused(String path) {
+        assertThatThrownBy(() -> RequestInfoParser.parse("GET", path, Query.EMPTY))
+                .isInstanceOf(ApiException.class)
+                .hasMessage("Invalid request path");
+    }
+
     @Test
     void aWatchOfNothingIsRefused() {
         assertThatThrownBy(() -> RequestInfoParser.parse("GET", "/api/v1/watch", Query.EMPTY))
                 .isInstanceOf(ApiException.class)
-                .hasMessage("unable to determine kind and namespace from url, /api/v1/watch");
+                .hasMessageEndingWith(
+                        "unable to determine kind and namespace from url, /api/v1/watch");
     }
 
     private static RequestInfo.OfResource parse(String method, String path) {

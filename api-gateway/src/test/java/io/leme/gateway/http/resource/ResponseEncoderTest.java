@@ -205,7 +205,8 @@ class ResponseEncoderTest {
                         definition.resource().resource(),
                         "",
                         "",
-                        1);
+                        new RequestInfo.Shape(
+                                false, false, List.of(definition.resource().resource())));
         return new ResourceCall(new Exchange(request), info, () -> definition);
     }
 }
