@@ -133,6 +133,7 @@
 
     <subpackage name="node">
       <allow pkg="com.fasterxml.jackson"/>
+      <allow class="io.leme.gateway.admission.node.PodReferences"/>
       <allow pkg="io.leme.gateway.registry"/>
     </subpackage>
 
@@ -301,6 +302,7 @@
     <allow pkg="io.leme.gateway.pki"/>
     <allow pkg="io.leme.gateway.admission"/>
     <allow pkg="io.leme.gateway.registry"/>
+    <allow pkg="io.leme.gateway.webhook"/>
     <allow pkg="io.leme.gateway.aggregation"/>
   </subpackage>
 
