@@ -44,7 +44,7 @@ final class WatchCache {
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition advanced = lock.newCondition();
-    private final TreeMap<String, ApiObject> objects = new TreeMap<>();
+    private final TreeMap<String, ApiObject> objects = new TreeMap<>(NamespacedName::comparePaths);
     private final ChangeHistory history;
     private final OpenSnapshots snapshots = new OpenSnapshots();
     private final AtomicLong objectBytes = new AtomicLong();

@@ -11,18 +11,27 @@ import java.util.regex.Pattern;
 public final class GoDuration {
     private static final long SECOND = 1_000_000_000L;
     private static final Pattern WHOLE =
-            Pattern.compile("[+-]?(?:(?:\\d+(?:\\.\\d*)?|\\.\\d+)(?:ns|us|µs|ms|s|m|h))+");
+            Pattern.compile("[+-]?(?:(?:\\d+(?:\\.\\d*)?|\\.\\d+)(?:ns|us|µs|μs|ms|s|m|h))+");
     private static final Pattern PART =
-            Pattern.compile("(\\d+(?:\\.\\d*)?|\\.\\d+)(ns|us|µs|ms|s|m|h)");
+            Pattern.compile("(\\d+(?:\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h)");
     private static final Map<String, Long> NANOS =
             Map.of(
-                    "ns", 1L,
-                    "us", 1_000L,
-                    "µs", 1_000L,
-                    "ms", 1_000_000L,
-                    "s", 1_000_000_000L,
-                    "m", 60_000_000_000L,
-                    "h", 3_600_000_000_000L);
+                    "ns",
+                    1L,
+                    "us",
+                    1_000L,
+                    "µs",
+                    1_000L,
+                    "μs",
+                    1_000L,
+                    "ms",
+                    1_000_000L,
+                    "s",
+                    1_000_000_000L,
+                    "m",
+                    60_000_000_000L,
+                    "h",
+                    3_600_000_000_000L);
 
     /// In characters; longer texts are refused unparsed.
     private static final int MAX_LENGTH = 100;
@@ -31,7 +40,7 @@ public final class GoDuration {
 
     /// Empty if the text is not a duration, or is longer than about 292 years.
     public static Optional<Duration> parse(String text) {
-        if (text.equals("0")) {
+        if (text.equals("0") || text.equals("+0") || text.equals("-0")) {
             return Optional.of(Duration.ZERO);
         }
         if (text.length() > MAX_LENGTH || !WHOLE.matcher(text).matches()) {

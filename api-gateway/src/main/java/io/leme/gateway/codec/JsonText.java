@@ -17,6 +17,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.syntax.JsonParsers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Arrays;
 
 /// Writes and reads the JSON text of trees, in UTF-8.
 ///
@@ -41,6 +42,13 @@ public final class JsonText {
         } catch (JsonProcessingException impossible) {
             throw new UncheckedIOException(impossible);
         }
+    }
+
+    /// A compact text as the body of a response, which ends in a line feed in Kubernetes.
+    public static byte[] line(byte[] compact) {
+        byte[] line = Arrays.copyOf(compact, compact.length + 1);
+        line[compact.length] = '\n';
+        return line;
     }
 
     /// Indented by two spaces, as kube-apiserver prints it for people.

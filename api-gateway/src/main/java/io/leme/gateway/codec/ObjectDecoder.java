@@ -1,6 +1,8 @@
 package io.leme.gateway.codec;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.schema.KindSchemas;
 import io.leme.gateway.codec.schema.ObjectSchema;
@@ -8,6 +10,7 @@ import io.leme.gateway.codec.schema.ProtobufSchemas;
 import io.leme.gateway.codec.schema.SchemaCatalog;
 import io.leme.gateway.codec.schema.ZeroFields;
 import io.leme.gateway.codec.syntax.TreeReader;
+import io.leme.gateway.codec.syntax.WholeNumbers;
 import io.leme.gateway.codec.syntax.YamlErrors;
 import io.leme.gateway.meta.GroupVersionKind;
 import io.leme.gateway.meta.option.FieldValidation;
@@ -24,6 +27,7 @@ public final class ObjectDecoder {
             new GroupVersionKind("policy", "v1", "Eviction");
     private static final GroupVersionKind BETA_EVICTION =
             new GroupVersionKind("policy", "v1beta1", "Eviction");
+    private static final JsonNode NOT_STORED = MissingNode.getInstance();
     private static final List<String> ENVELOPE = List.of("kind", "apiVersion", "metadata");
 
     private final TextBodyReader texts = new TextBodyReader();
@@ -88,7 +92,7 @@ public final class ObjectDecoder {
             throw DecodeErrors.notConfiguration(GroupVersionKind.of(object));
         }
         try {
-            List<String> unknown = prune(object, expected, true);
+            List<String> unknown = prune(object, expected, SchemaPruning.ofConfiguration());
             if (!unknown.isEmpty()) {
                 throw DecodeErrors.notTyped(
                         object, "." + unknown.getFirst() + ": field not declared in schema");
@@ -118,7 +122,7 @@ public final class ObjectDecoder {
             convertBetaEviction(object, expected);
             requireKind(GroupVersionKind.of(object), expected);
         }
-        List<String> unknown = prune(object, expected, false);
+        List<String> unknown = prune(object, expected, SchemaPruning.ofObject(NOT_STORED));
         boolean inOrder = !unknown.isEmpty() && format == BodyFormat.JSON && !isCustom(expected);
         return reported(
                 object,
@@ -138,9 +142,20 @@ public final class ObjectDecoder {
     /// @throws ObjectMismatchException when it breaks them
     public DecodedObject check(
             ObjectNode object, GroupVersionKind expected, FieldValidation validation) {
+        return checkChanged(object, NOT_STORED, expected, validation);
+    }
+
+    /// Like [#check], for a tree that was made from a stored object. A value that this object has
+    /// already is not refused, because earlier releases stored some that Go can't decode, such as
+    /// base64 without padding, and the rest of such an object must stay patchable.
+    public DecodedObject checkChanged(
+            ObjectNode object,
+            JsonNode stored,
+            GroupVersionKind expected,
+            FieldValidation validation) {
         fillEnvelope(object, expected);
         requireKind(GroupVersionKind.of(object), expected);
-        return withoutZeros(pruned(object, expected, validation), expected);
+        return withoutZeros(pruned(object, stored, expected, validation), expected);
     }
 
     private DecodedObject withoutZeros(DecodedObject decoded, GroupVersionKind kind) {
@@ -164,7 +179,7 @@ public final class ObjectDecoder {
             throw DecodeErrors.notOptions(GroupVersionKind.of(object));
         }
         try {
-            return pruned(object, DELETE_OPTIONS, FieldValidation.IGNORE).object();
+            return pruned(object, NOT_STORED, DELETE_OPTIONS, FieldValidation.IGNORE).object();
         } catch (ObjectMismatchException mismatch) {
             throw DecodeErrors.cannotBeHandled(
                     mismatch.actual(), DELETE_OPTIONS, mismatch.reason());
@@ -172,8 +187,11 @@ public final class ObjectDecoder {
     }
 
     private DecodedObject pruned(
-            ObjectNode object, GroupVersionKind expected, FieldValidation validation) {
-        List<String> unknown = prune(object, expected, false);
+            ObjectNode object,
+            JsonNode stored,
+            GroupVersionKind expected,
+            FieldValidation validation) {
+        List<String> unknown = prune(object, expected, SchemaPruning.ofObject(stored));
         return reported(
                 object, FieldProblems.sorted(BodyFormat.JSON, List.of(), unknown), validation);
     }
@@ -182,20 +200,24 @@ public final class ObjectDecoder {
     ///
     /// @return their paths
     private List<String> prune(
-            ObjectNode object, GroupVersionKind expected, boolean keepsQuantities) {
+            ObjectNode object, GroupVersionKind expected, SchemaPruning pruning) {
         Optional<ObjectSchema> schema = schemas.find(expected);
         if (schema.isEmpty()) {
             return List.of();
         }
 
-        SchemaPruning pruning = new SchemaPruning(keepsQuantities);
         try {
             pruning.prune(object, schema.get(), true);
         } catch (SchemaPruning.MistypedException mistyped) {
             throw new ObjectMismatchException(
                     GroupVersionKind.of(object), String.valueOf(mistyped.getMessage()));
         }
-        schema.get().openApi().ifPresent(openApi -> CustomValues.normalize(object, openApi));
+        schema.get()
+                .openApi()
+                .ifPresent(openApi -> {
+                    CustomNulls.drop(object, openApi);
+                    WholeNumbers.convert(object);
+                });
         return pruning.unknown();
     }
 

@@ -1,20 +1,28 @@
 package io.leme.gateway.codec;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.leme.gateway.codec.SchemaPruning.MistypedException;
 import io.leme.gateway.codec.schema.FieldType;
 import io.leme.gateway.codec.schema.ObjectSchema;
-import io.leme.gateway.codec.syntax.GoTimeError;
+import io.leme.gateway.codec.syntax.GoBase64;
+import io.leme.gateway.codec.syntax.GoTime;
 import io.leme.gateway.meta.KubernetesTime;
 import io.leme.gateway.meta.format.Quantity;
+import io.leme.gateway.meta.status.GoText;
+import java.text.ParseException;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.Base64;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /// Checks the JSON values of scalar fields and converts them to their canonical form.
 final class ScalarRules {
+    private static final Instant ZERO_TIME =
+            LocalDate.of(1, 1, 1).atStartOfDay().toInstant(ZoneOffset.UTC);
+
     private ScalarRules() {}
 
     /// @param place `Struct.path` of the value, for the error text
@@ -22,12 +30,7 @@ final class ScalarRules {
         return switch (type) {
             case STRING -> require(value.isTextual(), value, type, place);
             case BOOLEAN -> require(value.isBoolean(), value, type, place);
-            case INT32 ->
-                    require(
-                            value.isIntegralNumber() && value.canConvertToInt(),
-                            value,
-                            type,
-                            place);
+            case INT32 -> require(isInt32(value), value, type, place);
             case INT64 ->
                     require(
                             value.isIntegralNumber() && value.canConvertToLong(),
@@ -36,11 +39,15 @@ final class ScalarRules {
                             place);
             case NUMBER -> require(value.isNumber(), value, type, place);
             case INT_OR_STRING ->
-                    require(value.isTextual() || value.canConvertToInt(), value, type, place);
-            case BYTES -> base64(require(value.isTextual(), value, type, place));
-            case DURATION -> require(value.isTextual(), value, type, place);
+                    value.isTextual() ? value : checked(value, FieldType.Scalar.INT32, place);
+            case BYTES ->
+                    value.isArray()
+                            ? bytes(value, place)
+                            : base64(require(value.isTextual(), value, type, place));
+            case DURATION -> duration(checked(value, FieldType.Scalar.STRING, place).textValue());
             case QUANTITY -> quantity(value);
-            case TIME, MICRO_TIME -> time(require(value.isTextual(), value, type, place), type);
+            case TIME, MICRO_TIME ->
+                    time(checked(value, FieldType.Scalar.STRING, place).textValue(), type);
         };
     }
 
@@ -72,7 +79,7 @@ final class ScalarRules {
     static MistypedException mistyped(JsonNode value, String goType, String place) {
         return new MistypedException(
                 "json: cannot unmarshal "
-                        + jsonType(value, goType.startsWith("int"))
+                        + jsonType(value, goType.matches("u?int\\d+"))
                         + " into Go struct field "
                         + place
                         + " of type "
@@ -87,51 +94,63 @@ final class ScalarRules {
         return value;
     }
 
+    private static boolean isInt32(JsonNode value) {
+        return value.isIntegralNumber() && value.canConvertToInt();
+    }
+
     private static JsonNode base64(JsonNode value) {
         try {
-            Base64.getDecoder().decode(value.asText());
-            return value;
-        } catch (IllegalArgumentException notBase64) {
-            throw new MistypedException(
-                    "illegal base64 data at input byte " + badByte(value.asText()));
+            return TextNode.valueOf(GoBase64.canonical(value.textValue()));
+        } catch (ParseException notBase64) {
+            throw new MistypedException(String.valueOf(notBase64.getMessage()));
         }
     }
 
-    private static int badByte(String text) {
-        for (int i = 0; i < text.length(); i++) {
-            char character = text.charAt(i);
-            boolean letter = character < 128 && Character.isLetterOrDigit(character);
-            if (!letter && character != '+' && character != '/' && character != '=') {
-                return i;
+    /// Go also reads bytes from a list of numbers.
+    private static JsonNode bytes(JsonNode list, Supplier<String> place) {
+        var bytes = new byte[list.size()];
+        for (int i = 0; i < bytes.length; i++) {
+            JsonNode each = list.get(i);
+            if (!each.isNull() && (!isInt32(each) || each.intValue() >>> Byte.SIZE != 0)) {
+                throw mistyped(each, "uint8", place.get());
             }
+            bytes[i] = (byte) each.intValue();
         }
-        return text.length() / 4 * 4;
+        return TextNode.valueOf(Base64.getEncoder().encodeToString(bytes));
+    }
+
+    private static JsonNode duration(String text) {
+        return GoDuration.parse(text)
+                .map(length -> TextNode.valueOf(GoDuration.format(length.toNanos())))
+                .orElseThrow(() ->
+                        new MistypedException("time: invalid duration " + GoText.quoted(text)));
     }
 
     private static JsonNode quantity(JsonNode value) {
-        if (value.isNumber() || value.isTextual()) {
-            Optional<String> canonical = Quantity.canonical(value.asText());
-            if (canonical.isPresent()) {
-                return TextNode.valueOf(canonical.get());
-            }
-        }
-
-        throw new MistypedException(
-                "quantities must match the regular expression"
-                        + " '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'");
+        // Java prints large and small fractions with an exponent, which would select that format.
+        String text =
+                value.isDouble() ? value.decimalValue().toPlainString() : value.asText().strip();
+        return Quantity.canonical(text)
+                .filter(_ -> value.isNumber() || value.isTextual())
+                .map(TextNode::valueOf)
+                .orElseThrow(() -> new MistypedException(Quantity.problem(text)));
     }
 
-    /// Times are stored in UTC, with whole seconds or with six fractional digits.
-    private static JsonNode time(JsonNode value, FieldType.Scalar type) {
-        Optional<Instant> time = KubernetesTime.parse(value.asText());
-        if (time.isEmpty()) {
-            boolean micro = type == FieldType.Scalar.MICRO_TIME;
-            throw new MistypedException(GoTimeError.of(value.asText(), micro));
+    /// Times are stored in UTC, with whole seconds or with six fractional digits. Go's zero time
+    /// stands for none.
+    private static JsonNode time(String text, FieldType.Scalar type) {
+        boolean micro = type == FieldType.Scalar.MICRO_TIME;
+        Instant time;
+        try {
+            time = GoTime.parse(text, micro);
+        } catch (ParseException notATime) {
+            throw new MistypedException(String.valueOf(notATime.getMessage()));
+        }
+        if (time.equals(ZERO_TIME)) {
+            return NullNode.instance;
         }
         return TextNode.valueOf(
-                type == FieldType.Scalar.TIME
-                        ? KubernetesTime.seconds(time.get())
-                        : KubernetesTime.microseconds(time.get()));
+                micro ? KubernetesTime.microseconds(time) : KubernetesTime.seconds(time));
     }
 
     /// @param whole whether a whole number is expected, and then a wrong number is told

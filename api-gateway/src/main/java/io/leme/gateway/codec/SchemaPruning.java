@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -62,6 +63,17 @@ final class SchemaPruning {
             return text(false);
         }
 
+        /// The value at this position of another object; a missing node if it has none.
+        JsonNode in(JsonNode root) {
+            if (outer == null) {
+                return root;
+            }
+            JsonNode parent = outer.in(root);
+            return step instanceof Integer index
+                    ? parent.path(index)
+                    : parent.path(step.toString());
+        }
+
         private String text(boolean withElements) {
             if (outer == null) {
                 return "";
@@ -79,10 +91,21 @@ final class SchemaPruning {
 
     private final List<String> unknown = new ArrayList<>();
     private final boolean keepsQuantities;
+    private final JsonNode stored;
 
-    /// @param keepsQuantities whether they are only checked, and not made canonical
-    SchemaPruning(boolean keepsQuantities) {
+    private SchemaPruning(boolean keepsQuantities, JsonNode stored) {
         this.keepsQuantities = keepsQuantities;
+        this.stored = stored;
+    }
+
+    /// @param stored object whose scalar values are accepted at their places, whatever they are
+    static SchemaPruning ofObject(JsonNode stored) {
+        return new SchemaPruning(false, stored);
+    }
+
+    /// Only checks quantities, and does not make them canonical.
+    static SchemaPruning ofConfiguration() {
+        return new SchemaPruning(true, MissingNode.getInstance());
     }
 
     /// Paths of the first dropped fields.
@@ -119,7 +142,8 @@ final class SchemaPruning {
             if (value.isNull()) {
                 return keepsNull(schema, name) ? value : null;
             }
-            return value(value, field.type(), place.field(name, schema));
+            JsonNode fitted = value(value, field.type(), place.field(name, schema));
+            return fitted.isNull() ? null : fitted;
         }
         if (envelope && (name.equals("kind") || name.equals("apiVersion"))) {
             return value;
@@ -133,7 +157,7 @@ final class SchemaPruning {
         return null;
     }
 
-    /// What becomes of a null in a custom kind depends on its schema, see [CustomValues].
+    /// What becomes of a null in a custom kind depends on its schema, see [CustomNulls].
     private static boolean keepsNull(ObjectSchema owner, String name) {
         return owner.openApi().isPresent() && !name.equals("metadata");
     }
@@ -152,10 +176,7 @@ final class SchemaPruning {
             return value;
         }
         return switch (type) {
-            case FieldType.Scalar scalar -> {
-                JsonNode canonical = ScalarRules.checked(value, scalar, () -> at(place));
-                yield keepsQuantities && scalar == FieldType.Scalar.QUANTITY ? value : canonical;
-            }
+            case FieldType.Scalar scalar -> scalar(value, scalar, place);
             case FieldType.Anything anything -> value;
             case FieldType.Structure(ObjectSchema inner) -> {
                 ObjectNode object = asObject(value, type, "", place);
@@ -165,6 +186,18 @@ final class SchemaPruning {
             case FieldType.MapOf(FieldType element) -> map(value, element, place);
             case FieldType.ListOf(FieldType element) -> list(value, element, place);
         };
+    }
+
+    private JsonNode scalar(JsonNode value, FieldType.Scalar type, Place place) {
+        try {
+            JsonNode canonical = ScalarRules.checked(value, type, () -> at(place));
+            return keepsQuantities && type == FieldType.Scalar.QUANTITY ? value : canonical;
+        } catch (MistypedException mistyped) {
+            if (place.in(stored).equals(value)) {
+                return value;
+            }
+            throw mistyped;
+        }
     }
 
     private static boolean isCustom(FieldType type, Place place) {

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.syntax.JsonParsers;
 import io.leme.gateway.codec.syntax.JsonSyntax;
 import io.leme.gateway.codec.syntax.TreeReader;
+import io.leme.gateway.codec.syntax.WellFormedJson;
+import io.leme.gateway.codec.syntax.WholeNumbers;
 import io.leme.gateway.codec.syntax.YamlReader;
 import io.leme.gateway.meta.GroupVersionKind;
 import java.io.IOException;
@@ -33,6 +35,7 @@ final class TextBodyReader {
             try {
                 TreeReader.Read read = readJson(body, Set.of());
                 if (read.problems().isEmpty()) {
+                    WholeNumbers.convert(read.tree());
                     return read;
                 }
             } catch (IOException other) {
@@ -43,7 +46,7 @@ final class TextBodyReader {
     }
 
     private TreeReader.Read readJson(byte[] body, Set<String> unknown) throws IOException {
-        try (JsonParser parser = parsers.of(body)) {
+        try (JsonParser parser = parsers.of(WellFormedJson.of(body))) {
             return TreeReader.read(parser, unknown);
         }
     }

@@ -11,7 +11,10 @@ public final class StatusReply {
 
     /// A Status as JSON.
     public static Reply.Full json(ApiStatus status) {
-        return of(status, NegotiatedMediaType.Encoding.JSON, JsonText.compact(status.toJson()));
+        return of(
+                status,
+                NegotiatedMediaType.Encoding.JSON,
+                JsonText.line(JsonText.compact(status.toJson())));
     }
 
     /// An encoded Status. The delay after which the client should retry is repeated in the

@@ -15,11 +15,22 @@ public record NamespacedName(String namespace, String name) implements Comparabl
         return new NamespacedName(meta.namespace(), meta.name());
     }
 
-    /// Orders names like lists, by the stored key `namespace/name`. Both parts are validated as
-    /// ASCII, so the order of characters equals the byte order of the store.
+    /// Orders names like lists, by the stored key `namespace/name`.
     @Override
     public int compareTo(NamespacedName other) {
-        return path().compareTo(other.path());
+        return comparePaths(path(), other.path());
+    }
+
+    /// Compares by code points, which is the order of the store's keys in UTF-8. The order of
+    /// strings differs beyond U+FFFF, and the names of roles may have any character.
+    public static int comparePaths(String one, String other) {
+        int common = Math.min(one.length(), other.length());
+        for (int i = 0; i < common; i++) {
+            if (one.charAt(i) != other.charAt(i)) {
+                return one.codePointAt(i) - other.codePointAt(i);
+            }
+        }
+        return one.length() - other.length();
     }
 
     /// The last part of the stored key: `namespace/name`, or `name` alone.

@@ -7,6 +7,7 @@ import io.leme.gateway.codec.JsonText;
 import io.leme.gateway.codec.syntax.JsonSyntax;
 import io.leme.gateway.meta.status.ApiErrors;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.Base64;
 
 /// The position after a page of a list, as an opaque text that clients send back for the next page.
@@ -47,10 +48,16 @@ public record ContinueToken(long revision, String start) {
         if (!revision.canConvertToLong() || revision.asLong() == 0 || revision.asLong() < NEWEST) {
             throw invalid("incorrect encoded start resourceVersion (version meta.k8s.io/v1)");
         }
-        if (start.isEmpty() || start.contains("..")) {
+        if (!isCleanPath(start)) {
             throw invalid("encoded start key empty or invalid (version meta.k8s.io/v1)");
         }
         return new ContinueToken(revision.asLong(), start);
+    }
+
+    /// Dots count only as a whole segment, because names such as `a..b` are valid for roles.
+    private static boolean isCleanPath(String start) {
+        return Arrays.stream(start.split("/", -1))
+                .noneMatch(part -> part.isEmpty() || part.equals(".") || part.equals(".."));
     }
 
     private static ObjectNode read(byte[] json) {

@@ -345,4 +345,33 @@ class ObjectDecoderTest {
         return decoder.decode(
                 BodyFormat.JSON, text.getBytes(StandardCharsets.UTF_8), CONFIG_MAP, validation);
     }
+
+    @Test
+    void whatIsNoUnicodeIsReplaced() {
+        byte[] body =
+                "{\"data\":{\"a\":\"caf\u00e9 \\ud83d \\ud83d\\udea2 \\\\ud83d\"}}"
+                        .getBytes(StandardCharsets.ISO_8859_1);
+
+        var decoded = decoder.decode(BodyFormat.JSON, body, CONFIG_MAP, FieldValidation.STRICT);
+
+        assertThat(decoded.object().at("/data/a").asText())
+                .isEqualTo("caf\uFFFD \uFFFD 🚢 \\ud83d");
+    }
+
+    @Test
+    void aValueThatAnEarlierReleaseStoredDoesNotPreventOtherChanges() {
+        ObjectNode stored = json("{}").object();
+        stored.putObject("binaryData").put("old", "eA");
+        ObjectNode relabelled = stored.deepCopy();
+        relabelled.withObject("/metadata/labels").put("a", "b");
+        ObjectNode worse = stored.deepCopy();
+        worse.withObjectProperty("binaryData").put("new", "eA");
+
+        var checked = decoder.checkChanged(relabelled, stored, CONFIG_MAP, FieldValidation.STRICT);
+
+        assertThat(checked.object().at("/binaryData/old").asText()).isEqualTo("eA");
+        assertThatThrownBy(() ->
+                        decoder.checkChanged(worse, stored, CONFIG_MAP, FieldValidation.STRICT))
+                .isInstanceOf(ObjectMismatchException.class);
+    }
 }

@@ -200,6 +200,24 @@ public abstract class ObjectStoreContract extends CreatePreconditionContract {
     }
 
     @Test
+    void everyNameCanEndAPage() {
+        List<String> inKeyOrder =
+                List.of("...", "a..b", "b..", "c d?#", "q\"\\", "é", "ｚ", "🚢", "🚢z");
+        inKeyOrder.forEach(each -> create("default", each, "red"));
+
+        for (int limit = 1; limit < inKeyOrder.size(); limit++) {
+            List<String> listed = new ArrayList<>();
+            String token = "";
+            do {
+                ObjectPage next = store().list(page(limit, token));
+                next.items().forEach(item -> listed.add(item.name().name()));
+                token = next.continueToken();
+            } while (!token.isEmpty());
+            assertThat(listed).as("pages of %d", limit).isEqualTo(inKeyOrder);
+        }
+    }
+
+    @Test
     void aPageAfterCompactionIsExpiredAndOffersToGoOnWithoutConsistency() {
         create("default", "a", "red");
         create("default", "b", "red");

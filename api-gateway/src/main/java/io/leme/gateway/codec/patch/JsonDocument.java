@@ -2,9 +2,11 @@ package io.leme.gateway.codec.patch;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.JsonEquality;
 import io.leme.gateway.meta.status.ApiErrors;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The tree that the operations of a JSON patch modify.
@@ -23,19 +25,25 @@ final class JsonDocument {
         return root;
     }
 
+    /// The value at a path. An absent member of an object is null, as in the library that
+    /// Kubernetes uses, but an absent object or element of a list is an error.
+    ///
     /// @param operation for the error text
     JsonNode get(JsonPointer path, String operation) {
-        JsonNode value = find(path);
-        if (value == null) {
-            throw missing(path, operation);
+        if (path.isRoot()) {
+            return root;
         }
-        return value;
+        return switch (parent(path, operation)) {
+            case ObjectNode object ->
+                    Objects.requireNonNullElse(object.get(path.last()), NullNode.instance);
+            case ArrayNode array -> array.get(index(array, path, operation, array.size() - 1));
+            default -> throw missing(path, operation);
+        };
     }
 
     void add(JsonPointer path, JsonNode value, String operation) {
         if (path.isRoot()) {
-            root = value;
-            return;
+            throw missing(path, operation);
         }
         switch (parent(path, operation)) {
             case ObjectNode object -> object.set(path.last(), value);
@@ -67,7 +75,9 @@ final class JsonDocument {
 
     /// Sets a field that is absent too, as the library does that Kubernetes uses.
     void replace(JsonPointer path, JsonNode value) {
-        if (!path.isRoot() && parent(path, "replace") instanceof ArrayNode array) {
+        if (path.isRoot()) {
+            root = value;
+        } else if (parent(path, "replace") instanceof ArrayNode array) {
             array.set(index(array, path, "replace", array.size() - 1), value);
         } else {
             add(path, value, "replace");
@@ -76,10 +86,8 @@ final class JsonDocument {
 
     /// @throws PatchConflictException when the present value differs
     void test(JsonPointer path, JsonNode value) {
-        JsonNode present = find(path);
-        boolean same = present == null ? value.isNull() : JsonEquality.same(present, value);
-        if (!same) {
-            throw new PatchConflictException("testing value " + path + " failed");
+        if (!JsonEquality.same(get(path, "test"), value)) {
+            throw PatchConflictException.failedTest(path);
         }
     }
 
@@ -103,17 +111,6 @@ final class JsonDocument {
             deepest = Math.max(deepest, depth(each));
         }
         return value.isContainerNode() ? deepest + 1 : 0;
-    }
-
-    private @Nullable JsonNode find(JsonPointer path) {
-        JsonNode node = root;
-        for (String part : path.parts()) {
-            node = child(node, part);
-            if (node == null) {
-                return null;
-            }
-        }
-        return node;
     }
 
     private JsonNode parent(JsonPointer path, String operation) {
@@ -142,7 +139,7 @@ final class JsonDocument {
     ///
     /// @return negative if the text is no index
     private static int position(String part, int size) {
-        if (!part.matches("0|-?[1-9][0-9]{0,8}")) {
+        if (!part.matches("[+-]?0*[0-9]{1,9}")) {
             return -1;
         }
         int index = Integer.parseInt(part);

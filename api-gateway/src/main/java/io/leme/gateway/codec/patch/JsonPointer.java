@@ -13,18 +13,19 @@ record JsonPointer(String text, List<String> parts) {
         parts = List.copyOf(parts);
     }
 
-    /// @throws io.leme.gateway.meta.status.ApiException BadRequest when it does not begin with a
-    ///   slash
+    /// What stands before the first slash is ignored, as in the library that Kubernetes uses.
+    ///
+    /// @throws io.leme.gateway.meta.status.ApiException Invalid when it has no slash
     static JsonPointer parse(String text) {
         if (text.isEmpty()) {
             return new JsonPointer(text, List.of());
         }
-        if (!text.startsWith("/")) {
+        if (!text.contains("/")) {
             throw ApiErrors.notApplicable();
         }
         return new JsonPointer(
                 text,
-                Arrays.stream(text.substring(1).split("/", -1))
+                Arrays.stream(text.substring(text.indexOf('/') + 1).split("/", -1))
                         .map(part -> part.replace("~1", "/").replace("~0", "~"))
                         .toList());
     }

@@ -4,8 +4,24 @@ package io.leme.gateway.codec.patch;
 public final class PatchConflictException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
+    private final boolean failedTest;
+
     public PatchConflictException(String message) {
+        this(message, false);
+    }
+
+    private PatchConflictException(String message, boolean failedTest) {
         super(message, null, false, false);
+        this.failedTest = failedTest;
+    }
+
+    static PatchConflictException failedTest(JsonPointer path) {
+        return new PatchConflictException("testing value " + path + " failed", true);
+    }
+
+    /// Whether a `test` found another value. One whose path can't be followed does not count.
+    public boolean isFailedTest() {
+        return failedTest;
     }
 
     /// The reason; never null.

@@ -10,6 +10,8 @@ import io.leme.gateway.codec.schema.ObjectSchema;
 import io.leme.gateway.codec.schema.SchemaCatalog;
 import io.leme.gateway.codec.syntax.JsonParsers;
 import io.leme.gateway.codec.syntax.JsonSyntax;
+import io.leme.gateway.codec.syntax.WellFormedJson;
+import io.leme.gateway.codec.syntax.WholeNumbers;
 import io.leme.gateway.meta.GroupVersionKind;
 import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.meta.status.RouteErrors;
@@ -37,8 +39,7 @@ public final class PatchReader {
         return switch (type) {
             case JSON_PATCH -> readJsonPatch(body);
             case MERGE_PATCH -> mergePatch(parse(body, UNREADABLE));
-            case STRATEGIC_MERGE_PATCH ->
-                    new StrategicMergePatch(object(parse(body, ""), ""), schema(kind));
+            case STRATEGIC_MERGE_PATCH -> strategicMergePatch(object(parse(body, ""), ""), kind);
             case APPLY -> throw new IllegalArgumentException("a configuration is no patch");
         };
     }
@@ -67,11 +68,16 @@ public final class PatchReader {
     }
 
     private static JsonNode parse(byte[] body, String prefix) {
-        try (JsonParser parser = PARSERS.of(body)) {
+        try (JsonParser parser = PARSERS.of(WellFormedJson.of(body))) {
             return MAPPER.readValue(parser, JsonNode.class);
         } catch (IOException broken) {
             throw ApiErrors.badRequest(prefix + JsonSyntax.problem(body, broken));
         }
+    }
+
+    private StrategicMergePatch strategicMergePatch(ObjectNode tree, GroupVersionKind kind) {
+        WholeNumbers.convert(tree);
+        return new StrategicMergePatch(tree, schema(kind));
     }
 
     private static MergePatch mergePatch(JsonNode tree) {

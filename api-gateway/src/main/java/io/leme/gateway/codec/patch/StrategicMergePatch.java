@@ -12,6 +12,7 @@ import io.leme.gateway.codec.schema.ObjectSchema;
 import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.meta.status.GoText;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -27,11 +28,19 @@ record StrategicMergePatch(ObjectNode patch, ObjectSchema schema) implements Obj
     private static final String RETAIN_KEYS = "$retainKeys";
     private static final String DELETE_FROM_LIST = "$deleteFromPrimitiveList/";
     private static final String ELEMENT_ORDER = "$setElementOrder/";
+    private static final List<String> TYPE_FIELDS = List.of("kind", "apiVersion");
 
+    /// The type in the patch is ignored, as in Kubernetes: clients patch `scale` with the kind of
+    /// the workload.
     @Override
     public ObjectNode apply(ObjectNode current) {
-        ObjectNode result = current.deepCopy();
-        return mergeObject(result, patch.deepCopy(), schema);
+        ObjectNode change = patch.deepCopy();
+        for (String field : TYPE_FIELDS) {
+            if (change.path(field).isTextual()) {
+                change.remove(field);
+            }
+        }
+        return mergeObject(current.deepCopy(), change, schema);
     }
 
     /// The patch as Go prints a map.

@@ -150,7 +150,10 @@ final class ResponseEncoder {
         }
         return call.isPretty()
                 ? out -> document.writeJson(new IndentingStream(out))
-                : document::writeJson;
+                : out -> {
+                    document.writeJson(out);
+                    out.write('\n');
+                };
     }
 
     /// Streams indented forms, because they can be many times as long as the text.
@@ -160,7 +163,7 @@ final class ResponseEncoder {
                     call.isPretty()
                             ? streamed(
                                     code, negotiated, out -> new IndentingStream(out).write(json))
-                            : reply(code, negotiated, json);
+                            : reply(code, negotiated, JsonText.line(json));
             case YAML -> streamed(code, negotiated, out -> Yaml.write(json, out));
             case PROTOBUF -> reply(code, negotiated, writer.write(json));
         };

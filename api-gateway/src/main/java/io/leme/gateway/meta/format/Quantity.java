@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
 /// Fractions below one billionth are rounded up.
 public final class Quantity {
     private static final Pattern FORM =
-            Pattern.compile("([+-]?(?:[0-9]+(?:\\.[0-9]*)?|\\.[0-9]+))([A-Za-z]*)([+-]?[0-9]*)");
+            Pattern.compile("([+-]?[0-9]*+(?:\\.[0-9]*+)?)([eEinumkKMGTP]*+)([+-]?[0-9]*+)");
+    private static final Pattern EXPONENT = Pattern.compile("[+-]?0*[0-9]{1,2}");
     private static final List<String> DECIMAL =
             List.of("n", "u", "m", "", "k", "M", "G", "T", "P", "E");
     private static final int DECIMAL_ONE = 3;
@@ -39,10 +40,12 @@ public final class Quantity {
             return Optional.of(whole.get().canonical());
         }
         Matcher parts = FORM.matcher(text);
-        if (text.length() > MAX_LENGTH || !parts.matches()) {
+        if (text.isEmpty() || text.length() > MAX_LENGTH || !parts.matches()) {
             return Optional.empty();
         }
-        BigDecimal number = new BigDecimal(parts.group(1));
+        // Go reads a number without digits as zero.
+        boolean hasDigits = parts.group(1).chars().anyMatch(Character::isDigit);
+        BigDecimal number = hasDigits ? new BigDecimal(parts.group(1)) : BigDecimal.ZERO;
         String suffix = parts.group(2);
         String exponent = parts.group(3);
         if (!exponent.isEmpty()) {
@@ -52,12 +55,20 @@ public final class Quantity {
         }
         int binary = BINARY.indexOf(suffix);
         if (binary > 0) {
-            return Optional.of(binary(number.multiply(new BigDecimal(STEP.pow(binary)))));
+            return Optional.of(binary(capped(number.multiply(new BigDecimal(STEP.pow(binary))))));
         }
         int decimal = DECIMAL.indexOf(suffix);
         return decimal < 0
                 ? Optional.empty()
                 : Optional.of(decimal(number.scaleByPowerOfTen(3 * (decimal - DECIMAL_ONE))));
+    }
+
+    /// The error of Kubernetes for a text that is no quantity.
+    public static String problem(String text) {
+        return !text.isEmpty() && FORM.matcher(text).matches()
+                ? "unable to parse quantity's suffix"
+                : "quantities must match the regular expression"
+                        + " '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
     }
 
     /// The canonical text of an amount of a resource, of which Kubernetes keeps thousandths:
@@ -99,7 +110,7 @@ public final class Quantity {
     }
 
     private static Optional<String> ofExponent(BigDecimal number, String written) {
-        if (written.length() > 3) {
+        if (!EXPONENT.matcher(written).matches()) {
             return Optional.empty();
         }
         int exponent = Integer.parseInt(written);
@@ -130,6 +141,12 @@ public final class Quantity {
             }
         }
         return -DECIMAL_ONE;
+    }
+
+    /// Kubernetes limits amounts with a binary suffix to the largest 64-bit integer.
+    private static BigDecimal capped(BigDecimal exact) {
+        BigDecimal most = BigDecimal.valueOf(Long.MAX_VALUE);
+        return exact.min(most).max(most.negate());
     }
 
     /// Amounts below 1024 get no binary suffix, and neither do those with a fraction.

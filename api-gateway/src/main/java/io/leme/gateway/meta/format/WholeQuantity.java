@@ -36,6 +36,9 @@ record WholeQuantity(long number, boolean binary, int power) {
         if (letter == ' ' || index < 0 || (binary && text.charAt(digits + 1) != 'i')) {
             return Optional.empty();
         }
+        if (binary && number > Long.MAX_VALUE >> (10 * index)) {
+            return Optional.empty();
+        }
         return Optional.of(new WholeQuantity(number, binary, binary ? index : index - DECIMAL_ONE));
     }
 

@@ -1,5 +1,7 @@
 package io.leme.gateway.registry.generic;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.ApiObject;
 import io.leme.gateway.codec.ObjectDecoder;
@@ -31,7 +33,12 @@ record ServerSideApply(
                                 resource.writer(options, subresource, configuration),
                                 options.force());
         try {
-            return decoder.check(merged, resource.ownership().kind(), FieldValidation.IGNORE)
+            return decoder.checkChanged(
+                            merged,
+                            current.<JsonNode>map(ApiObject::tree)
+                                    .orElse(MissingNode.getInstance()),
+                            resource.ownership().kind(),
+                            FieldValidation.IGNORE)
                     .object();
         } catch (ObjectMismatchException mismatch) {
             throw ApiErrors.badRequest(mismatch.reason());

@@ -292,7 +292,11 @@ public final class StoredResource implements Resource {
         ObjectNode patched = applied(patching, current);
         try {
             DecodedObject checked =
-                    decoder.check(patched, patching.kind(), patching.options().fieldValidation());
+                    decoder.checkChanged(
+                            patched,
+                            current.tree(),
+                            patching.kind(),
+                            patching.options().fieldValidation());
             checked.warnings().forEach(context.warnings());
             return checked.object();
         } catch (ObjectMismatchException mismatch) {

@@ -31,6 +31,9 @@ class QuantityTest {
         "5E,5E",
         "0,0",
         "0Ki,0",
+        "Mi,0",
+        "1e+003,1e3",
+        "9Ei,9223372036854775807",
         "-100m,-100m",
         "+3,3",
         "0.0000000001,1n",
@@ -68,7 +71,7 @@ class QuantityTest {
     @Test
     void whatIsNoAmountHasNone() {
         for (String text :
-                new String[] {"", "x", "1x", "1.2.3", "Mi", "1ki", "1e99", "--1", "1 "}) {
+                new String[] {"", "x", "1x", "1.2.3", "iM", "1ki", "1e99", "--1", "1 "}) {
             assertThat(Quantity.canonical(text)).as(text).isEmpty();
         }
     }

@@ -1,5 +1,6 @@
 package io.leme.gateway.storage.keyed;
 
+import io.leme.gateway.meta.NamespacedName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -70,7 +71,7 @@ public final class HeapKeySpace implements KeySpace {
         if (atRevision > 0 && atRevision < compacted) {
             throw new StorageFailure(StorageFailure.Kind.COMPACTED, "compacted");
         }
-        TreeMap<String, Entry> state = new TreeMap<>();
+        TreeMap<String, Entry> state = new TreeMap<>(NamespacedName::comparePaths);
         for (Put change : changes) {
             if (atRevision == 0 || change.revision() <= atRevision) {
                 if (change.after() == null) {
