@@ -4,6 +4,7 @@ import io.leme.gateway.config.access.AnonymousAccess;
 import io.leme.gateway.config.access.AuthorizationSettings;
 import io.leme.gateway.config.access.IdentityProviders;
 import io.leme.gateway.meta.format.IpNetwork;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,6 +21,7 @@ import java.util.Set;
 /// @param tokens names in service account tokens
 /// @param bootstrapTokens whether nodes may join by bootstrap tokens
 /// @param providers servers of others that vouch for users
+/// @param routing to the services of webhooks and aggregated API servers
 public record ApiSettings(
         Optional<String> advertisedAddress,
         IpNetwork serviceNetwork,
@@ -29,7 +31,8 @@ public record ApiSettings(
         boolean privilegedPods,
         TokenNames tokens,
         boolean bootstrapTokens,
-        IdentityProviders providers) {
+        IdentityProviders providers,
+        ServiceRouting routing) {
     static final String DEFAULT_SERVICE_NETWORK = "10.96.0.0/16";
 
     /// The settings of a gateway that is told nothing else.
@@ -75,12 +78,53 @@ public record ApiSettings(
     ///   default
     /// @param audiences names of the gateway itself; empty for the issuers
     /// @param keysUri where others get the public keys of the issuer; empty for the gateway
+    /// @param maxLifetime of new tokens; empty for no limit
     public record TokenNames(
-            List<String> issuers, List<String> audiences, Optional<String> keysUri) {
+            List<String> issuers,
+            List<String> audiences,
+            Optional<String> keysUri,
+            Optional<Duration> maxLifetime) {
+        /// Without a limit of the lifetime.
+        public TokenNames(List<String> issuers, List<String> audiences, Optional<String> keysUri) {
+            this(issuers, audiences, keysUri, Optional.empty());
+        }
+
         public TokenNames {
             issuers = List.copyOf(issuers);
             audiences = List.copyOf(audiences);
         }
+    }
+
+    /// How the gateway finds the services of webhooks and aggregated API servers.
+    ///
+    /// @param endpoints whether it connects to an endpoint, and not to the cluster IP
+    /// @param dnsFirst whether it prefers what the DNS of its machine knows
+    public record ServiceRouting(boolean endpoints, boolean dnsFirst) {
+        public static final ServiceRouting CLUSTER_IP = new ServiceRouting(false, false);
+    }
+
+    /// With services at their cluster IPs.
+    ApiSettings(
+            Optional<String> advertisedAddress,
+            IpNetwork serviceNetwork,
+            AuthorizationSettings authorization,
+            AnonymousAccess anonymous,
+            Set<BuiltInPlugin> admission,
+            boolean privilegedPods,
+            TokenNames tokens,
+            boolean bootstrapTokens,
+            IdentityProviders providers) {
+        this(
+                advertisedAddress,
+                serviceNetwork,
+                authorization,
+                anonymous,
+                admission,
+                privilegedPods,
+                tokens,
+                bootstrapTokens,
+                providers,
+                ServiceRouting.CLUSTER_IP);
     }
 
     /// Without identity providers.
@@ -107,5 +151,19 @@ public record ApiSettings(
 
     public ApiSettings {
         admission = Set.copyOf(admission);
+    }
+
+    ApiSettings with(ServiceRouting other) {
+        return new ApiSettings(
+                advertisedAddress,
+                serviceNetwork,
+                authorization,
+                anonymous,
+                admission,
+                privilegedPods,
+                tokens,
+                bootstrapTokens,
+                providers,
+                other);
     }
 }
