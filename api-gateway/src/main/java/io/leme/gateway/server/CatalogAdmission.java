@@ -3,7 +3,6 @@ package io.leme.gateway.server;
 import io.leme.gateway.admission.Requester;
 import io.leme.gateway.admission.RequesterPermissions;
 import io.leme.gateway.admission.optional.OwnerReferencePermissions.OwnerType;
-import io.leme.gateway.authn.User;
 import io.leme.gateway.authz.Action;
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.Decision;
@@ -31,8 +30,7 @@ record CatalogAdmission(CatalogLookup lookup, Authorizer authorizer)
                         subresource,
                         name.namespace(),
                         name.name());
-        var user = new User(requester.name(), requester.uid(), requester.groups());
-        return authorizer.decide(user, action) instanceof Decision.Allowed;
+        return authorizer.decide(requester.user(), action) instanceof Decision.Allowed;
     }
 
     Optional<OwnerType> ownerType(GroupVersionKind kind) {
