@@ -5,41 +5,13 @@ import io.leme.gateway.admission.ObjectLookup;
 import io.leme.gateway.meta.GroupVersionResource;
 import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.status.ApiErrors;
-import io.leme.gateway.meta.status.ApiException;
 import io.leme.gateway.meta.status.GoText;
-import java.util.List;
-import java.util.stream.Stream;
 
 /// What a kubelet may do with pods: create mirror pods, which represent its static pods and get
 /// nothing from the API, and report on and delete the pods of its node.
-record KubeletPods(ObjectLookup objects) {
+record KubeletPods(ObjectLookup objects, TokenAudiences audiences) {
     private static final GroupVersionResource NODES = new GroupVersionResource("", "v1", "nodes");
     private static final GroupVersionResource PODS = new GroupVersionResource("", "v1", "pods");
-    private static final String MIRROR = "kubernetes.io/config.mirror";
-
-    /// Objects that pods can refer to.
-    ///
-    /// @param name in messages
-    /// @param fields of containers and volumes
-    private record Reference(String name, List<String> fields) {}
-
-    private static final List<Reference> REFERENCES =
-            List.of(
-                    new Reference(
-                            "secrets",
-                            List.of(
-                                    "secret",
-                                    "secretName",
-                                    "secretRef",
-                                    "secretKeyRef",
-                                    "nodePublishSecretRef")),
-                    new Reference(
-                            "configmaps", List.of("configMap", "configMapRef", "configMapKeyRef")),
-                    new Reference("persistentvolumeclaims", List.of("persistentVolumeClaim")),
-                    new Reference(
-                            "serviceaccounts (via projected volumes)",
-                            List.of("serviceAccountToken")),
-                    new Reference("clustertrustbundles", List.of("clusterTrustBundle")));
 
     void check(KubeletRequest request) {
         switch (request.request().subresource()) {
@@ -58,7 +30,7 @@ record KubeletPods(ObjectLookup objects) {
         switch (request.request().operation()) {
             case CREATE -> {
                 checkMirrorPod(request);
-                checkReferences(request, request.after().path("spec"));
+                new MirrorPodReferences(request).requireNone();
             }
             case DELETE -> {
                 if (!isOnNode(request, request.before())) {
@@ -85,10 +57,12 @@ record KubeletPods(ObjectLookup objects) {
 
     private void checkMirrorPod(KubeletRequest request) {
         JsonNode pod = request.after();
-        if (!pod.at("/metadata/annotations").has(MIRROR)) {
+        if (!new PodReferences(pod).isMirrorPod()) {
             throw request.refusal(
                     "pod does not have %s annotation, node %s can only create mirror pods"
-                            .formatted(GoText.quoted(MIRROR), GoText.quoted(request.node())));
+                            .formatted(
+                                    GoText.quoted(PodReferences.MIRROR),
+                                    GoText.quoted(request.node())));
         }
         if (!isOnNode(request, pod)) {
             throw request.nodeRefusal("can only create pods with spec.nodeName set to itself");
@@ -123,33 +97,6 @@ record KubeletPods(ObjectLookup objects) {
                     "node %s UID mismatch: expected %s got %s"
                             .formatted(request.node(), uid, present));
         }
-    }
-
-    private static void checkReferences(KubeletRequest request, JsonNode spec) {
-        if (!spec.path("serviceAccountName").asText("").isEmpty()) {
-            throw refusedReference(request, "serviceaccounts");
-        }
-        if (!spec.path("imagePullSecrets").isEmpty()) {
-            throw refusedReference(request, "secrets");
-        }
-        if (!spec.path("resourceClaims").isEmpty()) {
-            throw refusedReference(request, "resourceclaims");
-        }
-        for (Reference reference : REFERENCES) {
-            boolean found =
-                    Stream.of("volumes", "initContainers", "containers", "ephemeralContainers")
-                            .map(spec::path)
-                            .anyMatch(part ->
-                                    reference.fields().stream()
-                                            .anyMatch(field -> part.findValue(field) != null));
-            if (found) {
-                throw refusedReference(request, reference.name());
-            }
-        }
-    }
-
-    private static ApiException refusedReference(KubeletRequest request, String objects) {
-        return request.nodeRefusal("can not create pods that reference " + objects);
     }
 
     private static void checkStatus(KubeletRequest request) {
@@ -194,6 +141,7 @@ record KubeletPods(ObjectLookup objects) {
             throw request.refusal(
                     "node requested token bound to a pod scheduled on a different node");
         }
+        audiences.check(request, pod);
     }
 
     private JsonNode pod(KubeletRequest request, String name) {

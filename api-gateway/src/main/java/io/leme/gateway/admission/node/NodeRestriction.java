@@ -6,8 +6,11 @@ import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.AdmissionRequest.Operation;
 import io.leme.gateway.admission.ObjectLookup;
+import io.leme.gateway.admission.PermissionCheck;
+import io.leme.gateway.admission.Requester;
 import io.leme.gateway.admission.certificate.RequestedSubject;
 import io.leme.gateway.meta.ObjectMeta;
+import io.leme.gateway.meta.status.GoText;
 import java.util.List;
 import java.util.Set;
 
@@ -23,21 +26,29 @@ public final class NodeRestriction implements AdmissionPlugin {
     private final KubeletPods pods;
 
     public NodeRestriction(ObjectLookup objects) {
-        this.pods = new KubeletPods(objects);
+        this(
+                objects,
+                new PermissionCheck() {
+                    @Override
+                    public Answer onResource(Requester user, ResourceAccess access) {
+                        return new Answer(false, "");
+                    }
+
+                    @Override
+                    public Answer onPath(Requester user, String verb, String path) {
+                        return new Answer(false, "");
+                    }
+                });
     }
 
-    /// Before all validation, as in kube-apiserver.
+    public NodeRestriction(ObjectLookup objects, PermissionCheck permissions) {
+        this.pods = new KubeletPods(objects, new TokenAudiences(objects, permissions));
+    }
+
+    /// Before webhooks and validation, as in kube-apiserver.
     @Override
     public void mutate(AdmissionRequest request) {
         KubeletRequest.of(request).ifPresent(this::check);
-    }
-
-    /// Deletions are only validated.
-    @Override
-    public void validate(AdmissionRequest request) {
-        if (request.operation() == Operation.DELETE) {
-            KubeletRequest.of(request).ifPresent(this::check);
-        }
     }
 
     private void check(KubeletRequest request) {
@@ -66,39 +77,55 @@ public final class NodeRestriction implements AdmissionPlugin {
     }
 
     private static void checkNode(KubeletRequest request) {
-        boolean created = request.is(Operation.CREATE);
-        if (created && request.after().at("/spec/configSource").isObject()) {
-            throw request.nodeRefusal("is not allowed to create pods with a non-nil configSource");
-        }
-        Set<String> labels =
-                KubeletLabels.forbiddenChanges(
-                        request.before().at("/metadata/labels"),
-                        request.after().at("/metadata/labels"));
-        if (created && !labels.isEmpty()) {
-            throw request.nodeRefusal(
-                    "is not allowed to set the following labels: " + String.join(", ", labels));
-        }
         String name = request.request().name();
         if (!name.equals(request.node())) {
-            throw request.nodeRefusal("is not allowed to modify node \"" + name + "\"");
+            throw request.nodeRefusal("is not allowed to modify node " + GoText.quoted(name));
         }
-        if (!request.is(Operation.UPDATE)) {
-            return;
+        if (request.is(Operation.CREATE)) {
+            checkNewNode(request);
+        } else if (request.is(Operation.UPDATE)) {
+            checkNodeUpdate(request);
         }
-        if (request.after().at("/spec/configSource").isObject()
-                && request.changes("/spec/configSource")) {
+    }
+
+    private static void checkNewNode(KubeletRequest request) {
+        if (setsConfigSource(request)) {
+            throw request.nodeRefusal("is not allowed to create pods with a non-nil configSource");
+        }
+        String labels = forbiddenLabels(request);
+        if (!labels.isEmpty()) {
+            throw request.nodeRefusal("is not allowed to set the following labels: " + labels);
+        }
+    }
+
+    private static void checkNodeUpdate(KubeletRequest request) {
+        if (setsConfigSource(request)) {
             throw request.nodeRefusal(
                     "is not allowed to update configSource to a new non-nil configSource");
         }
         if (request.changes("/spec/taints")) {
             throw request.nodeRefusal("is not allowed to modify taints");
         }
-        if (!labels.isEmpty()) {
-            throw request.refusal("is not allowed to modify labels: " + String.join(", ", labels));
-        }
         if (request.changes("/metadata/ownerReferences")) {
             throw request.nodeRefusal("is not allowed to modify ownerReferences");
         }
+        String labels = forbiddenLabels(request);
+        if (!labels.isEmpty()) {
+            throw request.refusal("is not allowed to modify labels: " + labels);
+        }
+    }
+
+    private static boolean setsConfigSource(KubeletRequest request) {
+        JsonNode source = request.after().at("/spec/configSource");
+        return source.isObject() && !source.equals(request.before().at("/spec/configSource"));
+    }
+
+    private static String forbiddenLabels(KubeletRequest request) {
+        return String.join(
+                ", ",
+                KubeletLabels.forbiddenChanges(
+                        request.before().at("/metadata/labels"),
+                        request.after().at("/metadata/labels")));
     }
 
     private static void checkVolumeClaim(KubeletRequest request) {

@@ -80,7 +80,7 @@ public final class RuntimeClassAdmission implements AdmissionPlugin {
         if (!defined.isObject()) {
             return;
         }
-        if (spec.path(OVERHEAD).isObject()) {
+        if (!spec.path(OVERHEAD).isEmpty()) {
             requireEqual(pod, spec.path(OVERHEAD), defined);
         }
         spec.set(OVERHEAD, defined.deepCopy());
@@ -117,7 +117,7 @@ public final class RuntimeClassAdmission implements AdmissionPlugin {
             }
             spec.withObjectProperty(SELECTOR).set(label.getKey(), label.getValue());
         }
-        if (!scheduling.path("tolerations").isEmpty()) {
+        if (scheduling.isObject()) {
             TolerationLists.merge(spec, scheduling.path("tolerations").valueStream().toList());
         }
     }

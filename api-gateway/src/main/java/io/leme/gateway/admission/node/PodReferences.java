@@ -1,0 +1,108 @@
+package io.leme.gateway.admission.node;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The objects of its namespace that a pod names. The node authorizer opens them to the pod's
+/// kubelet, and so a kubelet may create no pod that has any.
+public record PodReferences(JsonNode pod) {
+    /// The annotation of pods that represent the static pods of a kubelet.
+    static final String MIRROR = "kubernetes.io/config.mirror";
+
+    private static final List<String> SECRETS_OF_VOLUMES =
+            List.of(
+                    "/azureFile/secretName",
+                    "/cephfs/secretRef/name",
+                    "/cinder/secretRef/name",
+                    "/csi/nodePublishSecretRef/name",
+                    "/flexVolume/secretRef/name",
+                    "/iscsi/secretRef/name",
+                    "/rbd/secretRef/name",
+                    "/scaleIO/secretRef/name",
+                    "/secret/secretName",
+                    "/storageos/secretRef/name");
+
+    public boolean isMirrorPod() {
+        return pod.at("/metadata/annotations").has(MIRROR);
+    }
+
+    public List<String> secrets() {
+        return names(
+                list("imagePullSecrets").map(each -> each.path("name")),
+                inContainers("envFrom", "/secretRef/name"),
+                inContainers("env", "/valueFrom/secretKeyRef/name"),
+                volumes().flatMap(volume -> SECRETS_OF_VOLUMES.stream().map(volume::at)),
+                projections().map(each -> each.at("/secret/name")));
+    }
+
+    public List<String> configMaps() {
+        return names(
+                inContainers("envFrom", "/configMapRef/name"),
+                inContainers("env", "/valueFrom/configMapKeyRef/name"),
+                volumes().map(each -> each.at("/configMap/name")),
+                projections().map(each -> each.at("/configMap/name")));
+    }
+
+    public List<String> volumeClaims() {
+        return volumes().flatMap(volume -> volumeClaim(volume).stream()).toList();
+    }
+
+    /// The claim of an ephemeral volume is named after the pod and the volume.
+    Optional<String> volumeClaim(JsonNode volume) {
+        String name =
+                volume.hasNonNull("ephemeral")
+                        ? pod.at("/metadata/name").asText("") + "-" + volume.path("name").asText("")
+                        : volume.at("/persistentVolumeClaim/claimName").asText("");
+        return name.isEmpty() ? Optional.empty() : Optional.of(name);
+    }
+
+    public List<String> resourceClaims() {
+        return names(
+                list("resourceClaims").flatMap(this::resourceClaim),
+                Stream.of(pod.at("/status/extendedResourceClaimStatus/resourceClaimName")));
+    }
+
+    /// The name of a claim that is made from a template is in the pod's status.
+    private Stream<JsonNode> resourceClaim(JsonNode claim) {
+        if (claim.hasNonNull("resourceClaimName")) {
+            return Stream.of(claim.path("resourceClaimName"));
+        }
+        return pod.at("/status/resourceClaimStatuses")
+                .valueStream()
+                .filter(each -> each.path("name").equals(claim.path("name")))
+                .limit(1)
+                .map(each -> each.path("resourceClaimName"));
+    }
+
+    Stream<JsonNode> volumes() {
+        return list("volumes");
+    }
+
+    /// The sources of all projected volumes.
+    Stream<JsonNode> projections() {
+        return volumes().flatMap(volume -> volume.at("/projected/sources").valueStream());
+    }
+
+    private Stream<JsonNode> inContainers(String list, String pointer) {
+        return Stream.of("initContainers", "containers", "ephemeralContainers")
+                .flatMap(this::list)
+                .flatMap(container -> container.path(list).valueStream())
+                .map(each -> each.at(pointer));
+    }
+
+    private Stream<JsonNode> list(String field) {
+        return pod.path("spec").path(field).valueStream();
+    }
+
+    @SafeVarargs
+    private static List<String> names(Stream<JsonNode>... places) {
+        List<String> names = new ArrayList<>();
+        for (Stream<JsonNode> place : places) {
+            place.map(each -> each.asText("")).filter(name -> !name.isEmpty()).forEach(names::add);
+        }
+        return names;
+    }
+}
