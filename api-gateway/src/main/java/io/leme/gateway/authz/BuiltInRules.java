@@ -4,11 +4,11 @@ import io.leme.gateway.authn.User;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The built-in rules, which apply regardless of roles: administrators may do everything, everyone
-/// may read health and version, and authenticated users may use discovery and reviews about
-/// themselves.
+/// What takes the place of the standard roles without the mode `RBAC`: administrators may do
+/// everything, everyone may read health and version, and authenticated users may use discovery and
+/// reviews about themselves.
 public final class BuiltInRules implements Authorizer {
-    private static final Rule HEALTH_AND_VERSION =
+    static final Rule HEALTH_AND_VERSION =
             readPaths(
                     "/healthz",
                     "/healthz/*",

@@ -1,21 +1,28 @@
 package io.leme.gateway.server;
 
 import io.leme.gateway.authz.Authorizer;
+import io.leme.gateway.authz.OpenHealth;
 import io.leme.gateway.authz.node.NodeAuthorizer;
 import io.leme.gateway.authz.rbac.BootstrapRoles;
 import io.leme.gateway.authz.rbac.ClusterRoleAggregator;
 import io.leme.gateway.authz.rbac.NodeBinding;
 import io.leme.gateway.authz.rbac.RbacAuthorizer;
+import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.BuiltInController;
+import io.leme.gateway.config.access.AnonymousAccess;
 import io.leme.gateway.config.access.AuthorizationMode;
 import io.leme.gateway.config.access.AuthorizationSettings;
 import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.gateway.registry.ResourceInformer;
 import io.leme.gateway.server.access.AuthorizationFile;
 import io.leme.gateway.server.access.AuthorizerChain;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// The authorizers of the gateway, and the roles that it creates for them.
 final class AuthorizationWiring {
@@ -24,12 +31,26 @@ final class AuthorizationWiring {
     private final AuthorizerChain chain;
     private final Closer closer;
     private final boolean simulates;
+    private volatile @Nullable BootstrapRoles standardRoles;
 
     /// @param closer receives all that is started
+    AuthorizationWiring(ApiSettings api, Closer closer) {
+        this(api.authorization(), api.anonymous(), closer);
+    }
+
     AuthorizationWiring(AuthorizationSettings settings, Closer closer) {
+        this(settings, AnonymousAccess.HEALTH_AND_VERSION, closer);
+    }
+
+    private AuthorizationWiring(
+            AuthorizationSettings settings, AnonymousAccess anonymous, Closer closer) {
         closer.add(roles);
         closer.add(nodes);
-        var watching = new AuthorizerChain.Watching(roles, nodes);
+        var health =
+                new OpenHealth(() ->
+                        anonymous == AnonymousAccess.HEALTH_AND_VERSION || !hasStandardRoles());
+        var watching =
+                new AuthorizerChain.Watching(Authorizer.anyOf(List.of(health, roles)), nodes);
         this.closer = closer;
         this.simulates = settings instanceof AuthorizationSettings.OfSimulation;
         this.chain =
@@ -58,18 +79,16 @@ final class AuthorizationWiring {
     }
 
     /// Starts to watch the objects on which decisions depend.
-    void follow(ResourceCatalog catalog) {
-        roles.follow(catalog);
+    ///
+    /// @return the informers that count for readiness; until they are synced, less is allowed
+    List<ResourceInformer> follow(ResourceCatalog catalog) {
+        List<ResourceInformer> informers = new ArrayList<>(roles.follow(catalog));
         if (simulates) {
             nodes.followOnDemand(catalog);
         } else if (limitsNodes()) {
-            nodes.followIfNeeded(catalog);
+            informers.addAll(nodes.followIfNeeded(catalog));
         }
-    }
-
-    /// Whether the objects on which decisions depend have been read. Until then, less is allowed.
-    boolean isSynced() {
-        return roles.isSynced() && (!limitsNodes() || nodes.isSynced());
+        return informers;
     }
 
     /// Starts to make the roles that Kubernetes has, and to gather the rules of aggregated ones.
@@ -82,7 +101,14 @@ final class AuthorizationWiring {
         NodeBinding binding = simulates ? NodeBinding.WITHDRAWN : NodeBinding.KEPT;
         var started = BootstrapRoles.start(catalog, roles, aggregation, binding);
         closer.add(started);
+        standardRoles = started;
         return started;
+    }
+
+    /// Until then, probes of a new cluster would be refused instead of told that it is not ready.
+    private boolean hasStandardRoles() {
+        BootstrapRoles started = standardRoles;
+        return started != null && started.isDone();
     }
 
     private boolean limitsNodes() {

@@ -12,15 +12,10 @@ import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.BuiltInPlugin;
 import io.leme.gateway.config.GatewaySettings;
 import io.leme.gateway.config.UpSettings;
-import io.leme.gateway.meta.option.ListOptions;
-import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
-import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.kind.EngineFixture;
-import io.leme.gateway.storage.ObjectWatch;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,39 +81,11 @@ class NodeAuthorizationTest extends EngineFixture {
     }
 
     @Test
-    void withStoredNodesTheGraphCountsForReadiness() {
-        Resource pods = resource("", "pods");
-        var readable = new AtomicBoolean();
-        Resource slowPods =
-                new Resource() {
-                    @Override
-                    public ResourceDefinition definition() {
-                        return pods.definition();
-                    }
+    void onlyWithStoredNodesIsTheGraphReadAtTheStart() {
+        assertThat(new AuthorizationWiring(api(UP), closer).follow(catalog)).hasSize(4);
 
-                    @Override
-                    public ObjectWatch watch(String namespace, ListOptions options) {
-                        eventually(readable::get);
-                        return pods.watch(namespace, options);
-                    }
-                };
-        var slow =
-                new ResourceCatalog(
-                        catalog.all().stream()
-                                .map(each -> each.equals(pods) ? slowPods : each)
-                                .toList());
-        try (var withoutNodes = new NodeAuthorizer();
-                var withNodes = new NodeAuthorizer()) {
-            assertThat(withoutNodes.isSynced()).isFalse();
-            withoutNodes.followIfNeeded(slow);
-            assertThat(withoutNodes.isSynced()).isTrue();
-
-            createIn(resource("", "nodes"), "", "{'metadata':{'name':'n1'}}");
-            withNodes.followIfNeeded(slow);
-            assertThat(withNodes.isSynced()).isFalse();
-            readable.set(true);
-            eventually(withNodes::isSynced);
-        }
+        createIn(resource("", "nodes"), "", "{'metadata':{'name':'n1'}}");
+        assertThat(new AuthorizationWiring(api(UP), closer).follow(catalog)).hasSize(8);
     }
 
     /// The catalog is empty, so an attempt to watch pods would fail.
@@ -138,7 +105,7 @@ class NodeAuthorizationTest extends EngineFixture {
     }
 
     private Authorizer start(String command) throws InterruptedException {
-        var wiring = new AuthorizationWiring(api(command).authorization(), closer);
+        var wiring = new AuthorizationWiring(api(command), closer);
         wiring.follow(catalog);
         wiring.startRoles(Set.of(), catalog).awaitDone();
         return wiring.authorizer();

@@ -92,7 +92,7 @@ final class ApiUser implements AutoCloseable {
     private static HttpConnections withSettings(HttpConnections connection)
             throws IOException, InterruptedException {
         try {
-            send(connection, OutgoingRequest.get("/livez/ping")).await(200);
+            send(connection, OutgoingRequest.get("/livez")).await(200);
             return connection;
         } catch (IOException | InterruptedException e) {
             connection.close();

@@ -38,8 +38,6 @@ public final class NodeAuthorizer implements Authorizer, AutoCloseable {
     /// The catalog to follow at the first decision that needs the graph; guarded by this.
     private @Nullable ResourceCatalog deferred;
 
-    private volatile boolean onDemand;
-
     /// Starts to watch the objects from which the graph follows.
     public void follow(ResourceCatalog catalog) {
         watch(catalog, "", "pods", NodeEdges::ofPod);
@@ -52,17 +50,20 @@ public final class NodeAuthorizer implements Authorizer, AutoCloseable {
     /// none, so a cluster without real kubelets spends neither time nor memory on it.
     public synchronized void followOnDemand(ResourceCatalog catalog) {
         deferred = catalog;
-        onDemand = true;
     }
 
     /// Like [#follow] if the cluster has nodes, whose kubelets are about to ask, and else like
     /// [#followOnDemand].
-    public void followIfNeeded(ResourceCatalog catalog) {
-        if (mayHaveNodes(catalog)) {
-            follow(catalog);
-        } else {
+    ///
+    /// @return the informers that were started. Those of a later demand don't count for readiness,
+    ///   so that no request can make a ready gateway unready.
+    public List<ResourceInformer> followIfNeeded(ResourceCatalog catalog) {
+        if (!mayHaveNodes(catalog)) {
             followOnDemand(catalog);
+            return List.of();
         }
+        follow(catalog);
+        return List.copyOf(informers);
     }
 
     private static boolean mayHaveNodes(ResourceCatalog catalog) {
@@ -74,12 +75,6 @@ public final class NodeAuthorizer implements Authorizer, AutoCloseable {
         } catch (ApiException _) {
             return true;
         }
-    }
-
-    /// Whether the graph has been read. One that is read on demand does not count, so that no
-    /// request can make a ready gateway unready.
-    public boolean isSynced() {
-        return onDemand || awaitSynced(Duration.ZERO);
     }
 
     private synchronized void followDeferred() {
@@ -116,24 +111,22 @@ public final class NodeAuthorizer implements Authorizer, AutoCloseable {
         return new KubeletAction(node, asked, this::syncedGraph).decide();
     }
 
-    /// An incomplete graph allows less, never more, so the decision is made in any case.
     private NodeGraph syncedGraph() {
         followDeferred();
-        var _ = awaitSynced(FIRST_READ);
+        awaitSynced();
         return graph;
     }
 
-    private boolean awaitSynced(Duration timeout) {
+    /// An incomplete graph allows less, never more, so the decision is made in any case.
+    private void awaitSynced() {
         try {
             for (ResourceInformer each : informers) {
-                if (!each.awaitSynced(timeout)) {
-                    return false;
+                if (!each.awaitSynced(FIRST_READ)) {
+                    return;
                 }
             }
-            return !informers.isEmpty();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            return false;
         }
     }
 

@@ -33,12 +33,15 @@ public final class RbacAuthorizer implements Authorizer, AutoCloseable {
     private final List<ResourceInformer> informers = new CopyOnWriteArrayList<>();
 
     /// Starts to watch roles and bindings.
-    public void follow(ResourceCatalog catalog) {
+    ///
+    /// @return the informers of the four kinds
+    public List<ResourceInformer> follow(ResourceCatalog catalog) {
         ResourceInformer.Listener roleIndex = new RoleIndex(roles);
         watch(catalog, RbacResources.CLUSTER_ROLES, roleIndex);
         watch(catalog, RbacResources.ROLES, roleIndex);
         watch(catalog, RbacResources.CLUSTER_BINDINGS, bindings);
         watch(catalog, RbacResources.BINDINGS, bindings);
+        return List.copyOf(informers);
     }
 
     /// Waits until all stored roles and bindings are in effect.
@@ -64,7 +67,7 @@ public final class RbacAuthorizer implements Authorizer, AutoCloseable {
 
     @Override
     public Decision decide(User user, Action action) {
-        if (!awaitSynced(FIRST_READ)) {
+        if (!awaitSynced()) {
             return new Decision.NoOpinion("RBAC: roles and bindings have not been read yet");
         }
         String namespace = action instanceof Action.OnResource asked ? asked.namespace() : CLUSTER;
@@ -87,6 +90,9 @@ public final class RbacAuthorizer implements Authorizer, AutoCloseable {
 
     @Override
     public List<Rule> rules(User user, String namespace) {
+        if (!awaitSynced()) {
+            return List.of();
+        }
         return grants(user, namespace).stream()
                 .flatMap(grant -> roles.getOrDefault(grant.role(), List.of()).stream())
                 .toList();
@@ -103,15 +109,10 @@ public final class RbacAuthorizer implements Authorizer, AutoCloseable {
         return grants;
     }
 
-    /// Whether all four kinds have been read once.
-    public boolean isSynced() {
-        return awaitSynced(Duration.ZERO);
-    }
-
-    private boolean awaitSynced(Duration timeout) {
+    private boolean awaitSynced() {
         try {
             for (ResourceInformer each : informers) {
-                if (!each.awaitSynced(timeout)) {
+                if (!each.awaitSynced(FIRST_READ)) {
                     return false;
                 }
             }
