@@ -24,8 +24,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
 
 /// The keys under a prefix, in the order of their creation. Whoever created the oldest holds the
 /// lock, or is the leader.
@@ -43,9 +41,6 @@ final class KeyQueue {
                     .withSort(Sort.descending(Sort.Field.CREATE_REVISION))
                     .withLimit(1)
                     .withProjection(Projection.KEYS_ONLY);
-
-    /// Tells apart the keys of threads that share a session.
-    private static final AtomicLong NEXT = new AtomicLong();
 
     private final Session session;
     private final String name;
@@ -85,27 +80,27 @@ final class KeyQueue {
     /// @throws StoreException `LEASE_NOT_FOUND` if the session is lost
     Optional<Place> enter(ByteSequence value, Duration timeout) throws InterruptedException {
         long deadline = System.nanoTime() + timeout.toNanos();
-        Place place = join(value);
+        session.requireNotLost();
+        ByteSequence key = session.keys().next(name);
         boolean first = false;
         try {
+            Place place = join(key, value);
             first = awaitTurn(place, deadline);
+            return first ? Optional.of(place) : Optional.empty();
         } finally {
             if (!first) {
-                leave(place);
+                session.keys().release(key);
             }
         }
-        return first ? Optional.of(place) : Optional.empty();
     }
 
-    private Place join(ByteSequence value) {
-        String id = Long.toHexString(session.lease()) + "-" + NEXT.incrementAndGet();
-        ByteSequence key = ByteSequence.utf8(name + "/" + id);
+    private Place join(ByteSequence key, ByteSequence value) {
         PutOptions options = PutOptions.standard().withLease(session.lease());
         Txn create =
                 Txn.when(Compare.absent(key))
                         .then(Operation.put(key, value, options))
                         .otherwise(Operation.get(key));
-        TxnResult result = repeated(() -> kv().txn(create));
+        TxnResult result = repeated(create);
         return new Place(
                 key,
                 result.succeeded()
@@ -139,6 +134,7 @@ final class KeyQueue {
         if (!kv().txn(Txn.when(place.exists())).succeeded()) {
             throw Session.lostException();
         }
+        session.requireNotLost();
     }
 
     private boolean awaitDeletion(ByteSequence key, long revision, long deadlineNanos)
@@ -156,33 +152,33 @@ final class KeyQueue {
             }
             throw new IllegalStateException("unexpected exception in the client", failure);
         }
-        if (session.lost().isDone()) {
-            throw Session.lostException();
-        }
+        session.requireNotLost();
         return true;
     }
 
     /// Deletes the key, so that the next one in the queue is the owner's.
     void leave(Place place) {
-        repeated(() -> kv().delete(place.key()));
+        session.keys().release(place.key());
     }
 
     private Kv kv() {
         return session.client().kv();
     }
 
-    /// Sends a write again whose response was lost. It may be applied twice, because no other
-    /// caller uses the key. An interrupt does not stop it, because a key that stayed behind would
-    /// keep others waiting until the session ends.
-    private static <T> T repeated(Supplier<T> write) {
+    /// Sends the creation of a key again if its response was lost. It may be applied twice, because
+    /// no other caller uses the key. An interrupt does not stop it, so that its outcome is known.
+    private TxnResult repeated(Txn create) {
         boolean interrupted = false;
         try {
             for (int attempt = 1; ; attempt++) {
                 interrupted |= Thread.interrupted();
                 try {
-                    return write.get();
+                    return kv().txn(create);
                 } catch (StoreException failure) {
                     boolean unknown = failure.family() == ErrorFamily.UNKNOWN_OUTCOME;
+                    if (unknown) {
+                        session.keys().expectLateCreation();
+                    }
                     if (!unknown || attempt == MAX_ATTEMPTS) {
                         throw failure;
                     }

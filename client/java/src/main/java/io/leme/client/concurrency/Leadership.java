@@ -21,6 +21,7 @@ public final class Leadership implements AutoCloseable {
     ///
     /// @throws io.leme.client.error.StoreException `LEASE_NOT_FOUND` if the leadership is lost
     public void proclaim(ByteSequence value) {
+        queue.session().requireNotLost();
         PutOptions options = PutOptions.standard().withLease(queue.session().lease());
         Txn change = Txn.when(place.exists()).then(Operation.put(place.key(), value, options));
         if (!queue.session().client().kv().txn(change).succeeded()) {
@@ -33,7 +34,8 @@ public final class Leadership implements AutoCloseable {
         return place.exists();
     }
 
-    /// Gives the leadership to the next one who stands for election.
+    /// Gives the leadership to the next one who stands for election. If the store can't be reached,
+    /// the session does so as soon as it can.
     @Override
     public void close() {
         queue.leave(place);

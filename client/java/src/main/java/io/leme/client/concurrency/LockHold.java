@@ -30,7 +30,7 @@ public final class LockHold implements AutoCloseable {
         return place.key();
     }
 
-    /// Releases the lock.
+    /// Releases the lock. If the store can't be reached, the session does so as soon as it can.
     @Override
     public void close() {
         queue.leave(place);

@@ -14,16 +14,23 @@ public final class Session implements AutoCloseable {
     private final LemeClient client;
     private final long lease;
     private final CompletableFuture<Void> lost = new CompletableFuture<>();
+    private final SessionKeys keys;
     private final LeaseKeepAlive renewal;
 
     private Session(LemeClient client, long lease) {
         this.client = client;
         this.lease = lease;
+        this.keys = new SessionKeys(client, lease, lost);
         this.renewal =
                 client.leases()
                         .keepAlive(
                                 lease,
                                 new LeaseListener() {
+                                    @Override
+                                    public void onRenewed(long ttlSeconds) {
+                                        keys.deleteLateKeys();
+                                    }
+
                                     @Override
                                     public void onLost(StoreException cause) {
                                         lost.complete(null);
@@ -43,7 +50,8 @@ public final class Session implements AutoCloseable {
         return lease;
     }
 
-    /// Completes when the lease has expired or may have: all locks of the session are lost then.
+    /// Completes when the lease has expired or may have: all locks of the session are lost then,
+    /// and it gets no others.
     public CompletableFuture<Void> lost() {
         return lost.copy();
     }
@@ -60,6 +68,17 @@ public final class Session implements AutoCloseable {
 
     LemeClient client() {
         return client;
+    }
+
+    SessionKeys keys() {
+        return keys;
+    }
+
+    /// The store may still have the lease of a lost session, but nobody renews it any more.
+    void requireNotLost() {
+        if (lost.isDone()) {
+            throw lostException();
+        }
     }
 
     static StoreException lostException() {
