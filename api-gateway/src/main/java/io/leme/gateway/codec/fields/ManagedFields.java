@@ -213,4 +213,9 @@ public record ManagedFields(ObjectSchema schema, String apiVersion, KindVersions
         return new ManagedFieldsEntry(
                 writer.manager(), applies, apiVersion, writer.time(), writer.subresource(), fields);
     }
+
+    /// Whether all entries of a `managedFields` can be parsed.
+    public static boolean areValid(JsonNode entries) {
+        return entries.valueStream().allMatch(each -> ManagedFieldsEntry.parse(each).isPresent());
+    }
 }
