@@ -13,8 +13,12 @@ import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.kind.EngineFixture;
 import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// What the kubelet of the node `n1` may do. An action is written as `VERB
 /// RESOURCE[.GROUP][/SUBRESOURCE] NAMESPACE/NAME [FIELD-SELECTOR]`.
@@ -160,6 +164,66 @@ class NodeAuthorizerTest extends EngineFixture {
         var source = new NodeGraph.Vertex("pods", "default", "p");
 
         assertThat(NodeEdges.ofPod(source, pod)).map(NodeGraph.Edge::used).containsExactly(source);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+                    'azureFile':{'secretName':'s'}                       | home | home
+                    'azureFile':{'secretName':'s','secretNamespace':'x'} | home | x
+                    'cephfs':{'secretRef':{'name':'s'}}                  | home | home
+                    'cinder':{'secretRef':{'name':'s','namespace':'x'}}  | home | x
+                    'cinder':{'secretRef':{'name':'s'}}                  | home | ""
+                    'csi':{'nodePublishSecretRef':{'name':'s'}}          | home | ""
+                    'csi':{'nodeExpandSecretRef':{'name':'s','namespace':'x'}} |  | x
+                    'csi':{'controllerExpandSecretRef':{'name':'s','namespace':'x'}} | |
+                    'flexVolume':{'secretRef':{'name':'s'}}              | home | home
+                    'iscsi':{'secretRef':{'name':'s'}}                   | home | home
+                    'rbd':{'secretRef':{'name':'s','namespace':'x'}}     | home | x
+                    'scaleIO':{'secretRef':{'name':'s'}}                 | home | home
+                    'storageos':{'secretRef':{'name':'s'}}               | home | ""
+                    """)
+    void theSecretOfAVolumeIsFoundInItsNamespace(
+            String source, @Nullable String ofPod, @Nullable String ofVolume) {
+        var vertex = new NodeGraph.Vertex("any", "home", "p");
+        ObjectNode pod = tree("{'spec':{'nodeName':'n1','volumes':[{%s}]}}".formatted(source));
+        ObjectNode volume =
+                tree("{'spec':{'claimRef':{'namespace':'home','name':'c'},%s}}".formatted(source));
+
+        assertThat(secretNamespace(NodeEdges.ofPod(vertex, pod))).isEqualTo(ofPod);
+        assertThat(secretNamespace(NodeEdges.ofPersistentVolume(vertex, volume)))
+                .isEqualTo(ofVolume);
+    }
+
+    private static @Nullable String secretNamespace(Set<NodeGraph.Edge> edges) {
+        return edges.stream()
+                .map(NodeGraph.Edge::used)
+                .filter(used -> used.resource().equals("secrets") && used.name().equals("s"))
+                .map(NodeGraph.Vertex::namespace)
+                .findAny()
+                .orElse(null);
+    }
+
+    @Test
+    void whatARunningPodGetsLaterIsUsedToo() {
+        ObjectNode pod =
+                tree(
+                        """
+                        {'spec':{'nodeName':'n1',
+                          'ephemeralContainers':[{'envFrom':[{'secretRef':{'name':'debug'}}]}],
+                          'resourceClaims':[{'name':'a','resourceClaimTemplateName':'t'},
+                            {'name':'b','resourceClaimTemplateName':'t'}]},
+                         'status':{'extendedResourceClaimStatus':{'resourceClaimName':'extended'},
+                          'resourceClaimStatuses':[{'name':'a','resourceClaimName':'made'},
+                            {'name':'b'},{'name':'c','resourceClaimName':'foreign'}]}}
+                        """);
+
+        assertThat(NodeEdges.ofPod(new NodeGraph.Vertex("pods", "default", "p"), pod))
+                .map(edge -> edge.used().name())
+                .containsExactlyInAnyOrder("p", "debug", "made", "extended");
     }
 
     private void delete(String pod) {
