@@ -124,7 +124,8 @@ final class HostChecks {
                                 "probe or lifecycle host",
                                 "%s %s probe or lifecycle %s %s"
                                         .formatted(
-                                                Wording.containers(users.names()),
+                                                Wording.containers(
+                                                        users.names().stream().sorted().toList()),
                                                 use(users.names()),
                                                 Wording.counted("host", users.values()),
                                                 Wording.quoted(users.values()))));

@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 ///
 /// @param enforce violations are refused
 /// @param audit violations are logged
-/// @param warn clients are warned of violations
+/// @param warn clients are warned of violations. Without a label it is the enforced level, so that
+///   the author of a workload learns that its pods will be refused.
 /// @param errors invalid labels. In their place, the strictest level is enforced, and none is used
 ///   for audit and warnings.
 record NamespaceStandards(
@@ -27,11 +28,21 @@ record NamespaceStandards(
     static NamespaceStandards of(ObjectNode namespace) {
         ObjectMeta meta = ObjectMeta.of(namespace);
         List<FieldError> errors = new ArrayList<>();
-        return new NamespaceStandards(
-                read(meta, "enforce", SecurityLevel.RESTRICTED, errors),
-                read(meta, "audit", SecurityLevel.PRIVILEGED, errors),
-                read(meta, "warn", SecurityLevel.PRIVILEGED, errors),
-                errors);
+        SecurityStandard enforce = read(meta, "enforce", SecurityLevel.RESTRICTED, errors);
+        SecurityStandard audit = read(meta, "audit", SecurityLevel.PRIVILEGED, errors);
+        SecurityStandard warn = read(meta, "warn", SecurityLevel.PRIVILEGED, errors);
+        if (warnsOfWhatIsEnforced(meta)) {
+            boolean hasVersion = meta.label(PREFIX + "warn-version") != null;
+            warn = hasVersion ? warn.withLevel(enforce.level()) : enforce;
+        }
+        return new NamespaceStandards(enforce, audit, warn, errors);
+    }
+
+    private static boolean warnsOfWhatIsEnforced(ObjectMeta meta) {
+        String enforced = meta.label(PREFIX + "enforce");
+        return enforced != null
+                && SecurityLevel.parse(enforced).isPresent()
+                && meta.label(PREFIX + "warn") == null;
     }
 
     /// As those of a namespace without labels do.

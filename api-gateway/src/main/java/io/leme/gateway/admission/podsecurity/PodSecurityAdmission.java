@@ -10,6 +10,8 @@ import io.leme.gateway.meta.GroupResource;
 import io.leme.gateway.meta.GroupVersionResource;
 import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.status.ApiErrors;
+import io.leme.gateway.meta.status.GoText;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -70,7 +72,12 @@ public final class PodSecurityAdmission implements AdmissionPlugin {
         if (IGNORED_SUBRESOURCES.contains(request.subresource())) {
             return;
         }
-        NamespaceStandards standards = standards(request.namespace());
+        NamespaceStandards standards =
+                standards(request.namespace())
+                        .orElseThrow(() ->
+                                ApiErrors.internal(
+                                        "failed to lookup namespace "
+                                                + GoText.quoted(request.namespace())));
         ObjectNode before = request.oldObject();
         if (standards.allowEverything()
                 || (before != null && !new PodUpdate(before, pod).isRelevant())) {
@@ -94,16 +101,17 @@ public final class PodSecurityAdmission implements AdmissionPlugin {
         if (!template.isObject()) {
             return;
         }
-        NamespaceStandards standards = standards(request.namespace());
         CheckedPod checked = new CheckedPod(template);
-        audit(request, standards.audit(), checked);
-        warn(request, standards.warn(), checked);
+        standards(request.namespace())
+                .ifPresent(standards -> {
+                    audit(request, standards.audit(), checked);
+                    warn(request, standards.warn(), checked);
+                });
     }
 
-    private NamespaceStandards standards(String namespace) {
+    private Optional<NamespaceStandards> standards(String namespace) {
         return objects.find(NAMESPACES, new NamespacedName("", namespace))
-                .map(NamespaceStandards::of)
-                .orElseThrow(() -> ApiErrors.internal("failed to lookup namespace " + namespace));
+                .map(NamespaceStandards::of);
     }
 
     private static void audit(

@@ -78,6 +78,59 @@ class PodSecurityAdmissionTest extends EngineFixture {
                 .containsExactly("would violate PodSecurity \"restricted:v1.10\": " + ESCALATES);
     }
 
+    /// The standards are those of enforce, audit and warn.
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+                    'enforce':'baseline' | baseline:latest privileged:latest baseline:latest
+                    'enforce':'restricted','enforce-version':'v1.9' \
+                        | restricted:v1.9 privileged:latest restricted:v1.9
+                    'enforce':'baseline','enforce-version':'v1.9','warn-version':'v1.30' \
+                        | baseline:v1.9 privileged:latest baseline:v1.30
+                    'enforce':'baseline','enforce-version':'v1.9','warn-version':'new' \
+                        | baseline:v1.9 privileged:latest baseline:latest
+                    'enforce':'restricted','warn':'privileged' \
+                        | restricted:latest privileged:latest privileged:latest
+                    'enforce':'baseline','enforce-version':'v1.9','warn':'restricted' \
+                        | baseline:v1.9 privileged:latest restricted:latest
+                    'enforce':'baseline','warn':'no' \
+                        | baseline:latest privileged:latest privileged:latest
+                    'enforce':'no','audit':'no' \
+                        | restricted:latest privileged:latest privileged:latest
+                    'enforce-version':'v1.9','audit':'baseline' \
+                        | privileged:v1.9 baseline:latest privileged:latest
+                    """)
+    void modesWithoutValidLabelsHaveDefaults(String given, String expected) {
+        var standards =
+                NamespaceStandards.of(tree("{'metadata':{'labels':{" + labels(given) + "}}}"));
+
+        assertThat(standards.enforce() + " " + standards.audit() + " " + standards.warn())
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void containersThatProbeOtherHostsAreNamedInAlphabeticalOrder() {
+        label("'enforce':'baseline'");
+        String container =
+                "{'name':'%s','image':'i','startupProbe':{'tcpSocket':{'host':'h','port':1}}}";
+
+        assertRefused(
+                403,
+                "pods \"p\" is forbidden: violates PodSecurity \"baseline:latest\":"
+                        + " probe or lifecycle host (containers \"a\", \"b\" use probe or"
+                        + " lifecycle host \"h\")",
+                () ->
+                        pod(
+                                "p",
+                                "{'containers':[%s,%s]}"
+                                        .formatted(
+                                                container.formatted("b"),
+                                                container.formatted("a"))));
+    }
+
     @Test
     void theGatewayItselfIsNeverRefused() {
         label("'enforce':'restricted'");
@@ -101,6 +154,12 @@ class PodSecurityAdmissionTest extends EngineFixture {
         String debugger = "{'spec':{'ephemeralContainers':[{'name':'z','image':'j'%s}]}}";
 
         patch("pods", "p", "", "{'metadata':{'labels':{'x':'y'}}}");
+        patch(
+                "pods",
+                "p",
+                "",
+                "{'metadata':{'annotations':{'seccomp.security.alpha.kubernetes.io/pod':"
+                        + "'unconfined'}}}");
         patch("pods", "p", "status", "{'status':{'phase':'Running'}}");
         assertRefused(403, "pods \"p\"" + REFUSED, () -> patch("pods", "p", "", image));
         assertRefused(
@@ -135,7 +194,7 @@ class PodSecurityAdmissionTest extends EngineFixture {
                 "\"\"|replicationcontrollers|'selector':{'a':'b'},'template':%s"
             })
     void aTemplateForForbiddenPodsIsWarnedOf(String group, String plural, String spec) {
-        label("'enforce':'baseline','warn':'baseline'");
+        label("'enforce':'baseline'");
         String policy = group.equals("batch") ? ",'restartPolicy':'Never'}" : "}";
         String template =
                 "{'metadata':{'labels':{'a':'b'}},'spec':"
