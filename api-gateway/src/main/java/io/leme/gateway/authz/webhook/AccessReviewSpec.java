@@ -37,6 +37,9 @@ final class AccessReviewSpec {
         }
         if (sent.get("resourceAttributes") instanceof ObjectNode attributes) {
             attributes.removeIf(AccessReviewSpec::isEmpty);
+            for (JsonNode requirement : attributes.at("/labelSelector/requirements")) {
+                ((ObjectNode) requirement).removeIf(AccessReviewSpec::isEmpty);
+            }
         }
         return sent.removeIf(AccessReviewSpec::isEmpty);
     }
