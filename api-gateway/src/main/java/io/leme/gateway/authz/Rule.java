@@ -1,5 +1,7 @@
 package io.leme.gateway.authz;
 
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 
 /// A rule that allows actions. In every list except names, `*` matches everything.
@@ -13,7 +15,13 @@ public sealed interface Rule {
                     new OnResources(List.of(ALL), List.of(ALL), List.of(ALL), List.of()),
                     new OnPaths(List.of(ALL), List.of(ALL)));
 
+    List<String> verbs();
+
     boolean allows(Action action);
+
+    /// Whether this rule allows all that the other one does. A `*` of the other one is covered only
+    /// by a `*`, and a rule for all names only by such a rule.
+    boolean covers(Rule other);
 
     /// Allows actions on resources.
     ///
@@ -41,6 +49,27 @@ public sealed interface Rule {
                     && (names.isEmpty() || names.contains(requested.name()));
         }
 
+        @Override
+        public boolean covers(Rule other) {
+            return other instanceof OnResources asked
+                    && containsAll(verbs, asked.verbs)
+                    && containsAll(groups, asked.groups)
+                    && coversResources(asked.resources)
+                    && (names.isEmpty()
+                            || (!asked.names.isEmpty()
+                                    && lookup(names, asked.names).containsAll(asked.names)));
+        }
+
+        private boolean coversResources(List<String> asked) {
+            Collection<String> held = lookup(resources, asked);
+            return asked.stream()
+                    .allMatch(each ->
+                            contains(held, each)
+                                    || (each.contains("/")
+                                            && held.contains(
+                                                    ALL + each.substring(each.indexOf('/')))));
+        }
+
         private boolean containsResource(String resource, String subresource) {
             return subresource.isEmpty()
                     ? contains(resources, resource)
@@ -62,17 +91,41 @@ public sealed interface Rule {
         public boolean allows(Action action) {
             return action instanceof Action.OnPath requested
                     && contains(verbs, requested.verb())
-                    && paths.stream().anyMatch(path -> matchesPath(path, requested.path()));
+                    && containsPath(requested.path());
+        }
+
+        @Override
+        public boolean covers(Rule other) {
+            return other instanceof OnPaths asked
+                    && containsAll(verbs, asked.verbs)
+                    && asked.paths.stream().allMatch(this::containsPath);
+        }
+
+        private boolean containsPath(String requested) {
+            return paths.stream().anyMatch(path -> matchesPath(path, requested));
         }
 
         private static boolean matchesPath(String path, String requested) {
-            return path.endsWith(ALL)
-                    ? requested.startsWith(path.substring(0, path.length() - ALL.length()))
+            int end = path.length();
+            while (path.startsWith(ALL, end - 1)) {
+                end--;
+            }
+            return end < path.length()
+                    ? requested.regionMatches(0, path, 0, end)
                     : requested.equals(path);
         }
     }
 
-    private static boolean contains(List<String> allowed, String requested) {
+    private static boolean contains(Collection<String> allowed, String requested) {
         return allowed.contains(requested) || allowed.contains(ALL);
+    }
+
+    private static boolean containsAll(List<String> allowed, List<String> requested) {
+        return allowed.contains(ALL) || lookup(allowed, requested).containsAll(requested);
+    }
+
+    /// The allowed values in a form in which the requested ones are found in linear time.
+    private static Collection<String> lookup(List<String> allowed, List<String> requested) {
+        return requested.size() > 1 ? new HashSet<>(allowed) : allowed;
     }
 }

@@ -47,6 +47,8 @@ class RuleTest {
         "/metrics, /metrics/slis, false",
         "/apis/*, /apis/apps, true",
         "/apis/*, /apis, false",
+        "/apis**, /apis/apps, true",
+        "/a*/b, /aa/b, false",
         "*, /anything, true"
     })
     void aPathIsAllowedWholeOrByItsBeginning(String written, String asked, boolean allowed) {

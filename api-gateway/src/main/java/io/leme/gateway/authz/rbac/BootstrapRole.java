@@ -126,7 +126,7 @@ final class BootstrapRole {
         if (!name.namespace().isEmpty()) {
             metadata.put("namespace", name.namespace());
         }
-        metadata.putObject("annotations").put(BootstrapRoles.AUTOUPDATE, "true");
+        metadata.putObject("annotations").put(RoleReconciliation.AUTOUPDATE, "true");
         metadata.putObject("labels").put("kubernetes.io/bootstrapping", "rbac-defaults");
         return object;
     }

@@ -1,12 +1,11 @@
 package io.leme.gateway.authz.rbac;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.authz.Rule;
 import io.leme.gateway.codec.ApiObject;
 import io.leme.gateway.meta.GroupVersionResource;
 import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.ObjectMeta;
+import io.leme.gateway.meta.option.ApiDeleteOptions;
 import io.leme.gateway.meta.option.ListOptions;
 import io.leme.gateway.meta.option.WriteOptions;
 import io.leme.gateway.meta.status.ApiException;
@@ -15,11 +14,9 @@ import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
@@ -30,17 +27,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Creates the default roles and bindings of Kubernetes after the start, like the hook
-/// `rbac/bootstrap-roles` of kube-apiserver. Rules and subjects that existing ones lack are added,
-/// unless their annotation `autoupdate` forbids it; additions of others stay. The gateway is not
-/// ready before these roles are in effect.
+/// `rbac/bootstrap-roles` of kube-apiserver. Existing ones are completed by [RoleReconciliation].
+/// The gateway is not ready before these roles are in effect.
 ///
 /// Threads: its own thread runs until everything is created. Several gateways may do this at once.
 public final class BootstrapRoles implements AutoCloseable {
-    /// Annotation that forbids changes to a role or binding if it is `false`.
-    static final String AUTOUPDATE = "rbac.authorization.kubernetes.io/autoupdate";
-
     private static final Logger LOG = LoggerFactory.getLogger(BootstrapRoles.class);
-    private static final String SUBJECTS = "subjects";
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
 
@@ -178,15 +170,34 @@ public final class BootstrapRoles implements AutoCloseable {
         ApiObject existing = present.get(name);
         if (existing == null) {
             create(resource, name.namespace(), expected);
-        } else if (!completed(existing.tree(), expected).equals(existing.tree())) {
+            return;
+        }
+        var reconciliation = new RoleReconciliation(existing.tree(), expected);
+        if (reconciliation.needsReplacement()) {
+            replace(resource, existing, expected);
+        } else if (!reconciliation.completed().equals(existing.tree())) {
             var _ =
                     resource.patch(
                             RequestContext.GATEWAY,
                             name,
                             "",
-                            current -> completed(current, expected),
+                            current -> new RoleReconciliation(current, expected).completed(),
                             WriteOptions.DEFAULT);
         }
+    }
+
+    /// The role of a binding can't be updated. If another gateway is faster, the deletion fails,
+    /// and the next attempt finds the new binding.
+    private static void replace(Resource bindings, ApiObject existing, ObjectNode expected) {
+        var _ =
+                bindings.delete(
+                        RequestContext.GATEWAY,
+                        existing.name(),
+                        ApiDeleteOptions.DEFAULT.at(existing.resourceVersion()));
+        create(bindings, existing.name().namespace(), expected);
+        LOG.info(
+                "Replaced the standard binding {}, which referred to another role.",
+                existing.name());
     }
 
     private static void create(Resource resource, String namespace, ObjectNode expected) {
@@ -199,36 +210,5 @@ public final class BootstrapRoles implements AutoCloseable {
                 throw failure;
             }
         }
-    }
-
-    /// Whether an administrator has exempted a standard role or binding from updates.
-    static boolean isProtected(ObjectNode object) {
-        return ObjectMeta.of(object).annotations().getOrDefault(AUTOUPDATE, "").equals("false");
-    }
-
-    /// Adds missing rules and subjects to an existing role or binding.
-    static ObjectNode completed(ObjectNode present, ObjectNode expected) {
-        ObjectNode completed = present.deepCopy();
-        ObjectMeta meta = ObjectMeta.of(present);
-        if (isProtected(present)) {
-            return completed;
-        }
-        List<Rule> rules = PolicyRules.of(present);
-        for (Rule rule : PolicyRules.of(expected)) {
-            boolean held =
-                    PolicyRules.actions(rule, "").stream()
-                            .allMatch(action -> rules.stream().anyMatch(has -> has.allows(action)));
-            if (!held) {
-                completed.withArrayProperty("rules").add(PolicyRules.toJson(rule));
-            }
-        }
-        Set<Optional<Subject>> subjects = new HashSet<>();
-        present.path(SUBJECTS).forEach(each -> subjects.add(Subject.read(each, meta.namespace())));
-        for (JsonNode subject : expected.path(SUBJECTS)) {
-            if (!subjects.contains(Subject.read(subject, meta.namespace()))) {
-                completed.withArrayProperty(SUBJECTS).add(subject.deepCopy());
-            }
-        }
-        return completed;
     }
 }

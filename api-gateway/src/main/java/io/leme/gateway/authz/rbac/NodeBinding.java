@@ -29,7 +29,7 @@ public enum NodeBinding {
         if (stored.path("subjects").valueStream().noneMatch(NodeBinding::isAllNodes)) {
             return;
         }
-        if (this == WITHDRAWN && !BootstrapRoles.isProtected(stored)) {
+        if (this == WITHDRAWN && !RoleReconciliation.isProtected(stored)) {
             var _ =
                     bindings.patch(
                             RequestContext.GATEWAY,

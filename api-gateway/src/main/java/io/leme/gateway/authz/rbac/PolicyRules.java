@@ -3,7 +3,6 @@ package io.leme.gateway.authz.rbac;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.authz.Action;
 import io.leme.gateway.authz.Rule;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,40 +53,6 @@ public final class PolicyRules {
             }
         }
         return json;
-    }
-
-    /// The single actions that a rule consists of. A user who may perform all of them has every
-    /// permission of the rule.
-    static List<Action> actions(Rule rule, String namespace) {
-        List<Action> actions = new ArrayList<>();
-        switch (rule) {
-            case Rule.OnResources(var verbs, var groups, var resources, var names) -> {
-                for (String resource : resources) {
-                    String[] parts = resource.split("/", 2);
-                    String subresource = parts.length > 1 ? parts[1] : "";
-                    for (String name : names.isEmpty() ? List.of("") : names) {
-                        for (String group : groups) {
-                            for (String verb : verbs) {
-                                actions.add(
-                                        new Action.OnResource(
-                                                verb,
-                                                group,
-                                                parts[0],
-                                                subresource,
-                                                namespace,
-                                                name));
-                            }
-                        }
-                    }
-                }
-            }
-            case Rule.OnPaths(var verbs, var paths) -> {
-                for (String path : paths) {
-                    verbs.forEach(verb -> actions.add(new Action.OnPath(verb, path)));
-                }
-            }
-        }
-        return actions;
     }
 
     private static List<String> texts(JsonNode rule, String field) {

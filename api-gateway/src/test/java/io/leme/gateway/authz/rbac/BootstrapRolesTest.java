@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.gateway.authn.ServiceAccountTokens;
 import io.leme.gateway.authn.User;
 import io.leme.gateway.meta.NamespacedName;
+import io.leme.gateway.meta.ObjectMeta;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -92,12 +94,14 @@ class BootstrapRolesTest {
         cluster.set("ClusterRoleBinding", role, "/subjects", "{'value':[]}");
         BootstrapRoles.createAll(cluster.catalog());
 
+        String restored = "{'apiGroups':[''],'resources':['%s'],'verbs':['%s']}";
         assertThat(cluster.get("ClusterRole", role).path("rules"))
                 .containsExactly(
                         tree(added),
-                        tree(
-                                "{'apiGroups':[''],'resources':['endpoints','services'],"
-                                        + "'verbs':['list','watch']}"));
+                        tree(restored.formatted("endpoints", "list")),
+                        tree(restored.formatted("endpoints", "watch")),
+                        tree(restored.formatted("services", "list")),
+                        tree(restored.formatted("services", "watch")));
         assertThat(cluster.get("ClusterRoleBinding", role).path("subjects"))
                 .containsExactly(
                         tree(
@@ -147,6 +151,76 @@ class BootstrapRolesTest {
 
             cluster.delete("ClusterRole", new NamespacedName("", "system:aggregate-to-view"));
             eventually(() -> cluster.get("ClusterRole", "view").path("rules").isEmpty());
+        }
+    }
+
+    @Test
+    void aBindingOfAStandardNameToAnotherRoleIsReplaced() {
+        String binding =
+                """
+                {'kind':'ClusterRoleBinding','metadata':{'name':'%s','annotations':{
+                 'rbac.authorization.kubernetes.io/autoupdate':'%s'}},
+                 'roleRef':{'kind':'ClusterRole','name':'cluster-admin'},
+                 'subjects':[{'kind':'User','name':'jane'}]}
+                """;
+        cluster.create(binding.formatted("system:discovery", true));
+        cluster.create(binding.formatted("system:basic-user", false));
+
+        BootstrapRoles.createAll(cluster.catalog());
+
+        assertThat(cluster.get("ClusterRoleBinding", "system:discovery").findValuesAsText("name"))
+                .containsOnly("system:discovery", "system:authenticated");
+        assertThat(cluster.get("ClusterRoleBinding", "system:basic-user").findValuesAsText("name"))
+                .containsOnly("system:basic-user", "cluster-admin", "jane");
+    }
+
+    @Test
+    void labelsAndAggregationRulesAreRestored() {
+        String role =
+                """
+                {'kind':'ClusterRole','metadata':{'name':'%s',
+                  'labels':{'kubernetes.io/bootstrapping':'own'}},
+                 'aggregationRule':{'clusterRoleSelectors':[{'matchLabels':{'a':'b'}}]}}
+                """;
+        cluster.create(role.formatted("view"));
+        cluster.create(role.formatted("system:discovery"));
+
+        BootstrapRoles.createAll(cluster.catalog());
+
+        assertThat(cluster.get("ClusterRole", "system:discovery").has("aggregationRule")).isFalse();
+        var view = cluster.get("ClusterRole", "view");
+        assertThat(view.at("/aggregationRule").findValues("matchLabels"))
+                .containsExactly(
+                        tree("{'a':'b'}"),
+                        tree("{'rbac.authorization.k8s.io/aggregate-to-view':'true'}"));
+        assertThat(ObjectMeta.of(view).labels())
+                .containsEntry("kubernetes.io/bootstrapping", "own")
+                .containsEntry("rbac.authorization.k8s.io/aggregate-to-edit", "true");
+        assertThat(ObjectMeta.of(view).annotations())
+                .containsEntry(RoleReconciliation.AUTOUPDATE, "true");
+    }
+
+    @Test
+    void anAggregatedRoleThatIsRefusedHoldsUpNoOtherAndIsTriedAgain() throws InterruptedException {
+        for (String name : List.of("a", "b")) {
+            cluster.create(
+                    """
+                    {'kind':'ClusterRole','metadata':{'name':'%s'},
+                     'rules':[{'apiGroups':[''],'resources':['secrets'],'verbs':['get']}],
+                     'aggregationRule':{'clusterRoleSelectors':[{'matchLabels':{'a':'b'}}]}}
+                    """
+                            .formatted(name));
+        }
+        cluster.refused.add("a");
+
+        try (var aggregator =
+                new ClusterRoleAggregator(cluster.resource("ClusterRole"), Duration.ofMillis(50))) {
+            aggregator.awaitCurrent();
+            assertThat(cluster.get("ClusterRole", "a").path("rules")).hasSize(1);
+            assertThat(cluster.get("ClusterRole", "b").path("rules")).isEmpty();
+
+            cluster.refused.clear();
+            eventually(() -> cluster.get("ClusterRole", "a").path("rules").isEmpty());
         }
     }
 

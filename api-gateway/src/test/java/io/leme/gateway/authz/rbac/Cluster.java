@@ -3,6 +3,8 @@ package io.leme.gateway.authz.rbac;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionChain;
+import io.leme.gateway.admission.AdmissionPlugin;
+import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.Requester;
 import io.leme.gateway.authn.User;
 import io.leme.gateway.authz.Action;
@@ -16,6 +18,7 @@ import io.leme.gateway.meta.GroupVersionResource;
 import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.option.ApiDeleteOptions;
 import io.leme.gateway.meta.option.WriteOptions;
+import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.registry.CatalogLookup;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
@@ -30,6 +33,8 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 
 /// The built-in kinds in memory, and what roles and bindings among them allow.
@@ -46,6 +51,9 @@ final class Cluster implements AutoCloseable {
     private final Authorizer authorizer = Authorizer.anyOf(List.of(new BuiltInRules(), granted));
     private final ResourceCatalog catalog;
 
+    /// The names of objects whose updates admission refuses.
+    final Set<String> refused = ConcurrentHashMap.newKeySet();
+
     Cluster() {
         var keys = new HeapKeySpace();
         var served = new AtomicReference<>(new ResourceCatalog(List.of()));
@@ -55,7 +63,9 @@ final class Cluster implements AutoCloseable {
                         new ResourceDependencies(
                                 SCHEMAS,
                                 new AdmissionChain(
-                                        List.of(new EscalationCheck(authorizer, lookup))),
+                                        List.of(
+                                                new EscalationCheck(authorizer, lookup),
+                                                new Refusals())),
                                 InstantSource.fixed(Instant.parse("2026-12-20T00:00:00Z")),
                                 new Random(7)),
                         type -> new KeyObjectStore(keys, type));
@@ -116,6 +126,22 @@ final class Cluster implements AutoCloseable {
                         WriteOptions.DEFAULT);
     }
 
+    /// Sets fields at the top of a cluster-wide role or binding, and in its metadata.
+    void merge(Requester requester, String kind, String name, String json) {
+        resource(kind)
+                .patch(
+                        new RequestContext(requester, _ -> {}),
+                        new NamespacedName("", name),
+                        "",
+                        current -> {
+                            ObjectNode changed = current.deepCopy();
+                            ObjectNode fields = tree(json);
+                            changed.withObject("/metadata").setAll(fields.withObject("/metadata"));
+                            return changed.setAll(fields.<ObjectNode>without("metadata"));
+                        },
+                        WriteOptions.DEFAULT);
+    }
+
     void delete(String kind, NamespacedName name) {
         resource(kind).delete(RequestContext.GATEWAY, name, ApiDeleteOptions.DEFAULT);
     }
@@ -137,7 +163,16 @@ final class Cluster implements AutoCloseable {
         }
     }
 
-    private Resource resource(String kind) {
+    Resource resource(String kind) {
         return catalog.find(KINDS.get(kind)).orElseThrow();
+    }
+
+    private final class Refusals implements AdmissionPlugin {
+        @Override
+        public void validate(AdmissionRequest request) {
+            if (request.oldObject() != null && refused.contains(request.name())) {
+                throw ApiErrors.internal("the webhook is down");
+            }
+        }
     }
 }

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.leme.gateway.admission.Requester;
 import io.leme.gateway.authn.User;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -86,5 +88,122 @@ class EscalationCheckTest {
                             cluster.create(BY_JANE, BINDING.formatted("more"));
                         })
                 .doesNotThrowAnyException();
+    }
+
+    @Test
+    void aRuleForTheEmptyNameGivesNoRuleForAllNames() {
+        grant("{'apiGroups':[''],'resources':['secrets'],'verbs':['get'],'resourceNames':['']}");
+        String rule = "{'apiGroups':[''],'resources':['secrets'],'verbs':['get']%s}";
+
+        cluster.create(BY_JANE, clusterRole("same", rule.formatted(",'resourceNames':['']")));
+        cluster.create(clusterRole("all", rule.formatted("")));
+        for (String object :
+                List.of(clusterRole("more", rule.formatted("")), clusterBinding("all"))) {
+            assertThatThrownBy(() -> cluster.create(BY_JANE, object))
+                    .hasMessageEndingWith(
+                            "{APIGroups:[\"\"], Resources:[\"secrets\"], Verbs:[\"get\"]}");
+        }
+    }
+
+    @Test
+    void missingPermissionsAreSortedAndQuoted() {
+        String rules =
+                """
+                {'nonResourceURLs':['/x'],'verbs':['put','post']},
+                {'apiGroups':['z','a'],'resources':['r'],'verbs':['get'],'resourceNames':['']},
+                {'apiGroups':['z'],'resources':['r'],'verbs':['\\t'],'resourceNames':['']}
+                """;
+
+        assertThatThrownBy(() -> cluster.create(BY_JANE, clusterRole("r", rules)))
+                .hasMessageEndingWith(
+                        """
+                        held:
+                        {APIGroups:["a"], Resources:["r"], ResourceNames:[""], Verbs:["get"]}
+                        {APIGroups:["z"], Resources:["r"], ResourceNames:[""], Verbs:["get" "\\t"]}
+                        {NonResourceURLs:["/x"], Verbs:["post"]}
+                        {NonResourceURLs:["/x"], Verbs:["put"]}\
+                        """);
+    }
+
+    @Test
+    void onlyOwnersAndFinalizersChangeWithoutThePermissions() {
+        cluster.create(clusterRole("r", "{'nonResourceURLs':['/x'],'verbs':['put']}"));
+        cluster.create(clusterBinding("r").replace("jane", "joe"));
+
+        for (String kind : List.of("ClusterRole", "ClusterRoleBinding")) {
+            cluster.merge(
+                    BY_JANE,
+                    kind,
+                    "r",
+                    """
+                    {'metadata':{'finalizers':['a.b/c'],
+                     'ownerReferences':[{'apiVersion':'v1','kind':'Node','name':'n','uid':'1'}]}}
+                    """);
+            for (String field :
+                    List.of(
+                            "'annotations':{'a':'b'}",
+                            "'labels':{'a':'b'}",
+                            "'generateName':'a'")) {
+                assertThatThrownBy(() ->
+                                cluster.merge(BY_JANE, kind, "r", "{'metadata':{" + field + "}}"))
+                        .hasMessageContaining("not currently held");
+            }
+        }
+    }
+
+    @Test
+    void anAggregationRuleIsSetAndRemovedOnlyWithAllPermissions() {
+        String aggregated =
+                "{'kind':'ClusterRole','metadata':{'name':'%s'},"
+                        + "'aggregationRule':{'clusterRoleSelectors':[{}]}}";
+        String refusal = "must have cluster-admin privileges to use the aggregationRule";
+        cluster.create(aggregated.formatted("old"));
+        grant("{'apiGroups':['*'],'resources':['*'],'verbs':['get','create','update']}");
+
+        assertThatThrownBy(() -> cluster.create(BY_JANE, aggregated.formatted("new")))
+                .hasMessageEndingWith(refusal);
+        assertThatThrownBy(() ->
+                        cluster.merge(BY_JANE, "ClusterRole", "old", "{'aggregationRule':null}"))
+                .hasMessageEndingWith(refusal);
+    }
+
+    @Test
+    void aRoleWithBillionsOfPermissionsIsNotTakenApart() {
+        String rule = "{'apiGroups':[%1$s],'resources':[%1$s],'verbs':[%1$s]}";
+
+        assertThatThrownBy(() ->
+                        cluster.create(BY_JANE, clusterRole("r", rule.formatted(words(2000)))))
+                .hasMessageContaining("more than 100000 combinations");
+        assertThatThrownBy(
+                        () -> cluster.create(BY_JANE, clusterRole("r", rule.formatted(words(20)))))
+                .hasMessageMatching("(?s).*\\nand \\d+ more");
+
+        grant(rule.formatted(words(2001)));
+        cluster.create(BY_JANE, clusterRole("r", rule.formatted(words(2000))));
+    }
+
+    private static String words(int count) {
+        return IntStream.range(0, count)
+                .mapToObj(i -> "'w" + i + "'")
+                .collect(Collectors.joining(","));
+    }
+
+    private void grant(String rules) {
+        cluster.create(clusterRole("held", rules));
+        cluster.create(clusterBinding("held"));
+        eventually(() -> !cluster.granted().rules(JANE, "").isEmpty());
+    }
+
+    private static String clusterRole(String name, String rules) {
+        return "{'kind':'ClusterRole','metadata':{'name':'%s'},'rules':[%s]}"
+                .formatted(name, rules);
+    }
+
+    private static String clusterBinding(String role) {
+        return """
+        {'kind':'ClusterRoleBinding','metadata':{'name':'%1$s'},
+        'roleRef':{'kind':'ClusterRole','name':'%1$s'},'subjects':[{'kind':'User','name':'jane'}]}
+        """
+                .formatted(role);
     }
 }
