@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /// Sends bearer tokens to a webhook as TokenReviews. Its answers are cached, also those that refuse
-/// a token; failed calls are not.
+/// a token; failed calls and answers with an error are not.
 ///
 /// @param ttl of cached answers
 /// @param scope has the audiences of tokens for which the webhook names none
@@ -44,8 +44,40 @@ public record WebhookTokenAuthenticator(
             return cached.get();
         }
         JsonNode status = webhook.status("authentication.k8s.io", "TokenReview", spec);
-        cache.add(spec, status, ttl);
+        if (!isWellFormed(status)) {
+            throw new WebhookCallException("its answer is no TokenReview");
+        }
+        if (status.path("authenticated").booleanValue()
+                || status.path("error").asText("").isEmpty()) {
+            cache.add(spec, status, ttl);
+        }
         return status;
+    }
+
+    /// Whether the fields have their types. A list of groups or audiences that is not understood
+    /// must not count as an empty one.
+    private static boolean isWellFormed(JsonNode status) {
+        JsonNode user = status.path("user");
+        JsonNode extra = user.path("extra");
+        return isText(user.path("username"))
+                && isText(user.path("uid"))
+                && isTexts(user.path("groups"))
+                && isTexts(status.path("audiences"))
+                && (isAbsent(extra) || extra.isObject())
+                && extra.valueStream().allMatch(WebhookTokenAuthenticator::isTexts);
+    }
+
+    private static boolean isTexts(JsonNode value) {
+        return (isAbsent(value) || value.isArray())
+                && value.valueStream().allMatch(WebhookTokenAuthenticator::isText);
+    }
+
+    private static boolean isText(JsonNode value) {
+        return isAbsent(value) || value.isTextual();
+    }
+
+    private static boolean isAbsent(JsonNode value) {
+        return value.isMissingNode() || value.isNull();
     }
 
     private AuthenticationResult result(JsonNode status, List<String> wanted) {
@@ -53,12 +85,12 @@ public record WebhookTokenAuthenticator(
         String name = user.path("username").asText("");
         if (!status.path("authenticated").booleanValue() || name.isEmpty()) {
             String error = status.path("error").asText("");
-            return new AuthenticationResult.Refused(
-                    error.isEmpty() ? "invalid bearer token" : error);
+            return error.isEmpty()
+                    ? AuthenticationResult.INVALID_TOKEN
+                    : new AuthenticationResult.Refused(error);
         }
         List<String> named = texts(status.path("audiences"));
-        List<String> audiences =
-                scope.matching(named.isEmpty() ? scope.audiences() : named, wanted);
+        List<String> audiences = scope.matching(wanted, named);
         if (audiences.isEmpty()) {
             return new AuthenticationResult.Refused("the token is for other audiences");
         }

@@ -48,13 +48,13 @@ class TokenWebhookTest {
 
     @Test
     void answersAreCachedByTokenAndAudience() throws IOException {
-        server.answer(spec -> spec.path("token").asText().equals("good") ? JO : "{error: why}");
+        server.answer(spec -> spec.path("token").asText().equals("good") ? JO : "{}");
         Authenticator webhook = open(server.kubeconfig(""));
         User jo = User.authenticated("jo", "u", List.of("g")).with(Map.of("k", List.of("v")));
         for (int i = 0; i < 2; i++) {
             assertThat(ask(webhook, "good"))
                     .isEqualTo(new AuthenticationResult.Known(jo, TokenScope.STANDARD.audiences()));
-            assertThat(ask(webhook, "bad")).isEqualTo(new AuthenticationResult.Refused("why"));
+            assertThat(ask(webhook, "bad")).isEqualTo(AuthenticationResult.INVALID_TOKEN);
             assertThat(ask(webhook, "good", "vault"))
                     .isInstanceOf(AuthenticationResult.Refused.class);
         }
@@ -65,11 +65,27 @@ class TokenWebhookTest {
         assertThat(ask(webhook, "good")).isInstanceOf(AuthenticationResult.Refused.class);
     }
 
+    @Test
+    void anAnswerWithAnErrorIsNotCached() throws IOException {
+        server.answer(_ -> "{error: directory is down}");
+        Authenticator webhook = open(server.kubeconfig(""));
+        assertThat(ask(webhook, "t"))
+                .isEqualTo(new AuthenticationResult.Refused("directory is down"));
+
+        server.answer(_ -> JO);
+
+        assertThat(ask(webhook, "t")).isInstanceOf(AuthenticationResult.Known.class);
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "404",
                 "{authenticated: true}",
+                "{authenticated: true, user: {username: 7}}",
+                "{authenticated: true, user: {username: jo, groups: {a: admins}}}",
+                "{authenticated: true, user: {username: jo, extra: {scopes: read}}}",
+                "{authenticated: true, user: {username: jo}, audiences: vault}",
                 "{authenticated: 'true', user: {username: jo}}",
                 "{authenticated: true, user: {username: jo}, audiences: [vault]}"
             })
