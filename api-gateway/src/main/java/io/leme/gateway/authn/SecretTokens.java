@@ -10,8 +10,9 @@ import java.util.Optional;
 
 /// Verifies the payload of the older service account tokens, which kube-controller-manager writes
 /// into secrets of the type `kubernetes.io/service-account-token`. They don't expire and name no
-/// audience. Each is valid for as long as its secret contains it.
-record SecretTokens(TokenSubjects subjects) {
+/// audience. Each is valid for as long as its secret contains it. Unlike other tokens, they end as
+/// soon as the deletion of the secret or of the account begins.
+record SecretTokens(TokenObjects objects) {
     private static final String ISSUER = "kubernetes/serviceaccount";
     private static final String CLAIM_PREFIX = "kubernetes.io/serviceaccount/";
     private static final String INVALID_SINCE = "kubernetes.io/legacy-token-invalid-since";
@@ -23,37 +24,46 @@ record SecretTokens(TokenSubjects subjects) {
                 && payload.has(CLAIM_PREFIX + "secret.name");
     }
 
-    /// The account of a token; empty if the token is not valid any more.
-    Optional<AccountReference> account(String token, JsonNode payload) {
+    /// The user of a token whose signature is valid.
+    User user(String token, JsonNode payload) throws AccessRuleException {
         String namespace = claim(payload, "namespace");
         var account = new NamespacedName(namespace, claim(payload, "service-account.name"));
         String uid = claim(payload, "service-account.uid");
-        boolean valid =
-                payload.path("sub").asText("").equals(ServiceAccountTokens.userName(account))
-                        && subjects.objects()
-                                .find(
-                                        "secrets",
-                                        new NamespacedName(
-                                                namespace, claim(payload, "secret.name")))
-                                .filter(secret -> holds(secret, token))
-                                .isPresent()
-                        && subjects.isThere("serviceaccounts", account, uid);
-        return valid ? Optional.of(new AccountReference(account, uid)) : Optional.empty();
+        String subject = payload.path("sub").asText("");
+        if (!ServiceAccountTokens.account(subject).equals(Optional.of(account))) {
+            throw new AccessRuleException("sub claim is invalid");
+        }
+        ObjectNode secret = secret(new NamespacedName(namespace, claim(payload, "secret.name")));
+        if (!MessageDigest.isEqual(
+                SecretData.get(secret, "token").getBytes(StandardCharsets.UTF_8),
+                token.getBytes(StandardCharsets.UTF_8))) {
+            throw new AccessRuleException("Token does not match server's copy");
+        }
+        requireAccount(account, uid);
+        if (!secret.at("/metadata/labels").path(INVALID_SINCE).asText("").isEmpty()) {
+            throw new AccessRuleException(
+                    "the token has been marked invalid by the label " + INVALID_SINCE);
+        }
+        return ServiceAccountTokens.user(account, uid);
     }
 
-    /// A service account and its uid.
-    record AccountReference(NamespacedName name, String uid) {}
-
-    private static String claim(JsonNode payload, String name) {
-        return payload.path(CLAIM_PREFIX + name).asText("");
+    private static String claim(JsonNode payload, String name) throws AccessRuleException {
+        String value = payload.path(CLAIM_PREFIX + name).asText("");
+        if (value.isEmpty()) {
+            throw new AccessRuleException(name + " claim is missing");
+        }
+        return value;
     }
 
-    private static boolean holds(ObjectNode secret, String token) {
-        ObjectMeta meta = ObjectMeta.of(secret);
-        return !meta.isTerminating()
-                && meta.label(INVALID_SINCE) == null
-                && MessageDigest.isEqual(
-                        SecretData.get(secret, "token").getBytes(StandardCharsets.UTF_8),
-                        token.getBytes(StandardCharsets.UTF_8));
+    private ObjectNode secret(NamespacedName name) throws AccessRuleException {
+        return objects.find("secrets", name)
+                .filter(secret -> !ObjectMeta.of(secret).isTerminating())
+                .orElseThrow(() -> new AccessRuleException("Token has been invalidated"));
+    }
+
+    private void requireAccount(NamespacedName name, String uid) throws AccessRuleException {
+        if (TokenSubjects.account(objects, name, uid).isTerminating()) {
+            throw TokenSubjects.deleted(name);
+        }
     }
 }

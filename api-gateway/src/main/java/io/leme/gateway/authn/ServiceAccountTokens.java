@@ -1,16 +1,14 @@
 package io.leme.gateway.authn;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.format.NameRules;
-import java.io.IOException;
+import io.leme.gateway.meta.status.GoText;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.time.Instant;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
@@ -18,6 +16,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /// Issues and verifies service account tokens, which are JSON web tokens (RFC 7519). A token is
 /// valid if it has not expired, is issued for one of the accepted audiences, and its account and
@@ -25,8 +24,9 @@ import java.util.function.Supplier;
 ///
 /// Threads: any.
 public final class ServiceAccountTokens implements Authenticator {
-    private static final int PARTS = 3;
-    private static final JsonMapper JSON = JsonMapper.builder().build();
+    /// Allowed for the times of a token, because the clocks of gateways differ.
+    private static final long LEEWAY_SECONDS = 60;
+
     private static final Base64.Encoder ENCODER = Base64.getUrlEncoder().withoutPadding();
     private static final String KUBERNETES_CLAIM = "kubernetes.io";
     private static final String USER_PREFIX = "system:serviceaccount:";
@@ -60,6 +60,11 @@ public final class ServiceAccountTokens implements Authenticator {
         return scope.audiences();
     }
 
+    /// The longest lifetime of a new token; empty if there is no limit.
+    public Optional<Duration> maxLifetime() {
+        return scope.maxLifetime();
+    }
+
     /// The first name of the issuer, which new tokens have.
     public String issuer() {
         return scope.issuers().getFirst();
@@ -83,7 +88,7 @@ public final class ServiceAccountTokens implements Authenticator {
     public String issue(ServiceAccountClaims claims) {
         ObjectNode header = JsonNodeFactory.instance.objectNode().put("alg", keys.algorithm());
         keyId.ifPresent(id -> header.put("kid", id));
-        String signed = encoded(text(header)) + "." + encoded(text(payload(claims)));
+        String signed = encoded(header.toString()) + "." + encoded(payload(claims).toString());
         try {
             return signed + "." + ENCODER.encodeToString(keys.sign(signed));
         } catch (GeneralSecurityException e) {
@@ -115,87 +120,89 @@ public final class ServiceAccountTokens implements Authenticator {
         return payload;
     }
 
-    private static String text(ObjectNode tree) {
-        try {
-            return JSON.writeValueAsString(tree);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a tree can always be written", e);
-        }
-    }
-
     @Override
     public AuthenticationResult authenticate(Credentials credentials) {
         String token = credentials.bearerToken().orElse("");
-        String[] parts = token.split("\\.", -1);
-        if (parts.length != PARTS) {
-            return new AuthenticationResult.Absent();
-        }
         try {
-            Optional<JsonNode> payload = signed.find(token);
+            Optional<JsonNode> payload =
+                    token.contains(".") ? signedPayload(token) : Optional.empty();
             if (payload.isEmpty()) {
-                if (!isSigned(parts)) {
-                    return new AuthenticationResult.Refused(
-                            "the token is not signed by this issuer");
-                }
-                payload = Optional.of(JSON.readTree(Base64.getUrlDecoder().decode(parts[1])));
-                signed.add(token, payload.get());
+                return new AuthenticationResult.Absent();
             }
-            return SecretTokens.isOne(payload.get())
-                    ? verifySecretToken(token, payload.get(), credentials.audiences())
-                    : verify(payload.get(), credentials.audiences());
-        } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
-            return new AuthenticationResult.Refused("the token can't be read: " + e.getMessage());
+            List<String> audiences = audiences(payload.get(), credentials.audiences());
+            User user =
+                    SecretTokens.isOne(payload.get())
+                            ? new SecretTokens(subjects.objects()).user(token, payload.get())
+                            : boundUser(payload.get());
+            return new AuthenticationResult.Known(user, audiences);
+        } catch (AccessRuleException e) {
+            return new AuthenticationResult.Refused(String.valueOf(e.getMessage()));
         }
     }
 
-    private boolean isSigned(String[] parts) throws GeneralSecurityException, IOException {
-        JsonNode header = JSON.readTree(Base64.getUrlDecoder().decode(parts[0]));
-        return keys.verify(
-                header.path("alg").asText(""),
-                parts[0] + "." + parts[1],
-                Base64.getUrlDecoder().decode(parts[2]));
+    /// Empty for the tokens of other issuers, whose signatures are not looked at.
+    private Optional<JsonNode> signedPayload(String text) throws AccessRuleException {
+        Optional<JsonNode> known = signed.find(text);
+        if (known.isPresent()) {
+            return known;
+        }
+        Optional<JsonWebToken> token = JsonWebToken.parse(text).filter(this::isOwn);
+        if (token.isEmpty()) {
+            return Optional.empty();
+        }
+        if (!keys.haveSigned(token.get())) {
+            throw new AccessRuleException("invalid signature");
+        }
+        signed.add(text, token.get().payload());
+        return Optional.of(token.get().payload());
     }
 
-    private AuthenticationResult verify(JsonNode payload, List<String> audiences) {
-        long now = clock.instant().getEpochSecond();
-        List<String> own = payload.path("aud").valueStream().map(each -> each.asText("")).toList();
-        List<String> matching = scope.matching(own, audiences);
-        if (!scope.issuers().contains(payload.path("iss").asText("")) || matching.isEmpty()) {
-            return new AuthenticationResult.Refused("the token is for others");
-        }
-        if (payload.path("exp").asLong(0) <= now || payload.path("nbf").asLong(0) > now) {
-            return new AuthenticationResult.Refused(
-                    "the token is good until "
-                            + Instant.ofEpochSecond(payload.path("exp").asLong(0)));
-        }
-        JsonNode claim = payload.path(KUBERNETES_CLAIM);
-        var account =
-                new NamespacedName(
-                        claim.path("namespace").asText(""),
-                        claim.path("serviceaccount").path("name").asText(""));
-        Optional<String> fault = subjects.fault(claim);
-        if (fault.isPresent()) {
-            return new AuthenticationResult.Refused(fault.get());
-        }
-        String uid = claim.path("serviceaccount").path("uid").asText("");
-        return new AuthenticationResult.Known(
-                user(account, uid).with(TokenSubjects.extra(payload, claim)), matching);
+    private boolean isOwn(JsonWebToken token) {
+        return scope.issuers().contains(token.issuer()) || SecretTokens.isOne(token.payload());
     }
 
-    /// A token without an audience is for the gateway.
-    private AuthenticationResult verifySecretToken(
-            String token, JsonNode payload, List<String> audiences) {
-        List<String> matching = scope.matching(scope.audiences(), audiences);
+    /// The accepted audiences of a token. One that names none is for the gateway.
+    private List<String> audiences(JsonNode payload, List<String> accepted)
+            throws AccessRuleException {
+        List<String> named = JsonWebToken.audiences(payload);
+        List<String> own = named.isEmpty() ? scope.audiences() : named;
+        List<String> matching = scope.matching(own, accepted);
         if (matching.isEmpty()) {
-            return new AuthenticationResult.Refused("the token is for others");
+            throw new AccessRuleException(
+                    "token audiences %s is invalid for the target audiences %s"
+                            .formatted(
+                                    quoted(own),
+                                    quoted(accepted.isEmpty() ? scope.audiences() : accepted)));
         }
-        return new SecretTokens(subjects)
-                .account(token, payload)
-                .<AuthenticationResult>map(account ->
-                        new AuthenticationResult.Known(
-                                user(account.name(), account.uid()), matching))
-                .orElseGet(() ->
-                        new AuthenticationResult.Refused("the secret of the token has another"));
+        return matching;
+    }
+
+    private static String quoted(List<String> texts) {
+        return texts.stream().map(GoText::quoted).collect(Collectors.joining(" ", "[", "]"));
+    }
+
+    private User boundUser(JsonNode payload) throws AccessRuleException {
+        requireTimely(payload);
+        JsonNode claim = payload.path(KUBERNETES_CLAIM);
+        subjects.require(claim);
+        JsonNode account = claim.path("serviceaccount");
+        var name =
+                new NamespacedName(
+                        claim.path("namespace").asText(""), account.path("name").asText(""));
+        return user(name, account.path("uid").asText("")).with(TokenSubjects.extra(payload, claim));
+    }
+
+    private void requireTimely(JsonNode payload) throws AccessRuleException {
+        long now = clock.instant().getEpochSecond();
+        if (JsonWebToken.time(payload, "nbf").orElse(now) > now + LEEWAY_SECONDS) {
+            throw new AccessRuleException("service account token is not valid yet");
+        }
+        if (JsonWebToken.time(payload, "exp").orElse(now) <= now - LEEWAY_SECONDS) {
+            throw new AccessRuleException("service account token has expired");
+        }
+        if (JsonWebToken.time(payload, "iat").orElse(now) > now + LEEWAY_SECONDS) {
+            throw new AccessRuleException("service account token is issued in the future");
+        }
     }
 
     /// The user that a service account authenticates as.

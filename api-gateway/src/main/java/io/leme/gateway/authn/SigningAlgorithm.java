@@ -8,6 +8,8 @@ import java.security.interfaces.ECKey;
 import java.security.interfaces.RSAKey;
 import java.security.spec.MGF1ParameterSpec;
 import java.security.spec.PSSParameterSpec;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The algorithms of signed tokens (RFC 7518). The gateway signs with one for each kind of key, as
 /// Kubernetes does; other issuers use the rest too.
@@ -31,28 +33,28 @@ public enum SigningAlgorithm {
         this.saltBits = saltBits;
     }
 
-    /// The algorithm with which the gateway signs by this key.
-    ///
-    /// @throws IllegalArgumentException for keys that Kubernetes doesn't use for tokens
-    static SigningAlgorithm of(Key key) {
+    static Optional<SigningAlgorithm> named(String name) {
+        return Stream.of(values()).filter(each -> each.name().equals(name)).findAny();
+    }
+
+    /// The algorithm with which the gateway signs by this key; empty for keys that Kubernetes
+    /// doesn't use for tokens.
+    public static Optional<SigningAlgorithm> find(Key key) {
         if (key instanceof RSAKey) {
-            return RS256;
+            return Optional.of(RS256);
         }
         int bits = key instanceof ECKey curve ? curve.getParams().getOrder().bitLength() : 0;
         return switch (bits) {
-            case 256 -> ES256;
-            case 384 -> ES384;
-            case 521 -> ES512;
-            default ->
-                    throw new IllegalArgumentException(
-                            "tokens need an RSA key, or one on the curve P-256, P-384 or P-521");
+            case 256 -> Optional.of(ES256);
+            case 384 -> Optional.of(ES384);
+            case 521 -> Optional.of(ES512);
+            default -> Optional.empty();
         };
     }
 
-    /// Whether signatures of this algorithm can be made by the key.
-    public boolean fits(Key key) {
-        SigningAlgorithm own = of(key);
-        return own == this || (own == RS256 && !nameInJdk.contains("ECDSA"));
+    /// Like [#find], for a key that is known to be one for tokens.
+    static SigningAlgorithm of(Key key) {
+        return find(key).orElseThrow();
     }
 
     /// A signature that is neither initialized for signing nor for verifying.
@@ -71,12 +73,23 @@ public enum SigningAlgorithm {
         return signature;
     }
 
-    /// Whether `signed` is the signature of `text` by the owner of the key.
-    public boolean verify(PublicKey key, byte[] text, byte[] signed)
-            throws GeneralSecurityException {
-        Signature signature = signature();
-        signature.initVerify(key);
-        signature.update(text);
-        return signature.verify(signed);
+    /// Whether `signed` is the signature of `text` by the owner of the key. The JDK throws if it is
+    /// of a key with another size, which must not keep a caller from trying its next key.
+    boolean verifies(PublicKey key, byte[] text, byte[] signed) {
+        if (find(key).filter(this::sharesKeysWith).isEmpty()) {
+            return false;
+        }
+        try {
+            Signature signature = signature();
+            signature.initVerify(key);
+            signature.update(text);
+            return signature.verify(signed);
+        } catch (GeneralSecurityException _) {
+            return false;
+        }
+    }
+
+    private boolean sharesKeysWith(SigningAlgorithm ofKey) {
+        return ofKey == this || (ofKey == RS256 && !nameInJdk.contains("ECDSA"));
     }
 }

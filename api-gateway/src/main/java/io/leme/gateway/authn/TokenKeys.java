@@ -31,13 +31,11 @@ public record TokenKeys(PrivateKey signing, List<PublicKey> verifying) {
     Optional<String> id() {
         try {
             byte[] signature = sign("");
-            for (PublicKey key : verifying) {
-                SigningAlgorithm own = SigningAlgorithm.of(key);
-                if (own.name().equals(algorithm()) && own.verify(key, new byte[0], signature)) {
-                    return Optional.of(JsonWebKeys.id(key));
-                }
-            }
-            return Optional.empty();
+            return verifying.stream()
+                    .filter(key ->
+                            SigningAlgorithm.of(signing).verifies(key, new byte[0], signature))
+                    .findFirst()
+                    .map(JsonWebKeys::id);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("the key of service accounts can't sign", e);
         }
@@ -50,16 +48,10 @@ public record TokenKeys(PrivateKey signing, List<PublicKey> verifying) {
         return signature.sign();
     }
 
-    /// @param algorithm that the token names
-    boolean verify(String algorithm, String text, byte[] signature)
-            throws GeneralSecurityException {
-        for (PublicKey key : verifying) {
-            SigningAlgorithm own = SigningAlgorithm.of(key);
-            if (own.name().equals(algorithm)
-                    && own.verify(key, text.getBytes(StandardCharsets.US_ASCII), signature)) {
-                return true;
-            }
-        }
-        return false;
+    /// Whether the key that a token names has signed it; any key, if it names none.
+    boolean haveSigned(JsonWebToken token) {
+        return verifying.stream()
+                .filter(key -> token.keyId().isEmpty() || token.keyId().equals(JsonWebKeys.id(key)))
+                .anyMatch(token::isSignedBy);
     }
 }

@@ -1,12 +1,16 @@
 package io.leme.gateway.authn;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
-/// Who issues service account tokens, and whom they are for.
+/// Who issues service account tokens, whom they are for, and how long they may last.
 ///
 /// @param issuers the first one is in new tokens; tokens of all of them are accepted
 /// @param audiences names of the gateway itself; a token without another audience is for the first
-public record TokenScope(List<String> issuers, List<String> audiences) {
+/// @param maxLifetime of new tokens; empty for no limit
+public record TokenScope(
+        List<String> issuers, List<String> audiences, Optional<Duration> maxLifetime) {
     private static final List<String> CLUSTER =
             List.of("https://kubernetes.default.svc.cluster.local");
 
@@ -19,6 +23,11 @@ public record TokenScope(List<String> issuers, List<String> audiences) {
         }
         issuers = List.copyOf(issuers);
         audiences = List.copyOf(audiences);
+    }
+
+    /// Without a limit for the lifetime.
+    public TokenScope(List<String> issuers, List<String> audiences) {
+        this(issuers, audiences, Optional.empty());
     }
 
     /// Those of a token's audiences that are accepted.

@@ -20,40 +20,73 @@ record TokenSubjects(TokenObjects objects, InstantSource clock) {
     private static final Duration DELETION_LEEWAY = Duration.ofMinutes(1);
     private static final String EXTRA_PREFIX = "authentication.kubernetes.io/";
 
-    /// Why the token is not valid any more; empty if it is.
-    Optional<String> fault(JsonNode claim) {
+    /// @throws AccessRuleException with the text of kube-apiserver, if the token is not valid any
+    ///   more
+    void require(JsonNode claim) throws AccessRuleException {
         String namespace = claim.path("namespace").asText("");
-        Optional<String> fault = fault("serviceaccounts", namespace, claim.path("serviceaccount"));
-        if (fault.isEmpty() && claim.has("secret")) {
-            fault = fault("secrets", namespace, claim.path("secret"));
+        JsonNode reference = claim.path("serviceaccount");
+        NamespacedName name = name(namespace, reference);
+        if (isDeleted(account(objects, name, reference.path("uid").asText("")))) {
+            throw deleted(name);
         }
-        if (fault.isEmpty() && claim.has("pod")) {
-            return fault("pods", namespace, claim.path("pod"));
+        if (claim.hasNonNull("secret")) {
+            requireBound("secret", namespace, claim);
         }
-        return fault.isEmpty() && claim.has("node")
-                ? fault("nodes", "", claim.path("node"))
-                : fault;
+        if (claim.hasNonNull("pod")) {
+            requireBound("pod", namespace, claim);
+        } else if (claim.hasNonNull("node")) {
+            requireBound("node", "", claim);
+        }
     }
 
-    private Optional<String> fault(String resource, String namespace, JsonNode reference) {
+    private static NamespacedName name(String namespace, JsonNode reference)
+            throws AccessRuleException {
         String name = reference.path("name").asText("");
-        return isThere(
-                        resource,
-                        new NamespacedName(namespace, name),
-                        reference.path("uid").asText(""))
-                ? Optional.empty()
-                : Optional.of(
-                        "the token has been invalidated: %s \"%s\" not found"
-                                .formatted(resource, name));
+        if (name.isEmpty()) {
+            throw new AccessRuleException("the token refers to an object without a name");
+        }
+        return new NamespacedName(namespace, name);
     }
 
-    /// Whether the object with this uid exists and has not been deleted.
-    boolean isThere(String resource, NamespacedName name, String uid) {
-        Optional<ObjectMeta> found = objects.find(resource, name).map(ObjectMeta::of);
+    /// The metadata of the service account with this name and uid.
+    static ObjectMeta account(TokenObjects objects, NamespacedName name, String uid)
+            throws AccessRuleException {
+        Optional<ObjectMeta> found = objects.find("serviceaccounts", name).map(ObjectMeta::of);
+        if (found.isEmpty()) {
+            throw new AccessRuleException("serviceaccounts \"" + name.name() + "\" not found");
+        }
+        if (!found.get().uid().equals(uid)) {
+            throw new AccessRuleException(
+                    "service account UID (%s) does not match claim (%s)"
+                            .formatted(found.get().uid(), uid));
+        }
+        return found.get();
+    }
+
+    static AccessRuleException deleted(NamespacedName account) {
+        return new AccessRuleException(
+                "service account %s/%s has been deleted"
+                        .formatted(account.namespace(), account.name()));
+    }
+
+    private void requireBound(String kind, String namespace, JsonNode claim)
+            throws AccessRuleException {
+        NamespacedName name = name(namespace, claim.path(kind));
+        String uid = claim.path(kind).path("uid").asText("");
+        Optional<ObjectMeta> found = objects.find(kind + "s", name).map(ObjectMeta::of);
+        if (found.isPresent() && !found.get().uid().equals(uid)) {
+            throw new AccessRuleException(
+                    "%s UID (%s) does not match service account %s ref claim (%s)"
+                            .formatted(kind, found.get().uid(), kind, uid));
+        }
+        if (found.isEmpty() || isDeleted(found.get())) {
+            throw new AccessRuleException("service account token has been invalidated");
+        }
+    }
+
+    private boolean isDeleted(ObjectMeta meta) {
         Instant limit = clock.instant().minus(DELETION_LEEWAY);
-        return found.filter(meta -> meta.uid().equals(uid))
-                .filter(meta -> meta.deletionTimestamp().filter(limit::isAfter).isEmpty())
-                .isPresent();
+        return meta.deletionTimestamp().filter(limit::isAfter).isPresent();
     }
 
     /// What a token says about itself and the objects that it is bound to, as the `extra` of its

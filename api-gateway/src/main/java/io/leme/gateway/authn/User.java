@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /// An authenticated or anonymous caller, as seen by authorization and audit.
 ///
-/// @param name never empty
+/// @param name empty only in an access review that asks about groups
 /// @param uid empty if the credentials contain none
 /// @param groups in the order of the credentials
 /// @param extra more about the user, such as the pod that a token belongs to; sorted by key
@@ -31,9 +31,6 @@ public record User(
     public static final User ANONYMOUS = new User("system:anonymous", "", List.of(UNAUTHENTICATED));
 
     public User {
-        if (name.isEmpty()) {
-            throw new IllegalArgumentException("a user without a name");
-        }
         groups = List.copyOf(groups);
         SortedMap<String, List<String>> copy = new TreeMap<>();
         extra.forEach((key, values) -> copy.put(key, List.copyOf(values)));
@@ -54,12 +51,12 @@ public record User(
 
     /// A user with valid credentials. It is in [#AUTHENTICATED] unless they say the opposite.
     public static User authenticated(String name, String uid, List<String> groups) {
-        if (name.equals(ANONYMOUS.name()) || groups.contains(UNAUTHENTICATED)) {
+        if (name.equals(ANONYMOUS.name())
+                || groups.contains(UNAUTHENTICATED)
+                || groups.contains(AUTHENTICATED)) {
             return new User(name, uid, groups);
         }
         return new User(
-                name,
-                uid,
-                Stream.concat(groups.stream(), Stream.of(AUTHENTICATED)).distinct().toList());
+                name, uid, Stream.concat(groups.stream(), Stream.of(AUTHENTICATED)).toList());
     }
 }

@@ -65,6 +65,8 @@ class SecretTokensTest {
 
         store(token);
         assertThat(verdict(token)).isInstanceOf(AuthenticationResult.Known.class);
+        objects.deleteAt("serviceaccounts", ROBOT, NOW);
+        assertThat(verdict(token)).isInstanceOf(AuthenticationResult.Refused.class);
         objects.add("serviceaccounts", ROBOT, "u2");
         assertThat(verdict(token)).isInstanceOf(AuthenticationResult.Refused.class);
     }
@@ -73,7 +75,9 @@ class SecretTokensTest {
     @ValueSource(
             strings = {
                 "system:serviceaccount:team:robot|system:serviceaccount:team:admin",
-                "\"kubernetes/serviceaccount\"|\"https://other\"",
+                "\"kubernetes/serviceaccount\"|\"https://kubernetes.default.svc.cluster.local\"",
+                "\"sub\"|\"aud\":\"vault\",\"sub\"",
+                "\"u1\"|\"\"",
                 "service-account.name\":\"robot|service-account.name\":\"admin",
                 "/namespace\":\"team|/namespace\":\"kube-system"
             })

@@ -48,16 +48,60 @@ class ServiceAccountTokensTest {
                                 TokenScope.STANDARD.audiences()));
     }
 
-    @Test
-    void aTokenIsGoodUntilItEnds() {
-        String token = issued();
+    @ParameterizedTest
+    @CsvSource({"-61,is not valid yet", "-60,", "659,", "660,has expired"})
+    void aTokenIsGoodInItsTimeAndAMinuteAroundIt(int age, String reason) {
+        var result = tokens(NOW.plusSeconds(age), keys, "u1").authenticate(bearing(issued()));
 
-        assertThat(tokens(NOW.plusSeconds(599), keys, "u1").authenticate(bearing(token)))
+        if (reason == null) {
+            assertThat(result).isInstanceOf(AuthenticationResult.Known.class);
+        } else {
+            assertThat(result)
+                    .isEqualTo(new AuthenticationResult.Refused("service account token " + reason));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    "aud": | "audience": | true
+                    ["https://kubernetes.default.svc.cluster.local"] | "vault" | false
+                    "aud":[ | "aud":[7, | false
+                    "iat":1 | "iat":2 | false
+                    "nbf": | "nbf":"soon","x": | false
+                    "kid":" | "kid":"other | false
+                    "kid": | "key": | true
+                    "kid": | "crit":["x"],"kid": | false
+                    """)
+    void aSignatureDoesNotMakeUpForWrongClaims(String old, String replacement, boolean known)
+            throws GeneralSecurityException {
+        String[] parts = issued().split("\\.", -1);
+        String text =
+                encoded(decoded(parts[0]).replace(old, replacement))
+                        + "."
+                        + encoded(decoded(parts[1]).replace(old, replacement));
+        byte[] signature = new TokenKeys(keys.getPrivate(), keys.getPublic()).sign(text);
+        String token =
+                text + "." + Base64.getUrlEncoder().withoutPadding().encodeToString(signature);
+
+        assertThat(tokens(NOW, keys, "u1").authenticate(bearing(token)))
+                .isInstanceOf(
+                        known
+                                ? AuthenticationResult.Known.class
+                                : AuthenticationResult.Refused.class);
+    }
+
+    @Test
+    void anOlderKeyOfAnotherSizeDoesNotHideTheNewOne() {
+        KeyPair old = newKeys("RSA", 512);
+        KeyPair next = newKeys("RSA", 1024);
+        var both = new TokenKeys(next.getPrivate(), List.of(old.getPublic(), next.getPublic()));
+        ServiceAccountTokens tokens = tokens(both, TokenScope.STANDARD);
+
+        assertThat(tokens.authenticate(bearing(tokens.issue(claims(tokens.ownAudiences())))))
                 .isInstanceOf(AuthenticationResult.Known.class);
-        assertThat(tokens(NOW.plusSeconds(600), keys, "u1").authenticate(bearing(token)))
-                .isInstanceOf(AuthenticationResult.Refused.class);
-        assertThat(tokens(NOW.minusSeconds(1), keys, "u1").authenticate(bearing(token)))
-                .isInstanceOf(AuthenticationResult.Refused.class);
     }
 
     @Test
@@ -78,9 +122,9 @@ class ServiceAccountTokensTest {
         assertThat(tokens.authenticate(caller)).isInstanceOf(AuthenticationResult.Refused.class);
 
         accounts.add("serviceaccounts", ROBOT, "u1");
-        now.set(NOW.plusSeconds(599));
+        now.set(NOW.plusSeconds(659));
         assertThat(tokens.authenticate(caller)).isInstanceOf(AuthenticationResult.Known.class);
-        now.set(NOW.plusSeconds(600));
+        now.set(NOW.plusSeconds(660));
         assertThat(tokens.authenticate(caller)).isInstanceOf(AuthenticationResult.Refused.class);
     }
 
@@ -107,8 +151,7 @@ class ServiceAccountTokensTest {
         String unsigned = encoded("{\"alg\":\"none\"}") + "." + parts[1] + ".";
 
         ServiceAccountTokens tokens = tokens(NOW, keys, "u1");
-        for (String bad :
-                List.of(parts[0] + "." + other + "." + parts[2], unsigned, "a.b.c", "..")) {
+        for (String bad : List.of(parts[0] + "." + other + "." + parts[2], unsigned, token + "*")) {
             assertThat(tokens.authenticate(bearing(bad)))
                     .as(bad)
                     .isInstanceOf(AuthenticationResult.Refused.class);
@@ -149,12 +192,13 @@ class ServiceAccountTokensTest {
         assertThat(tokens(pair, present).authenticate(bearing(old)))
                 .isInstanceOf(AuthenticationResult.Known.class);
         assertThat(tokens(pair, former).authenticate(bearing(current)))
-                .isInstanceOf(AuthenticationResult.Refused.class);
+                .isEqualTo(new AuthenticationResult.Absent());
     }
 
-    @Test
-    void whatIsNoSuchTokenIsLeftToOthers() {
-        assertThat(tokens(NOW, keys, "u1").authenticate(bearing("opaque")))
+    @ParameterizedTest
+    @CsvSource({"opaque", "a.b.c", "..", "e30.e30.", "e30.e30.e30.e30"})
+    void whatIsNoSuchTokenIsLeftToOthers(String token) {
+        assertThat(tokens(NOW, keys, "u1").authenticate(bearing(token)))
                 .isEqualTo(new AuthenticationResult.Absent());
     }
 

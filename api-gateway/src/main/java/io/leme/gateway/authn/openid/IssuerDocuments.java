@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
-/// Reads documents of OpenID issuers over HTTPS.
+/// Reads documents of OpenID issuers over HTTPS. Redirects are followed, except to HTTP.
 record IssuerDocuments(HttpClient client) implements IssuerKeys.Documents {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_BYTES = 1 << 20;
@@ -26,11 +26,12 @@ record IssuerDocuments(HttpClient client) implements IssuerKeys.Documents {
 
     /// @param authorities verify the server; empty for those of the platform
     static IssuerDocuments trusting(List<X509Certificate> authorities) {
-        HttpClient.Builder client = HttpClient.newBuilder().connectTimeout(TIMEOUT);
-        if (!authorities.isEmpty()) {
-            client.sslContext(context(authorities));
-        }
-        return new IssuerDocuments(client.build());
+        return new IssuerDocuments(
+                HttpClient.newBuilder()
+                        .connectTimeout(TIMEOUT)
+                        .followRedirects(HttpClient.Redirect.NORMAL)
+                        .sslContext(context(authorities))
+                        .build());
     }
 
     private static SSLContext context(List<X509Certificate> authorities) {

@@ -2,6 +2,8 @@ package io.leme.gateway.authn.openid;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.gateway.authn.JsonWebKeys;
+import io.leme.gateway.authn.JsonWebToken;
+import io.leme.gateway.authn.SignedPayloads;
 import java.io.IOException;
 import java.net.URI;
 import java.security.GeneralSecurityException;
@@ -11,13 +13,14 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The public keys of an OpenID issuer, from the address in its discovery document. They are
-/// fetched again when a token names an unknown one, but not more often than every ten seconds, so
-/// that wrong tokens can't make the gateway flood the issuer.
+/// fetched again when none of them verifies a token, but only ten seconds after the last attempt
+/// has ended, so that wrong tokens can't make the gateway flood the issuer.
 ///
 /// Threads: any.
 final class IssuerKeys {
@@ -29,7 +32,7 @@ final class IssuerKeys {
     private final Documents documents;
     private final InstantSource clock;
     private final ReentrantLock fetching = new ReentrantLock();
-    private volatile List<IssuerKey> keys = List.of();
+    private volatile KeySet current;
     private Instant nextFetch = Instant.MIN;
 
     /// Reads documents of the issuer.
@@ -42,42 +45,72 @@ final class IssuerKeys {
     /// @param id empty if the issuer gives it none
     private record IssuerKey(String id, PublicKey key) {}
 
+    /// @param signed the tokens that these keys have verified, which end with them
+    private record KeySet(List<IssuerKey> keys, SignedPayloads signed) {
+        boolean verify(String text, JsonWebToken token) {
+            boolean valid =
+                    keys.stream()
+                            .filter(each ->
+                                    token.keyId().isEmpty() || each.id().equals(token.keyId()))
+                            .anyMatch(each -> token.isSignedBy(each.key()));
+            if (valid) {
+                signed.add(text, token.payload());
+            }
+            return valid;
+        }
+    }
+
     IssuerKeys(OpenIdIssuer issuer, Documents documents, InstantSource clock) {
         this.issuer = issuer.url();
         this.discoveryUrl = issuer.discovery();
         this.documents = documents;
         this.clock = clock;
+        this.current = new KeySet(List.of(), new SignedPayloads(clock));
     }
 
-    /// The keys with this id; all of them if it is empty.
-    List<PublicKey> find(String id) {
-        List<PublicKey> known = known(id);
-        if (!known.isEmpty()) {
-            return known;
+    /// The payload of a token that the present keys have verified a short time ago.
+    Optional<JsonNode> recentlyVerified(String text) {
+        return current.signed().find(text);
+    }
+
+    /// Whether the issuer has signed a token. May wait for the issuer.
+    ///
+    /// @param text from which the token was parsed
+    boolean verify(String text, JsonWebToken token) {
+        KeySet tried = current;
+        if (tried.verify(text, token)) {
+            return true;
         }
+        refresh();
+        KeySet fetched = current;
+        return !fetched.equals(tried) && fetched.verify(text, token);
+    }
+
+    /// Fetches the keys unless it is too early. If that fails, the previous ones stay.
+    void refresh() {
         fetching.lock();
         try {
-            if (known(id).isEmpty() && !clock.instant().isBefore(nextFetch)) {
-                keys = fetch();
+            if (!clock.instant().isBefore(nextFetch)) {
+                replaceKeys();
+                nextFetch = clock.instant().plus(PAUSE);
             }
-            return known(id);
-        } catch (IOException | IllegalArgumentException e) {
-            LOG.warn("The keys of the OpenID issuer {} can't be read: {}", issuer, e.toString());
-            return List.of();
         } finally {
             fetching.unlock();
         }
     }
 
-    private List<PublicKey> known(String id) {
-        return keys.stream()
-                .filter(each -> id.isEmpty() || each.id().equals(id))
-                .map(IssuerKey::key)
-                .toList();
+    private void replaceKeys() {
+        try {
+            List<IssuerKey> keys = fetch();
+            if (!keys.equals(current.keys())) {
+                current = new KeySet(keys, new SignedPayloads(clock));
+            }
+        } catch (IOException | IllegalArgumentException e) {
+            LOG.warn("The keys of the OpenID issuer {} can't be read: {}", issuer, e.toString());
+        }
     }
 
     private List<IssuerKey> fetch() throws IOException {
-        nextFetch = clock.instant().plus(PAUSE);
         JsonNode discovery = documents.get(discoveryUrl);
         String named = discovery.path("issuer").asText("");
         if (!named.equals(issuer)) {

@@ -1,38 +1,27 @@
 package io.leme.gateway.authn.openid;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.leme.gateway.authn.AccessRuleException;
 import io.leme.gateway.authn.AuthenticationResult;
 import io.leme.gateway.authn.Authenticator;
 import io.leme.gateway.authn.Credentials;
-import io.leme.gateway.authn.SignedPayloads;
-import io.leme.gateway.authn.SigningAlgorithm;
+import io.leme.gateway.authn.JsonWebToken;
 import io.leme.gateway.authn.TokenScope;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.PublicKey;
-import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
 /// Authenticates the users of an OpenID Connect issuer by their ID tokens.
 ///
-/// Threads: any. One that brings a token with an unknown key waits for the issuer.
+/// Threads: any. One that brings a token that no known key verifies waits for the issuer.
 public final class OpenIdAuthenticator implements Authenticator {
-    private static final int PARTS = 3;
-    private static final Duration CLOCK_LEEWAY = Duration.ofMinutes(5);
-    private static final JsonMapper JSON = JsonMapper.builder().build();
+    private static final long LEEWAY_SECONDS = 60;
 
     private final OpenIdIssuer issuer;
     private final OpenIdClaims claims;
     private final TokenScope scope;
     private final IssuerKeys keys;
     private final InstantSource clock;
-    private final SignedPayloads signed;
 
     OpenIdAuthenticator(
             OpenIdIssuer issuer,
@@ -45,7 +34,6 @@ public final class OpenIdAuthenticator implements Authenticator {
         this.scope = scope;
         this.keys = keys;
         this.clock = clock;
-        this.signed = new SignedPayloads(clock);
     }
 
     /// Begins to fetch the keys of the issuer. If that fails, it is repeated when a token comes.
@@ -54,7 +42,7 @@ public final class OpenIdAuthenticator implements Authenticator {
     public static OpenIdAuthenticator start(
             OpenIdIssuer issuer, OpenIdClaims claims, TokenScope scope, InstantSource clock) {
         var keys = new IssuerKeys(issuer, IssuerDocuments.trusting(issuer.authorities()), clock);
-        var _ = Thread.ofVirtual().name("openid-keys").start(() -> keys.find(""));
+        var _ = Thread.ofVirtual().name("openid-keys").start(keys::refresh);
         return new OpenIdAuthenticator(issuer, claims, scope, keys, clock);
     }
 
@@ -66,59 +54,50 @@ public final class OpenIdAuthenticator implements Authenticator {
     @Override
     public AuthenticationResult authenticate(Credentials credentials) {
         String token = credentials.bearerToken().orElse("");
-        String[] parts = token.split("\\.", -1);
         List<String> audiences = scope.matching(scope.audiences(), credentials.audiences());
-        if (parts.length != PARTS || audiences.isEmpty()) {
+        if (!token.contains(".") || audiences.isEmpty()) {
             return new AuthenticationResult.Absent();
         }
         try {
-            Optional<JsonNode> known = signed.find(token);
-            JsonNode payload = known.isPresent() ? known.get() : decoded(parts[1]);
-            if (!payload.path("iss").asText("").equals(issuer.url())) {
+            Optional<JsonNode> payload = signedPayload(token);
+            if (payload.isEmpty()) {
                 return new AuthenticationResult.Absent();
             }
-            if (!isTimely(payload)) {
-                return new AuthenticationResult.Refused(
-                        "the ID token has expired, or is for later");
-            }
-            if (known.isEmpty()) {
-                if (!isSigned(parts)) {
-                    return new AuthenticationResult.Refused("the ID token has no valid signature");
-                }
-                signed.add(token, payload);
-            }
-            return new AuthenticationResult.Known(claims.user(payload), audiences);
+            requireTimely(payload.get());
+            return new AuthenticationResult.Known(claims.user(payload.get()), audiences);
         } catch (AccessRuleException e) {
             return new AuthenticationResult.Refused("oidc: " + e.getMessage());
-        } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
-            return new AuthenticationResult.Refused("the ID token can't be read: " + e);
         }
     }
 
-    private boolean isTimely(JsonNode payload) {
+    /// Empty for the tokens of other issuers.
+    private Optional<JsonNode> signedPayload(String text) throws AccessRuleException {
+        Optional<JsonNode> known = keys.recentlyVerified(text);
+        if (known.isPresent()) {
+            return known;
+        }
+        Optional<JsonWebToken> found =
+                JsonWebToken.parse(text).filter(each -> issuer.isNamedBy(each.issuer()));
+        if (found.isEmpty()) {
+            return Optional.empty();
+        }
+        JsonWebToken token = found.get();
+        if (token.algorithm().filter(each -> issuer.algorithms().contains(each.name())).isEmpty()) {
+            throw new AccessRuleException("the ID token is signed with an unsupported algorithm");
+        }
+        if (!keys.verify(text, token)) {
+            throw new AccessRuleException("the ID token has no valid signature");
+        }
+        return Optional.of(token.payload());
+    }
+
+    private void requireTimely(JsonNode payload) throws AccessRuleException {
         long now = clock.instant().getEpochSecond();
-        return payload.path("exp").asLong(0) > now
-                && payload.path("nbf").asLong(0) <= now + CLOCK_LEEWAY.toSeconds();
-    }
-
-    private boolean isSigned(String[] parts) throws GeneralSecurityException, IOException {
-        JsonNode header = decoded(parts[0]);
-        String name = header.path("alg").asText("");
-        if (!issuer.algorithms().contains(name)) {
-            return false;
+        if (JsonWebToken.time(payload, "exp").orElse(now) <= now) {
+            throw new AccessRuleException("the ID token has expired");
         }
-        SigningAlgorithm algorithm = SigningAlgorithm.valueOf(name);
-        byte[] text = (parts[0] + "." + parts[1]).getBytes(StandardCharsets.US_ASCII);
-        byte[] signature = Base64.getUrlDecoder().decode(parts[2]);
-        for (PublicKey key : keys.find(header.path("kid").asText(""))) {
-            if (algorithm.fits(key) && algorithm.verify(key, text, signature)) {
-                return true;
-            }
+        if (JsonWebToken.time(payload, "nbf").orElse(now) > now + LEEWAY_SECONDS) {
+            throw new AccessRuleException("the ID token is not valid yet");
         }
-        return false;
-    }
-
-    private static JsonNode decoded(String part) throws IOException {
-        return JSON.readTree(Base64.getUrlDecoder().decode(part));
     }
 }

@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.authn.AccessRuleException;
+import io.leme.gateway.authn.JsonWebToken;
 import io.leme.gateway.authn.User;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// What the ID tokens of an issuer have to say, and who their users are.
 ///
@@ -27,9 +27,8 @@ public record OpenIdClaims(
 
     /// The user of a token whose signature and time are good.
     User user(JsonNode payload) throws AccessRuleException {
-        JsonNode audience = payload.path("aud");
-        Stream<JsonNode> named = audience.isArray() ? audience.valueStream() : Stream.of(audience);
-        if (named.noneMatch(each -> each.isTextual() && audiences.contains(each.asText()))) {
+        requireWellFormed(payload);
+        if (JsonWebToken.audiences(payload).stream().noneMatch(audiences::contains)) {
             throw new AccessRuleException("the ID token is for others");
         }
         for (TokenRule each : claimRules) {
@@ -40,6 +39,23 @@ public record OpenIdClaims(
             each.require(userInfo(user));
         }
         return User.authenticated(user.name(), user.uid(), user.groups()).with(user.extra());
+    }
+
+    /// Checks the standard claims that no rule has to look at, as kube-apiserver does.
+    private static void requireWellFormed(JsonNode payload) throws AccessRuleException {
+        for (String name : List.of("sub", "nonce", "at_hash")) {
+            if (payload.hasNonNull(name) && !payload.path(name).isTextual()) {
+                throw new AccessRuleException("the claim " + name + " must be a string");
+            }
+        }
+        var _ = JsonWebToken.time(payload, "iat");
+        JsonNode names = payload.path("_claim_names");
+        JsonNode sources = payload.path("_claim_sources");
+        if (payload.hasNonNull("_claim_names")
+                && !(names.isObject()
+                        && names.valueStream().allMatch(each -> sources.has(each.asText())))) {
+            throw new AccessRuleException("a distributed claim has no source");
+        }
     }
 
     /// Has the empty fields too, so that rules need not test for them.

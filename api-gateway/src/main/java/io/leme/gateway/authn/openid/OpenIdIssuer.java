@@ -21,6 +21,11 @@ public record OpenIdIssuer(
         algorithms = Set.copyOf(algorithms);
     }
 
+    /// Whether this is the issuer in the claim `iss`. Google alone may leave out the scheme.
+    boolean isNamedBy(String claim) {
+        return url.equals(claim.equals("accounts.google.com") ? "https://" + claim : claim);
+    }
+
     URI discovery() {
         return URI.create(
                 discoveryUrl.isEmpty()

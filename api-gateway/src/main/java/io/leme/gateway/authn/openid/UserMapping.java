@@ -85,9 +85,9 @@ public record UserMapping(
             more.put(each.getKey(), each.getValue().texts(each.getKey(), claims));
         }
         more.values().removeIf(List::isEmpty);
-        String id = claims.path("jti").asText("");
-        if (!id.isEmpty()) {
-            more.put(CREDENTIAL_ID, List.of("JTI=" + id));
+        JsonNode id = claims.path("jti");
+        if (id.isTextual() && !id.asText().isEmpty()) {
+            more.put(CREDENTIAL_ID, List.of("JTI=" + id.asText()));
         }
         return new User(
                 userName,

@@ -44,6 +44,7 @@ class IssuerDocumentsTest {
         issuer.setHttpsConfigurator(
                 new HttpsConfigurator(context(keys.identity("issuer", profile).read())));
         answer("/good", 200, "{\"a\":1}");
+        answer("/moved", 302, "elsewhere");
         answer("/gone", 404, "{\"a\":1}");
         answer("/large", 200, "\"" + "x".repeat(2 << 20) + "\"");
         issuer.start();
@@ -57,6 +58,8 @@ class IssuerDocumentsTest {
     @Test
     void aDocumentIsReadFromAServerOfTheAuthorities() throws IOException {
         assertThat(IssuerDocuments.trusting(authorities).get(address("/good")))
+                .hasToString("{\"a\":1}");
+        assertThat(IssuerDocuments.trusting(authorities).get(address("/moved")))
                 .hasToString("{\"a\":1}");
     }
 
@@ -76,6 +79,7 @@ class IssuerDocumentsTest {
         issuer.createContext(
                 path,
                 exchange -> {
+                    exchange.getResponseHeaders().add("Location", "/good");
                     exchange.sendResponseHeaders(status, body.length);
                     try (var out = exchange.getResponseBody()) {
                         out.write(body);

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,6 +56,7 @@ class OpenIdAuthenticatorTest {
     private final List<URI> asked = new ArrayList<>();
     private JsonNode published = JsonWebKeys.set(List.of(RSA.getPublic(), CURVE.getPublic()));
     private String namedIssuer = ISSUER;
+    private int answerSeconds;
     private final OpenIdAuthenticator authenticator =
             new OpenIdAuthenticator(
                     SOURCE,
@@ -85,8 +87,17 @@ class OpenIdAuthenticatorTest {
                 "aud | \"kube\" | true",
                 "exp | 1795435200 | false",
                 "exp | null | false",
-                "nbf | 1795435500 | true",
-                "nbf | 1795435501 | false",
+                "nbf | 1795435260 | true",
+                "nbf | 1795435261 | false",
+                "nbf | 18446744073709551616 | false",
+                "nbf | \"tomorrow\" | false",
+                "exp | \"1795435201\" | true",
+                "exp | 1795435201.5 | true",
+                "iat | true | false",
+                "aud | [\"kube\", 7] | false",
+                "sub | 7 | false",
+                "_claim_names | {\"groups\": \"elsewhere\"} | false",
+                "groups | 7 | false",
                 "tenant | \"b\" | false",
                 "tenant | null | false",
                 "email | \"\" | false",
@@ -147,6 +158,72 @@ class OpenIdAuthenticatorTest {
         assertThat(asked).hasSize(4);
     }
 
+    @ParameterizedTest
+    @CsvSource({"k,ES256,ES256", "'',ES256,ES256", "k,RS256,ES256", "k,ES256,PS384"})
+    void aKeyThatIsReplacedUnderItsIdEndsWithItsTokens(String id, String before, String after) {
+        KeyPair first = before.startsWith("ES") ? CURVE : RSA;
+        KeyPair second = after.startsWith("ES") ? newKeys("EC", 256) : RSA;
+        String old = signed(before, id, first, payload());
+        String next = signed(after, id, second, payload());
+        publish(id, first);
+        assertThat(verdict(old)).isInstanceOf(AuthenticationResult.Known.class);
+
+        publish(id, second);
+        now.set(NOW.plusSeconds(10));
+
+        assertThat(verdict(next)).isInstanceOf(AuthenticationResult.Known.class);
+        assertThat(verdict(old)).isInstanceOf(AuthenticationResult.Refused.class);
+        assertThat(asked).hasSize(4);
+    }
+
+    @Test
+    void everyKeyOfAnIdIsTriedWhateverItsSize() {
+        publish("k", newKeys("RSA", 512), CURVE, RSA);
+
+        assertThat(verdict(signed("RS256", "k", RSA, payload())))
+                .isInstanceOf(AuthenticationResult.Known.class);
+    }
+
+    @Test
+    void aSlowIssuerThatFailsGetsItsPauseAndKeepsItsKeys() {
+        publish("k", CURVE);
+        assertThat(verdict(signed("ES256", "k", CURVE, payload())))
+                .isInstanceOf(AuthenticationResult.Known.class);
+        namedIssuer = "https://other";
+        answerSeconds = 15;
+        now.set(NOW.plusSeconds(10));
+
+        for (int i = 0; i < 3; i++) {
+            assertThat(verdict(signed("RS256", "k", RSA, payload())))
+                    .isInstanceOf(AuthenticationResult.Refused.class);
+        }
+
+        assertThat(asked).hasSize(3);
+        assertThat(verdict(signed("ES256", "k", CURVE, payload().put("jti", "t2"))))
+                .isInstanceOf(AuthenticationResult.Known.class);
+    }
+
+    @Test
+    void anIdThatIsNoTextIsNotPassedOn() {
+        var known = (AuthenticationResult.Known) verdict(signed("ES256", payload().put("jti", 7)));
+
+        assertThat(known.user().extra()).isEmpty();
+    }
+
+    @Test
+    void onlyGoogleMayLeaveOutTheScheme() {
+        var google = new OpenIdIssuer("https://accounts.google.com", "", List.of(), Set.of());
+
+        assertThat(google.isNamedBy("accounts.google.com")).isTrue();
+        assertThat(SOURCE.isNamedBy("login.example.com/tenant")).isFalse();
+        assertThat(SOURCE.isNamedBy("accounts.google.com")).isFalse();
+    }
+
+    private void publish(String id, KeyPair... pairs) {
+        published = JsonWebKeys.set(Stream.of(pairs).map(KeyPair::getPublic).toList());
+        published.path("keys").forEach(key -> ((ObjectNode) key).put("kid", id));
+    }
+
     @Test
     void theDocumentOfAnotherIssuerIsNotBelieved() {
         namedIssuer = "https://login.example.com/";
@@ -158,6 +235,7 @@ class OpenIdAuthenticatorTest {
 
     private JsonNode document(URI address) throws IOException {
         asked.add(address);
+        now.set(now.get().plusSeconds(answerSeconds));
         return switch (address.toString()) {
             case ISSUER + "/.well-known/openid-configuration" ->
                     JSON.createObjectNode()
@@ -183,9 +261,11 @@ class OpenIdAuthenticatorTest {
 
     private static String signed(String algorithm, ObjectNode payload) {
         KeyPair keys = algorithm.startsWith("ES") ? CURVE : RSA;
-        String header =
-                "{\"alg\":\"%s\",\"kid\":\"%s\"}"
-                        .formatted(algorithm, JsonWebKeys.id(keys.getPublic()));
+        return signed(algorithm, JsonWebKeys.id(keys.getPublic()), keys, payload);
+    }
+
+    private static String signed(String algorithm, String id, KeyPair keys, ObjectNode payload) {
+        String header = "{\"alg\":\"%s\",\"kid\":\"%s\"}".formatted(algorithm, id);
         String text = encoded(header) + "." + encoded(payload.toString());
         try {
             Signature signature = SigningAlgorithm.valueOf(algorithm).signature();

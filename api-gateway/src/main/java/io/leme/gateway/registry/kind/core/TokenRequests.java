@@ -18,6 +18,7 @@ import io.leme.gateway.meta.status.FieldError;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.ResourceDefinition.Subresource;
 import io.leme.gateway.registry.SubresourceAction;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -62,8 +63,9 @@ public final class TokenRequests implements SubresourceAction {
                                 () -> ApiErrors.notFound(ACCOUNTS.groupResource(), name.name()));
         requireUid(name, ObjectMeta.of(body), ObjectMeta.of(account).uid());
         ObjectNode spec = body.withObjectProperty("spec");
-        long seconds = spec.path("expirationSeconds").asLong(DEFAULT_SECONDS);
-        requireLifetime(seconds);
+        long asked = spec.path("expirationSeconds").asLong(DEFAULT_SECONDS);
+        requireLifetime(asked);
+        long seconds = limited(asked, context);
         List<String> audiences = new ArrayList<>();
         spec.path("audiences").forEach(each -> audiences.add(each.asText("")));
         if (audiences.isEmpty()) {
@@ -128,6 +130,17 @@ public final class TokenRequests implements SubresourceAction {
         }
     }
 
+    private long limited(long asked, RequestContext context) {
+        long most = tokens.maxLifetime().map(Duration::toSeconds).orElse(MAX_SECONDS);
+        if (asked > most) {
+            context.warnings()
+                    .accept(
+                            "requested expiration of %d seconds shortened to %d seconds"
+                                    .formatted(asked, most));
+        }
+        return Math.min(asked, most);
+    }
+
     /// The object that a token is bound to has to exist, and a pod has to run as the account.
     private List<ServiceAccountClaims.Bound> bound(JsonNode reference, NamespacedName account) {
         if (!reference.isObject()) {
@@ -137,6 +150,9 @@ public final class TokenRequests implements SubresourceAction {
         String name = reference.path("name").asText("");
         GroupVersionResource resource =
                 boundResource(reference.path("apiVersion").asText(""), kind);
+        if (name.isEmpty()) {
+            throw ApiErrors.badRequest("Name parameter required.");
+        }
         String place = kind.equals("Node") ? "" : account.namespace();
         ObjectNode object =
                 objects.find(resource, new NamespacedName(place, name))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.admission.Requester;
 import io.leme.gateway.authn.ServiceAccountTokens;
 import io.leme.gateway.authn.TokenKeys;
 import io.leme.gateway.authn.TokenScope;
@@ -15,8 +16,11 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,7 +37,10 @@ class TokenRequestsTest extends EngineFixture {
                     new CatalogLookup(() -> catalog),
                     new ServiceAccountTokens(
                             keys(),
-                            TokenScope.STANDARD,
+                            new TokenScope(
+                                    List.of("issuer"),
+                                    List.of("api"),
+                                    Optional.of(Duration.ofHours(2))),
                             InstantSource.fixed(NOW),
                             UUID::randomUUID,
                             (_, _) -> Optional.empty()),
@@ -107,7 +114,8 @@ class TokenRequestsTest extends EngineFixture {
     }
 
     @Test
-    void aTokenIsBoundToNothingOfOtherKinds() {
+    void aTokenIsBoundToNothingOfOtherKindsOrWithoutAName() {
+        assertRefused(400, "Name parameter required.", () -> request(bound("v1", "Pod", "")));
         assertRefused(
                 400,
                 "cannot bind token to object of type apps/v1, Kind=Pod",
@@ -137,6 +145,24 @@ class TokenRequestsTest extends EngineFixture {
                                 .at("/status/expirationTimestamp")
                                 .asText())
                 .isEqualTo("2026-11-23T01:12:03Z");
+    }
+
+    @Test
+    void aTokenLastsNoLongerThanTheLimit() {
+        List<String> warnings = new ArrayList<>();
+
+        ObjectNode answer =
+                requests.perform(
+                        new RequestContext(Requester.GATEWAY, warnings::add),
+                        name("default", "robot"),
+                        tree("{'spec':{'expirationSeconds':7201}}"),
+                        WriteOptions.DEFAULT);
+
+        assertThat(answer.at("/spec/expirationSeconds").asLong()).isEqualTo(7200);
+        assertThat(answer.at("/status/expirationTimestamp").asText())
+                .isEqualTo("2026-11-23T03:02:03Z");
+        assertThat(warnings)
+                .containsExactly("requested expiration of 7201 seconds shortened to 7200 seconds");
     }
 
     private static String bound(String apiVersion, String kind, String name) {
