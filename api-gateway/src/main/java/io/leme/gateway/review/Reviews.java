@@ -3,6 +3,7 @@ package io.leme.gateway.review;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.admission.Requester;
 import io.leme.gateway.authn.AuthenticationResult;
 import io.leme.gateway.authn.Authenticator;
@@ -13,18 +14,19 @@ import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.Decision;
 import io.leme.gateway.authz.Rule;
 import io.leme.gateway.authz.rbac.PolicyRules;
-import io.leme.gateway.meta.GroupKind;
 import io.leme.gateway.meta.GroupVersion;
-import io.leme.gateway.meta.ObjectMeta;
+import io.leme.gateway.meta.GroupVersionKind;
+import io.leme.gateway.meta.KubernetesTime;
 import io.leme.gateway.meta.status.ApiErrors;
-import io.leme.gateway.meta.status.FieldError;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /// The review resources of the authentication and authorization APIs.
 public final class Reviews {
@@ -36,67 +38,115 @@ public final class Reviews {
     private final Authorizer authorizer;
 
     private final Authenticator authenticator;
+    private final AdmissionChain admission;
 
+    /// Reviews that no admission plugin sees.
     public Reviews(Authorizer authorizer, Authenticator authenticator) {
+        this(authorizer, authenticator, new AdmissionChain(List.of()));
+    }
+
+    /// @param admission sees each review as the creation of an object, before it is evaluated
+    public Reviews(Authorizer authorizer, Authenticator authenticator, AdmissionChain admission) {
         this.authorizer = authorizer;
         this.authenticator = authenticator;
+        this.admission = admission;
     }
 
     /// The resources for the catalog.
     public List<Resource> resources() {
         return List.of(
-                new ReviewResource(AUTHENTICATION, "SelfSubjectReview", Reviews::selfSubjectReview),
-                new ReviewResource(AUTHENTICATION, "TokenReview", this::tokenReview),
+                resource(
+                        AUTHENTICATION.kind("SelfSubjectReview"),
+                        _ -> {},
+                        Reviews::selfSubjectReview),
+                resource(
+                        AUTHENTICATION.kind("TokenReview"),
+                        Reviews::requireToken,
+                        this::tokenReview),
+                resource(
+                        AUTHORIZATION.kind("SelfSubjectAccessReview"),
+                        AccessReviewValidation::ofSelf,
+                        this::selfSubjectAccessReview),
+                resource(
+                        AUTHORIZATION.kind("SelfSubjectRulesReview"),
+                        Reviews::requireNamespace,
+                        this::selfSubjectRulesReview),
+                resource(
+                        AUTHORIZATION.kind("SubjectAccessReview"),
+                        AccessReviewValidation::ofSubject,
+                        this::subjectAccessReview),
                 new ReviewResource(
-                        AUTHORIZATION, "SelfSubjectAccessReview", this::selfSubjectAccessReview),
-                new ReviewResource(
-                        AUTHORIZATION, "SelfSubjectRulesReview", this::selfSubjectRulesReview),
-                new ReviewResource(AUTHORIZATION, "SubjectAccessReview", this::subjectAccessReview),
-                new ReviewResource(
-                        AUTHORIZATION,
-                        "LocalSubjectAccessReview",
+                        AUTHORIZATION.kind("LocalSubjectAccessReview"),
                         true,
-                        this::localSubjectAccessReview));
+                        admission,
+                        AccessReviewValidation::ofNamespace,
+                        this::subjectAccessReview));
+    }
+
+    private Resource resource(
+            GroupVersionKind kind,
+            Consumer<ObjectNode> validation,
+            ReviewResource.Evaluator evaluator) {
+        return new ReviewResource(kind, false, admission, validation, evaluator);
     }
 
     private static void selfSubjectReview(RequestContext context, ObjectNode review) {
+        review.putObject("metadata")
+                .put("creationTimestamp", KubernetesTime.seconds(Instant.now()));
         context.requester().writeTo(review.putObject("status").putObject("userInfo"));
     }
 
-    /// Verifies a token like that of a request to the gateway, unless the review names other
-    /// audiences.
-    private void tokenReview(RequestContext context, ObjectNode review) {
-        String token = review.path("spec").path("token").asText("");
-        if (token.isEmpty()) {
+    private static void requireToken(ObjectNode review) {
+        if (text(review.path("spec"), "token").isEmpty()) {
             throw ApiErrors.badRequest("token is required for TokenReview in authentication");
-        }
-        List<String> acceptedAudiences = new ArrayList<>();
-        review.path("spec")
-                .path("audiences")
-                .forEach(each -> acceptedAudiences.add(each.asText("")));
-        ObjectNode status = review.putObject("status");
-        var credentials = new Credentials(List.of(), Optional.of(token), acceptedAudiences);
-        switch (authenticator.authenticate(credentials)) {
-            case AuthenticationResult.Known(User user, List<String> audiences) -> {
-                status.put("authenticated", true);
-                Requester.of(user).writeTo(status.putObject("user"));
-                audiences.forEach(status.putArray("audiences")::add);
-            }
-            case AuthenticationResult.Refused(String reason) ->
-                    status.put("authenticated", false).put("error", reason);
-            case AuthenticationResult.Absent _, AuthenticationResult.AnonymousOn _ ->
-                    status.put("authenticated", false);
         }
     }
 
+    /// Verifies a token like that in the header of a request, so a line feed after it does no harm.
+    /// It has to be for the gateway, unless the review names other audiences.
+    private void tokenReview(RequestContext context, ObjectNode review) {
+        JsonNode spec = review.path("spec");
+        Optional<String> token = Credentials.bearerTokenIn("Bearer " + text(spec, "token"));
+        AuthenticationResult result =
+                token.isEmpty()
+                        ? AuthenticationResult.INVALID_TOKEN
+                        : authenticator.authenticate(
+                                new Credentials(List.of(), token, texts(spec.path("audiences"))));
+        ObjectNode status = review.putObject("status");
+        if (result instanceof AuthenticationResult.Known(User user, List<String> audiences)) {
+            status.put("authenticated", true);
+            Requester.of(user).writeTo(status.putObject("user"));
+            audiences.forEach(status.putArray("audiences")::add);
+        } else {
+            status.putObject("user");
+            status.put("error", error(result));
+        }
+    }
+
+    /// In kube-apiserver's form, which people search for.
+    private static String error(AuthenticationResult result) {
+        String invalid = AuthenticationResult.INVALID_TOKEN.reason();
+        return result instanceof AuthenticationResult.Refused(String reason)
+                        && !reason.equals(invalid)
+                ? List.of(invalid, reason).toString()
+                : invalid;
+    }
+
     private void selfSubjectAccessReview(RequestContext context, ObjectNode review) {
-        requireValid(review, new ArrayList<>());
         setAccessStatus(context.requester().user(), review);
+    }
+
+    private static void requireNamespace(ObjectNode review) {
+        if (text(review.path("spec"), "namespace").isEmpty()) {
+            throw ApiErrors.badRequest("no namespace on request");
+        }
     }
 
     private void selfSubjectRulesReview(RequestContext context, ObjectNode review) {
         User user = context.requester().user();
-        String namespace = review.path("spec").path("namespace").asText("");
+        String namespace = text(review.path("spec"), "namespace");
+        review.putObject("metadata");
+        review.putObject("spec");
         ObjectNode status = review.putObject("status");
         ArrayNode resources = status.putArray("resourceRules");
         ArrayNode paths = status.putArray("nonResourceRules");
@@ -117,87 +167,19 @@ public final class Reviews {
     }
 
     private void subjectAccessReview(RequestContext context, ObjectNode review) {
-        requireValid(review, subjectErrors(review));
         setAccessStatus(subject(review.path("spec")), review);
-    }
-
-    /// A review about a namespace, which those may create who have rights in it alone.
-    private void localSubjectAccessReview(RequestContext context, ObjectNode review) {
-        List<FieldError> errors = subjectErrors(review);
-        JsonNode path = review.at("/spec/nonResourceAttributes");
-        if (path.isObject()) {
-            errors.add(
-                    FieldError.invalid(
-                            "spec.nonResourceAttributes",
-                            path,
-                            "disallowed on this kind of request"));
-        }
-        JsonNode resource = review.at("/spec/resourceAttributes");
-        String asked = text(resource, "namespace");
-        if (resource.isObject() && !asked.equals(ObjectMeta.of(review).namespace())) {
-            errors.add(
-                    FieldError.invalid(
-                            "spec.resourceAttributes.namespace",
-                            asked,
-                            "must match metadata.namespace"));
-        }
-        requireValid(review, errors);
-        setAccessStatus(subject(review.path("spec")), review);
-    }
-
-    private static List<FieldError> subjectErrors(ObjectNode review) {
-        List<FieldError> errors = new ArrayList<>();
-        JsonNode spec = review.path("spec");
-        if (text(spec, "user").isEmpty() && spec.path("groups").isEmpty()) {
-            errors.add(
-                    FieldError.invalid(
-                            "spec.user", "", "at least one of user or group must be specified"));
-        }
-        return errors;
     }
 
     private static User subject(JsonNode spec) {
-        String name = text(spec, "user");
         SortedMap<String, List<String>> extra = new TreeMap<>();
         spec.path("extra")
                 .properties()
                 .forEach(each -> extra.put(each.getKey(), texts(each.getValue())));
-        return new User(
-                name.isEmpty() ? User.ANONYMOUS.name() : name,
-                text(spec, "uid"),
-                texts(spec.path("groups")),
-                extra);
+        return new User(text(spec, "user"), text(spec, "uid"), texts(spec.path("groups")), extra);
     }
 
     private static List<String> texts(JsonNode array) {
         return array.valueStream().map(each -> each.asText("")).toList();
-    }
-
-    /// Requires that the review asks about either a resource or a path.
-    ///
-    /// @param errors other errors of the review
-    private static void requireValid(ObjectNode review, List<FieldError> errors) {
-        JsonNode path = review.path("spec").path("nonResourceAttributes");
-        boolean resource = review.path("spec").path("resourceAttributes").isObject();
-        if (resource && path.isObject()) {
-            errors.addFirst(
-                    FieldError.invalid(
-                            "spec.nonResourceAttributes",
-                            path,
-                            "cannot be specified in combination with resourceAttributes"));
-        } else if (!resource && !path.isObject()) {
-            errors.addFirst(
-                    FieldError.invalid(
-                            "spec.resourceAttributes",
-                            new FieldError.Verbatim("null"),
-                            "exactly one of nonResourceAttributes or resourceAttributes must be"
-                                    + " specified"));
-        }
-        errors.addAll(SelectorAttributes.errors(review.at("/spec/resourceAttributes")));
-        if (!errors.isEmpty()) {
-            String kind = review.path("kind").asText("");
-            throw ApiErrors.invalid(new GroupKind(AUTHORIZATION.group(), kind), "", errors);
-        }
     }
 
     private void setAccessStatus(User user, ObjectNode review) {
@@ -208,10 +190,15 @@ public final class Reviews {
                 || (decision instanceof Decision.Failed failed && failed.denies())) {
             status.put("denied", true);
         }
-        if (!decision.reason().isEmpty()) {
-            status.put(
-                    decision instanceof Decision.Failed ? "evaluationError" : "reason",
-                    decision.reason());
+        List<String> errors = new ArrayList<>();
+        if (decision instanceof Decision.Failed) {
+            errors.add(decision.reason());
+        } else if (!decision.reason().isEmpty()) {
+            status.put("reason", decision.reason());
+        }
+        errors.addAll(SelectorAttributes.omissions(review.at("/spec/resourceAttributes")));
+        if (!errors.isEmpty()) {
+            status.put("evaluationError", String.join("; ", errors));
         }
     }
 

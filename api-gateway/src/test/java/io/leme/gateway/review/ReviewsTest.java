@@ -1,11 +1,15 @@
 package io.leme.gateway.review;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.admission.AdmissionChain;
+import io.leme.gateway.admission.AdmissionPlugin;
+import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.Requester;
 import io.leme.gateway.authn.AuthenticationResult;
 import io.leme.gateway.authn.User;
@@ -14,12 +18,14 @@ import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.Decision;
 import io.leme.gateway.authz.Rule;
 import io.leme.gateway.meta.option.WriteOptions;
+import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,7 +47,9 @@ class ReviewsTest {
                                 case Action.OnResource on ->
                                         user.groups().contains("developers")
                                                 && on.verb().equals("get");
-                                case Action.OnPath on -> on.path().equals("/version");
+                                case Action.OnPath on ->
+                                        on.path().equals("/version")
+                                                || user.name().equals("system:anonymous");
                             };
                     return allowed ? new Decision.Allowed("because") : new Decision.NoOpinion("");
                 }
@@ -148,6 +156,134 @@ class ReviewsTest {
         assertThatThrownBy(() -> localReview(given, spec))
                 .message()
                 .endsWith(why.replace('\'', '"'));
+    }
+
+    @Test
+    void aReviewOfGroupsIsNotAboutTheAnonymousUser() {
+        String path = "'nonResourceAttributes':{'path':'/open','verb':'get'}";
+
+        assertThat(allowed("SubjectAccessReview", "'user':'system:anonymous'," + path)).isTrue();
+        assertThat(allowed("SubjectAccessReview", "'groups':['guests']," + path)).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+                    'name':'mine' | false
+                    'labels':{'a':'b'} | false
+                    'generation':1 | false
+                    'namespace':'n','uid':'u','creationTimestamp':null,'labels':{},'name':'' | true
+                    """)
+    void anAccessReviewHasNoMetadata(String metadata, boolean valid) {
+        String question = "{'metadata':{" + metadata + "},'spec':{'user':'a'," + PODS + "}}";
+
+        for (String kind : List.of("Subject", "SelfSubject", "LocalSubject")) {
+            ThrowingCallable asking =
+                    () -> review(kind + "AccessReview", ANNA.requester(), "n", tree(question));
+            if (valid) {
+                assertThatCode(asking).doesNotThrowAnyException();
+            } else {
+                assertThatThrownBy(asking).hasMessageContaining("must be empty");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+                    field | {} | requirements: Required value
+                    label | {'rawSelector':'a','requirements':[{'key':'a'}]} | rawSelector: Invalid
+                    field | {'requirements':[{'operator':'Exists'}]} | requirements[0].key: Required
+                    field | {'requirements':[{'key':'a','operator':'In'}]} | values: Required
+                    label | {'requirements':[{'key':'a','operator':'Exists','values':['b']}]} \
+                      | values: Forbidden
+                    label | {'requirements':[{'key':'a b'}]} | key: Invalid value
+                    label | {'requirements':[{'key':'a','values':['-']}]} | values[0]: Invalid value
+                    """)
+    void selectorsAreValidated(String kind, String selector, String error) {
+        assertThatThrownBy(() -> selecting(kind, selector)).hasMessageContaining(error);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+                    field | {'rawSelector':'a=b'} |
+                    field | {'rawSelector':'a'} | ignored
+                    label | {'rawSelector':'a in'} | ignored
+                    field | {'requirements':[{'key':'a','operator':'In','values':['b','c']}]} \
+                      | ignored
+                    label | {'requirements':[{'key':'a','operator':'In','values':['b','c']}]} |
+                    label | {'requirements':[{'key':'a','operator':'Exists'},{'key':'b'}]} \
+                      | partially ignored
+                    """)
+    void aSelectorThatIsLeftOutIsReported(String kind, String selector, String how) {
+        String expected =
+                "spec.resourceAttributes.%sSelector %s due to parse error".formatted(kind, how);
+
+        assertThat(selecting(kind, selector).at("/status/evaluationError").asText(""))
+                .isEqualTo(how == null ? "" : expected);
+    }
+
+    @Test
+    void rulesAreThoseOfANamespace() {
+        assertThatThrownBy(() -> review("SelfSubjectRulesReview", "{}"))
+                .hasMessage("no namespace on request");
+        assertThat(review("SelfSubjectRulesReview", "{'spec':{'namespace':'n'}}").path("status"))
+                .isEqualTo(tree("{'resourceRules':[],'nonResourceRules':[],'incomplete':false}"));
+    }
+
+    @Test
+    void admissionMayChangeAndRefuseAReviewButNotMoveIt() {
+        assertThat(
+                        admitted("/spec/resourceAttributes", "verb", "get")
+                                .at("/status/allowed")
+                                .asBoolean())
+                .isTrue();
+        assertThatThrownBy(() -> admitted("/spec", "user", "root")).hasMessage("not about root");
+        assertThatThrownBy(() -> admitted("/metadata", "namespace", "other"))
+                .hasMessageContaining("does not match the namespace sent");
+    }
+
+    /// A review of a namespace in which admission sets one field.
+    private static JsonNode admitted(String parent, String field, String value) {
+        var plugin =
+                new AdmissionPlugin() {
+                    @Override
+                    public void mutate(AdmissionRequest request) {
+                        request.object().withObject(parent).put(field, value);
+                    }
+
+                    @Override
+                    public void validate(AdmissionRequest request) {
+                        if (request.object().at("/spec/user").asText().equals("root")) {
+                            throw ApiErrors.badRequest("not about root");
+                        }
+                    }
+                };
+        String question = "{'spec':{'groups':['developers']," + PODS.replace("get", "list") + "}}";
+        return new Reviews(
+                        AUTHORIZER,
+                        _ -> new AuthenticationResult.Absent(),
+                        new AdmissionChain(List.of(plugin)))
+                .resources()
+                .getLast()
+                .create(ANNA, "n", tree(question), WriteOptions.DEFAULT)
+                .tree();
+    }
+
+    private static JsonNode selecting(String kind, String selector) {
+        return review(
+                "SelfSubjectAccessReview",
+                "{'spec':{'resourceAttributes':{'%sSelector':%s}}}".formatted(kind, selector));
     }
 
     private static JsonNode localReview(String namespace, String spec) {

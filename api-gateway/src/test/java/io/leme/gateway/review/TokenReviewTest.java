@@ -13,6 +13,7 @@ import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -54,6 +55,19 @@ class TokenReviewTest {
         assertThat(status.path("authenticated").asBoolean()).isEqualTo(known);
         assertThat(status.path("audiences").path(0).asText("")).isEqualTo(known ? token : "");
         assertThat(status.path("audiences").size()).isEqualTo(known ? 1 : 0);
+    }
+
+    @Test
+    void aTokenIsReadLikeThatOfAHeader() throws IOException {
+        assertThat(
+                        review("{\"spec\":{\"token\":\"gateway\\n\"}}")
+                                .path("authenticated")
+                                .asBoolean())
+                .isTrue();
+        assertThat(review("{\"spec\":{\"token\":\" gateway\"}}"))
+                .hasToString("{\"user\":{},\"error\":\"invalid bearer token\"}");
+        assertThat(review("{\"spec\":{\"token\":\"vault\"}}").path("error").asText())
+                .isEqualTo("[invalid bearer token, for others]");
     }
 
     private static ObjectNode review(String question) throws IOException {
