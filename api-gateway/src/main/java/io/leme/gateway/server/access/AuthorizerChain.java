@@ -33,7 +33,8 @@ public record AuthorizerChain(List<AuthorizationMode> modes, Authorizer authoriz
                 watching);
     }
 
-    /// Where webhooks can deny, the built-in rules come after them.
+    /// Without roles, the built-in rules take the place of the standard ones. They come after
+    /// webhooks, which can deny.
     ///
     /// @param webhooks one for each mode `Webhook`
     static AuthorizerChain of(
@@ -49,7 +50,9 @@ public record AuthorizerChain(List<AuthorizationMode> modes, Authorizer authoriz
                 case ALWAYS_DENY -> {}
             }
         }
-        chain.add(webhooks.isEmpty() ? 1 : chain.size(), new BuiltInRules());
+        if (!modes.contains(AuthorizationMode.RBAC)) {
+            chain.add(webhooks.isEmpty() ? 1 : chain.size(), new BuiltInRules());
+        }
         return new AuthorizerChain(modes, Authorizer.anyOf(chain));
     }
 

@@ -120,7 +120,7 @@ class AuthorizationFileTest {
 
         assertThat(file.decide(STAFF, new Action.OnResource("get", "", "pods", "", "free", "")))
                 .isInstanceOf(Decision.Allowed.class);
-        assertThat(file.decide(GUEST, PATH)).isInstanceOf(Decision.Allowed.class);
+        assertThat(file.decide(STAFF, PATH)).isInstanceOf(Decision.Allowed.class);
         assertThat(
                         open(FILE.replace("has(request.resourceAttributes)", "request.uid == ''"))
                                 .decide(STAFF, PATH))
