@@ -34,7 +34,7 @@ final class ImpersonationFilter implements Filter {
     public Reply handle(Exchange exchange, Handler next) {
         Optional<ImpersonationHeaders> wanted = ImpersonationHeaders.of(exchange.request());
         if (wanted.isPresent()) {
-            Action request = AuthorizationFilter.action(exchange.info());
+            Action request = AuthorizationFilter.action(exchange);
             ImpersonationMode mode = grantingMode(exchange.user(), wanted.get(), request);
             exchange.impersonate(wanted.get().user(mode));
         }

@@ -11,6 +11,7 @@ import io.leme.gateway.authz.Decision;
 import io.leme.gateway.authz.Rule;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Reply;
+import io.leme.gateway.meta.selector.LabelSelector;
 import io.leme.gateway.meta.status.ApiException;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -191,6 +192,14 @@ class ImpersonationFilterTest {
         assertThat(send(target, "user=kim").name()).isEqualTo("kim");
         assertThatThrownBy(() -> send(PODS, "user=kim"))
                 .hasMessageContaining("cannot impersonate-on:user-info:list resource \"pods\"");
+    }
+
+    @Test
+    void theAuthorizerSeesTheSelectorsOfTheRequest() {
+        send(PODS + "?labelSelector=tier", "user=kim");
+
+        assertThat(((Action.OnResource) actions.getFirst()).selectors().labels())
+                .isEqualTo(LabelSelector.parse("tier"));
     }
 
     @Test
