@@ -5,6 +5,7 @@ import io.leme.gateway.config.GatewaySettings.TokenKeyFiles;
 import io.leme.gateway.config.option.Option;
 import io.leme.gateway.config.option.OptionValues;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -38,6 +39,12 @@ final class TokenOptions {
                     "--service-account-jwks-uri",
                     "URL",
                     "Where others get the public keys of the issuer (default: from the gateway).");
+    private static final Option MAX_LIFETIME =
+            new Option(
+                    "--service-account-max-token-expiration",
+                    "DURATION",
+                    "0s",
+                    "Longest lifetime of new tokens, at least 1h; 0s is no limit.");
     private static final Option BOOTSTRAP =
             Option.ofSwitch(
                     "--enable-bootstrap-token-auth",
@@ -45,7 +52,7 @@ final class TokenOptions {
                     "Whether nodes may join by bootstrap tokens in secrets of kube-system.");
 
     static final List<Option> ALL =
-            List.of(ISSUER, KEYS_URI, SIGNING_KEY, KEYS, AUDIENCES, BOOTSTRAP);
+            List.of(ISSUER, KEYS_URI, SIGNING_KEY, KEYS, AUDIENCES, MAX_LIFETIME, BOOTSTRAP);
 
     private TokenOptions() {}
 
@@ -57,7 +64,19 @@ final class TokenOptions {
         return new TokenNames(
                 values.list(ISSUER),
                 values.list(AUDIENCES),
-                Optional.of(keysUri).filter(uri -> !uri.isEmpty()));
+                Optional.of(keysUri).filter(uri -> !uri.isEmpty()),
+                maxLifetime(values, problems));
+    }
+
+    private static Optional<Duration> maxLifetime(OptionValues values, List<String> problems) {
+        Duration limit = values.duration(MAX_LIFETIME);
+        if (limit.isZero()) {
+            return Optional.empty();
+        }
+        if (limit.toHours() < 1 || limit.toSeconds() > 1L << Integer.SIZE) {
+            problems.add(MAX_LIFETIME.name() + " must be between 1 hour and 2^32 seconds");
+        }
+        return Optional.of(limit);
     }
 
     static boolean bootstrap(OptionValues values) {

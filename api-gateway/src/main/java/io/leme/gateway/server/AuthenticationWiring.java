@@ -142,7 +142,10 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
     private static TokenScope scope(TokenNames names) {
         List<String> issuers =
                 names.issuers().isEmpty() ? TokenScope.STANDARD.issuers() : names.issuers();
-        return new TokenScope(issuers, names.audiences().isEmpty() ? issuers : names.audiences());
+        return new TokenScope(
+                issuers,
+                names.audiences().isEmpty() ? issuers : names.audiences(),
+                names.maxLifetime());
     }
 
     /// Decides about requests without credentials. [AuthenticationResult.Absent] lets them read
