@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// Compares the gateway's answers with those of a real kube-apiserver, in `recorded-answers.txt`.
+/// Compares the gateway's answers with those of a real kube-apiserver, in the files
+/// `recorded-*.txt`.
 ///
 /// `-Dleme.reference=KUBECONFIG` records them again, from a kube-apiserver with an empty store, the
 /// services' network 10.96.0.0/16, and a controller manager that creates service accounts.
@@ -26,8 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @GatewayOfItsOwn
 @ExtendWith(SharedGateway.class)
 class RecordedAnswersTest {
-    private static final Path FILE =
-            Path.of("src/test/resources/io/leme/gateway/process/recorded-answers.txt");
+    private static final Path FOLDER = Path.of("src/test/resources/io/leme/gateway/process");
     private static final String ANSWER = "  ";
     private static final JsonMapper JSON =
             JsonMapper.builder().enable(JsonNodeFeature.WRITE_PROPERTIES_SORTED).build();
@@ -57,13 +57,22 @@ class RecordedAnswersTest {
 
     @Test
     void theGatewayAnswersAsKubeApiserverDid(TestGateway gateway) throws Exception {
+        compare(FOLDER.resolve("recorded-answers.txt"), gateway);
+    }
+
+    @Test
+    void theGatewayDecodesBodiesAsKubeApiserverDid(TestGateway gateway) throws Exception {
+        compare(FOLDER.resolve("recorded-bodies.txt"), gateway);
+    }
+
+    private static void compare(Path file, TestGateway gateway) throws Exception {
         String reference = System.getProperty("leme.reference");
         if (reference != null) {
-            Files.write(FILE, answered(Files.readString(Path.of(reference))));
+            Files.write(file, answered(file, Files.readString(Path.of(reference))));
         }
-        List<String> recorded = Files.readAllLines(FILE);
+        List<String> recorded = Files.readAllLines(file);
 
-        List<String> own = answered(gateway.kubeconfig("default"));
+        List<String> own = answered(file, gateway.kubeconfig("default"));
 
         assertThat(
                         IntStream.range(0, own.size())
@@ -75,10 +84,10 @@ class RecordedAnswersTest {
     }
 
     /// The lines of the file, with the answers of a server.
-    private static List<String> answered(String kubeconfig) throws Exception {
+    private static List<String> answered(Path file, String kubeconfig) throws Exception {
         List<String> lines = new ArrayList<>();
         try (RawClient client = RawClient.of(kubeconfig)) {
-            for (String line : Files.readAllLines(FILE)) {
+            for (String line : Files.readAllLines(file)) {
                 lines.add(
                         line.startsWith(ANSWER) ? ANSWER + answer(client, lines.getLast()) : line);
             }
@@ -91,15 +100,20 @@ class RecordedAnswersTest {
         String verb = words[0];
         var response =
                 client.send(
-                        PATCHES.containsKey(verb) ? "PATCH" : verb.replace("TABLE", "GET"),
+                        PATCHES.containsKey(verb)
+                                ? "PATCH"
+                                : verb.replace("TABLE", "GET").replace("YAML", "POST"),
                         words[1],
                         words.length == 3 ? words[2] : "",
                         "Content-Type",
-                        PATCHES.getOrDefault(verb, "application/json"),
+                        PATCHES.getOrDefault(
+                                verb,
+                                verb.equals("YAML") ? "application/yaml" : "application/json"),
                         "Accept",
                         "application/json"
                                 + (verb.equals("TABLE") ? ";as=Table;v=v1;g=meta.k8s.io" : ""));
         ObjectNode body = (ObjectNode) JSON.readTree(response.body());
+        assertThat(response.body()).as(request).endsWith("}\n");
         String kind = body.path("kind").asText();
         String facts =
                 switch (kind) {
