@@ -522,6 +522,8 @@
             <forkedProcessTimeoutInSeconds>${leme.test.fork-seconds}</forkedProcessTimeoutInSeconds>
             <properties>
               <configurationParameters>
+                junit.jupiter.extensions.autodetection.enabled = true
+                junit.jupiter.extensions.autodetection.include = io.leme.*
                 junit.jupiter.execution.timeout.testable.method.default = 10 m
                 junit.jupiter.execution.timeout.lifecycle.method.default = 10 m
               </configurationParameters>

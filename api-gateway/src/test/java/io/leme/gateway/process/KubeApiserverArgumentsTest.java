@@ -58,7 +58,9 @@ class KubeApiserverArgumentsTest {
         if (gateway != null) {
             gateway.destroyForcibly();
         }
-        etcd.close();
+        if (etcd != null) {
+            etcd.close();
+        }
     }
 
     /// Those of controller-runtime 0.25.

@@ -14,6 +14,7 @@ public final class Programs {
     /// Skips the calling test if a program is not on the `PATH`. With the environment variable
     /// `LEME_REQUIRE_PROGRAMS=true` the test fails instead.
     public static void require(String... programs) {
+        SkippableTests.addRunningTest();
         for (String program : programs) {
             boolean installed = find(program).isPresent();
             String reason = program + " is not on the path";

@@ -49,7 +49,9 @@ class AuthTest {
 
     @AfterEach
     void stop() {
-        pair.close();
+        if (pair != null) {
+            pair.close();
+        }
     }
 
     @Test

@@ -11,8 +11,9 @@ enum Signal {
 
     void send(long pid) {
         try {
+            // The shell's own kill, because small systems have no such program.
             int code =
-                    new ProcessBuilder("kill", "-" + name(), Long.toString(pid))
+                    new ProcessBuilder("sh", "-c", "kill -" + name() + " " + pid)
                             .inheritIO()
                             .start()
                             .waitFor();
