@@ -33,6 +33,7 @@ final class NamespaceReconciler {
     private static final Logger LOG = LoggerFactory.getLogger(NamespaceReconciler.class);
     static final GroupVersionResource SERVICE_ACCOUNTS =
             new GroupVersionResource("", "v1", "serviceaccounts");
+    private static final GroupVersionResource PODS = new GroupVersionResource("", "v1", "pods");
     static final String DEFAULT_ACCOUNT = "default";
     static final GroupVersionResource CONFIG_MAPS =
             new GroupVersionResource("", "v1", "configmaps");
@@ -132,11 +133,16 @@ final class NamespaceReconciler {
         }
     }
 
-    /// Deletes the objects of the namespace.
+    /// Deletes the objects of the namespace: first its pods, and the rest once they are gone, so
+    /// that no pod runs without its network policies.
     ///
     /// @return the objects that are left, because they wait for their finalizers
     private NamespaceConditionUpdater deleteContent(String namespace) {
         NamespaceConditionUpdater remains = new NamespaceConditionUpdater();
+        deleteContent(namespace, ensuring.resource(PODS), remains);
+        if (!remains.isEmpty()) {
+            return remains;
+        }
         for (Resource resource : catalogs.get().all()) {
             ResourceDefinition definition = resource.definition();
             if (definition.namespaced()

@@ -21,6 +21,7 @@ import io.leme.gateway.registry.ResourceList;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
@@ -63,6 +64,48 @@ class NamespacesTest extends EngineFixture {
                             .contains("kube-root-ca.crt"));
         }
         assertThat(configMaps.list("team", ListOptions.ALL).items()).isEmpty();
+    }
+
+    @Test
+    void nothingElseIsDeletedUntilThePodsAreGone() {
+        Resource pods = resource("", "pods");
+        Resource policies = resource("networking.k8s.io", "networkpolicies");
+        String pod =
+                "{'metadata':{'name':'%s'%s},'spec':{%s'containers':[{'name':'c','image':'i'}]}}";
+        createIn(namespaces, "", "{'metadata':{'name':'team'}}");
+        createIn(configMaps, "team", "{'metadata':{'name':'a'}}");
+        createIn(secrets, "team", "{'metadata':{'name':'s'}}");
+        createIn(policies, "team", "{'metadata':{'name':'closed'},'spec':{'podSelector':{}}}");
+        createIn(pods, "team", pod.formatted("free", "", ""));
+        ApiObject held =
+                createIn(pods, "team", pod.formatted("held", ",'finalizers':['x.y/z']", ""));
+        ApiObject running = createIn(pods, "team", pod.formatted("running", "", "'nodeName':'n',"));
+        List<Resource> others = List.of(configMaps, secrets, policies);
+
+        delete("team");
+        try (NamespaceController _ = cleaner(catalog, Duration.ZERO, NOW)) {
+            eventually(() -> told("NamespaceContentRemaining").contains("pods. has 2 "));
+            assertThat(told("NamespaceDeletionContentFailure")).isNotEmpty();
+            others.forEach(
+                    each -> assertThat(each.list("team", ListOptions.ALL).items()).hasSize(1));
+
+            pods.patch(
+                    RequestContext.GATEWAY,
+                    held.name(),
+                    "",
+                    read(PatchType.MERGE_PATCH, "{'metadata':{'finalizers':null}}"),
+                    WriteOptions.DEFAULT);
+            eventually(() -> told("NamespaceContentRemaining").contains("pods. has 1 "));
+            others.forEach(
+                    each -> assertThat(each.list("team", ListOptions.ALL).items()).hasSize(1));
+
+            pods.delete(
+                    RequestContext.GATEWAY,
+                    running.name(),
+                    new ApiDeleteOptions(false, "", "", Optional.of(0L), Optional.empty()));
+            eventually(() -> !isThere("team"));
+        }
+        others.forEach(each -> assertThat(each.list("team", ListOptions.ALL).items()).isEmpty());
     }
 
     @Test
