@@ -12,6 +12,7 @@ import io.leme.gateway.registry.ResourceReflector;
 import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.WatchSignal;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,8 +59,13 @@ public final class ResourceQuotaController implements AutoCloseable {
 
     /// @param catalogs supplies the current catalog
     public ResourceQuotaController(Supplier<ResourceCatalog> catalogs) {
+        this(catalogs, InstantSource.system());
+    }
+
+    /// @param clock for the grace periods of deleted pods
+    public ResourceQuotaController(Supplier<ResourceCatalog> catalogs, InstantSource clock) {
         this.catalogs = catalogs;
-        this.reconciler = new ResourceQuotaReconciler(catalogs);
+        this.reconciler = new ResourceQuotaReconciler(catalogs, clock);
         this.executor =
                 new ScheduledThreadPoolExecutor(
                         1, Thread.ofPlatform().daemon().name("quota-visits").factory());
@@ -167,15 +173,17 @@ public final class ResourceQuotaController implements AutoCloseable {
         boolean pods = resource.equals(PODS);
         while (open.next() instanceof WatchSignal.Changed(var type, var object)) {
             String namespace = object.name().namespace();
-            if (!(pods && type == WatchSignal.ChangeType.MODIFIED && isRunning(object))) {
+            if (!(pods && type == WatchSignal.ChangeType.MODIFIED && hasSteadyUsage(object))) {
                 recount(namespace);
             }
         }
     }
 
-    /// A running pod changes often, and its usage stays the same.
-    private static boolean isRunning(ApiObject pod) {
-        return pod.view().path("status").path("phase").asText("").equals("Running");
+    /// A running pod changes often, and its usage stays the same unless its `spec` was changed.
+    private static boolean hasSteadyUsage(ApiObject pod) {
+        JsonNode tree = pod.view();
+        return tree.at("/status/phase").asText("").equals("Running")
+                && tree.at("/metadata/generation").asLong(0) <= 1;
     }
 
     private void schedule(String namespace) {

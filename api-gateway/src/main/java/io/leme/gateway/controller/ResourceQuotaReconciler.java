@@ -9,10 +9,12 @@ import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.ObjectMeta;
 import io.leme.gateway.meta.option.ListOptions;
 import io.leme.gateway.meta.status.ApiException;
+import io.leme.gateway.registry.CatalogLookup;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceDefinition;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,11 +35,14 @@ final class ResourceQuotaReconciler {
     private static final Logger LOG = LoggerFactory.getLogger(ResourceQuotaReconciler.class);
 
     private final Supplier<ResourceCatalog> catalogs;
+    private final InstantSource clock;
 
     /// The resourceVersions of the quotas of each namespace after their last recalculation.
     private final Map<String, Map<NamespacedName, String>> lastVersions = new HashMap<>();
 
-    ResourceQuotaReconciler(Supplier<ResourceCatalog> catalogs) {
+    /// @param clock for the grace periods of deleted pods
+    ResourceQuotaReconciler(Supplier<ResourceCatalog> catalogs, InstantSource clock) {
+        this.clock = clock;
         this.catalogs = catalogs;
     }
 
@@ -104,7 +109,7 @@ final class ResourceQuotaReconciler {
     }
 
     private QuotaUsageCounter count(String namespace, ObjectNode quota) {
-        var count = new QuotaUsageCounter(quota);
+        var count = new QuotaUsageCounter(quota, new CatalogLookup(catalogs), clock.instant());
         var slice = new TimeSlice();
         for (Resource resource : catalogs.get().all()) {
             ResourceDefinition definition = resource.definition();

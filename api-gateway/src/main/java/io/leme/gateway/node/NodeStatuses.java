@@ -45,6 +45,12 @@ final class NodeStatuses {
             }
         }
         addSystem(status.withObjectProperty("nodeInfo"), node.object());
+        if (!status.has("declaredFeatures")) {
+            // Without them, the API refuses these kinds of resizes.
+            status.putArray("declaredFeatures")
+                    .add("InPlacePodLevelResourcesVerticalScaling")
+                    .add("InPlacePodVerticalScalingInitContainers");
+        }
         for (NodePressure pressure : NodePressure.values()) {
             report(status, pressure.condition(node.pressures().contains(pressure)), now);
         }

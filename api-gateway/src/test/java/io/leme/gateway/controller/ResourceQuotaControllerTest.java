@@ -40,14 +40,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ResourceQuotaControllerTest {
     private static final String NAMESPACE = "default";
+    private static final Instant NOW = Instant.parse("2026-11-23T00:00:00Z");
     private static final WriteOptions DRY_RUN =
             new WriteOptions(true, "", FieldValidation.WARN, false);
 
     private final HeapKeySpace keys = new HeapKeySpace();
     private final AtomicReference<ResourceCatalog> catalog =
             new AtomicReference<>(new ResourceCatalog(List.of()));
-    private final ResourceQuotaReconciler upkeep = new ResourceQuotaReconciler(catalog::get);
-    private final ResourceQuotaController keeper = new ResourceQuotaController(catalog::get);
+    private final ResourceQuotaReconciler upkeep =
+            new ResourceQuotaReconciler(catalog::get, InstantSource.fixed(NOW));
+    private final ResourceQuotaController keeper =
+            new ResourceQuotaController(catalog::get, InstantSource.fixed(NOW));
 
     @BeforeEach
     void serve() {
@@ -60,7 +63,7 @@ class ResourceQuotaControllerTest {
                                         List.of(
                                                 new ResourceQuotaAdmission(
                                                         lookup, lookup, keeper::recount))),
-                                InstantSource.fixed(Instant.parse("2026-11-23T00:00:00Z")),
+                                InstantSource.fixed(NOW),
                                 new Random(7)),
                         type -> new KeyObjectStore(keys, type)));
         new SystemObjectsBootstrap(catalog.get()).run();

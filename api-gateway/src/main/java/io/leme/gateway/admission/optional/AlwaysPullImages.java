@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.plugin.PodAdmission;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -13,20 +14,57 @@ import java.util.stream.Stream;
 /// by pods with the credentials for it.
 public final class AlwaysPullImages implements AdmissionPlugin {
     private static final String ALWAYS = "Always";
+    private static final String POLICY = "imagePullPolicy";
+    private static final List<String> LISTS =
+            List.of("initContainers", "containers", "ephemeralContainers");
 
     @Override
     public void mutate(AdmissionRequest request) {
         ObjectNode pod = request.object();
-        ObjectNode before = request.oldObject();
-        if (pod == null
-                || !PodAdmission.isAbout(request)
-                || (before != null && images(before).containsAll(images(pod)))) {
+        if (pod != null && hasNewImages(request, pod)) {
+            JsonNode spec = pod.path("spec");
+            containers(spec).forEach(container -> ((ObjectNode) container).put(POLICY, ALWAYS));
+            imageVolumes(spec).forEach(volume -> ((ObjectNode) volume).put("pullPolicy", ALWAYS));
+        }
+    }
+
+    /// A webhook or a policy may have changed the pod since, or added a container.
+    @Override
+    public void validate(AdmissionRequest request) {
+        ObjectNode pod = request.object();
+        if (pod == null || !hasNewImages(request, pod)) {
             return;
         }
         JsonNode spec = pod.path("spec");
-        containers(spec)
-                .forEach(container -> ((ObjectNode) container).put("imagePullPolicy", ALWAYS));
-        imageVolumes(spec).forEach(volume -> ((ObjectNode) volume).put("pullPolicy", ALWAYS));
+        for (String list : LISTS) {
+            for (int i = 0; i < spec.path(list).size(); i++) {
+                requireAlways(
+                        pod,
+                        "spec.%s[%d].%s".formatted(list, i, POLICY),
+                        spec.path(list).get(i).path(POLICY));
+            }
+        }
+        for (int i = 0; i < spec.path("volumes").size(); i++) {
+            if (spec.path("volumes").get(i).path("image") instanceof ObjectNode image) {
+                requireAlways(
+                        pod, "spec.volumes[" + i + "].image.pullPolicy", image.path("pullPolicy"));
+            }
+        }
+    }
+
+    private static void requireAlways(ObjectNode pod, String field, JsonNode policy) {
+        if (!policy.asText("").equals(ALWAYS)) {
+            throw PodAdmission.forbidden(
+                    pod,
+                    "%s: Unsupported value: \"%s\": supported values: \"%s\""
+                            .formatted(field, policy.asText(""), ALWAYS));
+        }
+    }
+
+    private static boolean hasNewImages(AdmissionRequest request, ObjectNode pod) {
+        ObjectNode before = request.oldObject();
+        return PodAdmission.isAbout(request)
+                && (before == null || !images(before).containsAll(images(pod)));
     }
 
     private static Set<String> images(ObjectNode pod) {
@@ -39,8 +77,7 @@ public final class AlwaysPullImages implements AdmissionPlugin {
     }
 
     private static Stream<JsonNode> containers(JsonNode spec) {
-        return Stream.of("initContainers", "containers", "ephemeralContainers")
-                .flatMap(list -> spec.path(list).valueStream());
+        return LISTS.stream().flatMap(list -> spec.path(list).valueStream());
     }
 
     private static Stream<JsonNode> imageVolumes(JsonNode spec) {

@@ -7,6 +7,7 @@ import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.ObjectLookup;
 import io.leme.gateway.admission.plugin.PodAdmission;
 import io.leme.gateway.meta.NamespacedName;
+import io.leme.gateway.meta.format.NameRules;
 import io.leme.gateway.meta.status.ApiErrors;
 import java.util.Arrays;
 import java.util.List;
@@ -76,7 +77,13 @@ public final class PodNodeSelector implements AdmissionPlugin {
             if (parts.size() != 2) {
                 throw ApiErrors.unknown("invalid selector: [" + String.join(" ", parts) + "]");
             }
-            selector.put(parts.getFirst().strip(), parts.getLast().strip());
+            String label = parts.getFirst().strip();
+            String value = parts.getLast().strip();
+            if (!NameRules.qualifiedName(label).isEmpty()
+                    || !NameRules.labelValue(value).isEmpty()) {
+                throw ApiErrors.unknown("invalid selector: [" + label + " " + value + "]");
+            }
+            selector.put(label, value);
         }
         return selector;
     }

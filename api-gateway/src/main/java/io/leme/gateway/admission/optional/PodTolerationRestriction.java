@@ -1,6 +1,7 @@
 package io.leme.gateway.admission.optional;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -10,18 +11,19 @@ import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.ObjectLookup;
 import io.leme.gateway.admission.node.TolerationLists;
 import io.leme.gateway.admission.plugin.PodAdmission;
+import io.leme.gateway.admission.plugin.QosClass;
 import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.status.ApiErrors;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// Gives pods the default tolerations of their namespace, and refuses those that it does not allow.
 /// Both are annotations of the namespace. Pods with resource requests also tolerate nodes that are
 /// short of memory.
 public final class PodTolerationRestriction implements AdmissionPlugin {
     private static final String PREFIX = "scheduler.alpha.kubernetes.io/";
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final ObjectMapper JSON =
+            new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     private static final JsonNode MEMORY_PRESSURE =
             JsonNodeFactory.instance
                     .objectNode()
@@ -46,7 +48,7 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
         if (request.operation() == AdmissionRequest.Operation.CREATE) {
             added.addAll(annotation(request, "defaultTolerations"));
         }
-        if (requestsResources(spec)) {
+        if (QosClass.of(spec) != QosClass.BEST_EFFORT) {
             added.add(MEMORY_PRESSURE.deepCopy());
         }
         if (!added.isEmpty()) {
@@ -69,13 +71,6 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
         }
     }
 
-    private static boolean requestsResources(JsonNode spec) {
-        return PodAdmission.containers(spec).stream()
-                .flatMap(container ->
-                        Stream.of("requests", "limits").map(container.path("resources")::path))
-                .anyMatch(amounts -> amounts.has("cpu") || amounts.has("memory"));
-    }
-
     private List<JsonNode> annotation(AdmissionRequest request, String name) {
         String text =
                 objects.find(
@@ -91,7 +86,14 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
             return List.of();
         }
         try {
-            return JSON.readTree(text).valueStream().toList();
+            JsonNode list = JSON.readTree(text);
+            if (!list.isNull()
+                    && !(list.isArray() && list.valueStream().allMatch(JsonNode::isObject))) {
+                throw ApiErrors.unknown(
+                        "the annotation %s%s of the namespace is no list of tolerations"
+                                .formatted(PREFIX, name));
+            }
+            return list.valueStream().toList();
         } catch (JsonProcessingException broken) {
             throw ApiErrors.unknown(
                     "the annotation %s%s of the namespace is no JSON: %s"

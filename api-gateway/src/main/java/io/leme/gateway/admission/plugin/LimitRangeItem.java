@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.meta.format.Quantity;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,15 +30,22 @@ record LimitRangeItem(String type, JsonNode item) {
 
     /// Sets the defaults of a container. A missing limit becomes the maximum; a missing request
     /// becomes the default limit, else the minimum.
-    void setDefaults(ObjectNode container) {
+    ///
+    /// @param label `container` or `init container`
+    /// @return what was set, in the words of the pod's annotation
+    List<String> setDefaults(ObjectNode container, String label) {
         Map<String, JsonNode> limits = texts("max");
         limits.putAll(texts("default"));
         Map<String, JsonNode> requests = texts("min");
         requests.putAll(limits);
         requests.putAll(texts("defaultRequest"));
         ObjectNode resources = container.withObjectProperty("resources");
-        put(requests, resources, "requests");
-        put(limits, resources, "limits");
+        String owner = " for " + label + " " + container.path("name").asText("");
+        List<String> changes = new ArrayList<>();
+        put(requests, resources, "requests")
+                .ifPresent(names -> changes.add(names + " request" + owner));
+        put(limits, resources, "limits").ifPresent(names -> changes.add(names + " limit" + owner));
+        return changes;
     }
 
     private Map<String, JsonNode> texts(String field) {
@@ -46,13 +54,15 @@ record LimitRangeItem(String type, JsonNode item) {
         return texts;
     }
 
-    private static void put(Map<String, JsonNode> missing, ObjectNode resources, String field) {
-        missing.forEach((name, quantity) -> {
-            ObjectNode given = resources.withObjectProperty(field);
-            if (!given.has(name)) {
-                given.set(name, quantity);
-            }
-        });
+    /// @return the names of the amounts that were missing, if there were any
+    private static Optional<String> put(
+            Map<String, JsonNode> defaults, ObjectNode resources, String field) {
+        defaults.keySet().removeIf(resources.path(field)::has);
+        if (defaults.isEmpty()) {
+            return Optional.empty();
+        }
+        resources.withObjectProperty(field).setAll(defaults);
+        return Optional.of(String.join(", ", defaults.keySet()));
     }
 
     /// Checks requests and limits against the minimum and the maximum.
@@ -90,6 +100,9 @@ record LimitRangeItem(String type, JsonNode item) {
                                     errors.add(bound + ", but request is " + text(request, most)));
                     if (each.limit().isEmpty() && !type.equals(CLAIM)) {
                         errors.add(bound + ".  No limit is specified");
+                    }
+                    if (each.request().isEmpty() && type.equals(CLAIM)) {
+                        errors.add(bound + ".  No request is specified");
                     }
                     each.limit()
                             .filter(limit -> limit.compareTo(amount(most)) > 0)

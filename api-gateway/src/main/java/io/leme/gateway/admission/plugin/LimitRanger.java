@@ -27,6 +27,8 @@ public final class LimitRanger implements AdmissionPlugin {
             new GroupVersionResource("", "v1", "limitranges");
     private static final GroupResource CLAIMS = new GroupResource("", "persistentvolumeclaims");
 
+    private static final String ANNOTATION = "kubernetes.io/limit-ranger";
+
     private final ObjectLookup objects;
 
     public LimitRanger(ObjectLookup objects) {
@@ -36,14 +38,30 @@ public final class LimitRanger implements AdmissionPlugin {
     @Override
     public void mutate(AdmissionRequest request) {
         ObjectNode pod = request.object();
-        if (pod == null || !isCreated(request) || !PodAdmission.isAbout(request)) {
+        if (pod == null || !isOfPodResources(request)) {
             return;
         }
+        List<String> changes = new ArrayList<>();
         for (LimitRangeItem range : ranges(request.namespace(), "Container")) {
-            for (JsonNode container : PodAdmission.containers(pod.path("spec"))) {
-                range.setDefaults((ObjectNode) container);
+            for (JsonNode container : pod.at("/spec/containers")) {
+                changes.addAll(range.setDefaults((ObjectNode) container, "container"));
+            }
+            for (JsonNode container : pod.at("/spec/initContainers")) {
+                changes.addAll(range.setDefaults((ObjectNode) container, "init container"));
             }
         }
+        if (!changes.isEmpty()) {
+            pod.withObject("/metadata/annotations")
+                    .put(ANNOTATION, "LimitRanger plugin set: " + String.join("; ", changes));
+        }
+    }
+
+    private static boolean isOfPodResources(AdmissionRequest request) {
+        ObjectNode before = request.oldObject();
+        return PodAdmission.isCreation(request)
+                || (PodAdmission.isResize(request)
+                        && before != null
+                        && !ObjectMeta.of(before).isTerminating());
     }
 
     @Override
@@ -57,7 +75,7 @@ public final class LimitRanger implements AdmissionPlugin {
         }
         GroupResource resource = request.resource().groupResource();
         List<String> errors = new ArrayList<>();
-        if (resizes || (isCreated(request) && PodAdmission.isAbout(request))) {
+        if (isOfPodResources(request)) {
             validatePod(request.namespace(), object.path("spec"), errors);
         } else if (resource.equals(CLAIMS)) {
             Map<String, LimitRangeItem.ResourceRequirement> requirements =
@@ -84,9 +102,7 @@ public final class LimitRanger implements AdmissionPlugin {
         List<LimitRangeItem> ofPods = ranges(namespace, "Pod");
         if (!ofPods.isEmpty()) {
             Map<String, LimitRangeItem.ResourceRequirement> total =
-                    requirements(
-                            PodUsage.ofContainers(spec, "requests"),
-                            PodUsage.ofContainers(spec, "limits"));
+                    requirements(total(spec, "requests"), total(spec, "limits"));
             for (LimitRangeItem range : ofPods) {
                 range.validate(total, errors);
                 range.validateRatios(total, errors);
@@ -94,9 +110,11 @@ public final class LimitRanger implements AdmissionPlugin {
         }
     }
 
-    private static boolean isCreated(AdmissionRequest request) {
-        return request.operation() == AdmissionRequest.Operation.CREATE
-                && request.subresource().isEmpty();
+    /// The CPU and memory of the pod as a whole take the place of its containers'.
+    private static Map<String, BigDecimal> total(JsonNode spec, String field) {
+        Map<String, BigDecimal> own = PodUsage.ofPodLevel(spec, field);
+        own.keySet().retainAll(QosClass.RESOURCES);
+        return ResourceAmounts.merged(PodUsage.ofContainers(spec, field), own, (_, ofPod) -> ofPod);
     }
 
     private List<LimitRangeItem> ranges(String namespace, String type) {

@@ -29,7 +29,7 @@ public final class NamespaceLifecycle implements AdmissionPlugin {
     @Override
     public void validate(AdmissionRequest request) {
         switch (request.operation()) {
-            case CREATE -> requireActiveNamespace(request);
+            case CREATE -> requireActive(request, namespaces);
             case DELETE -> rejectSystemNamespace(request);
             case UPDATE, CONNECT -> {
                 // Objects in a terminating namespace may still be updated: their finalizers have to
@@ -38,7 +38,9 @@ public final class NamespaceLifecycle implements AdmissionPlugin {
         }
     }
 
-    private void requireActiveNamespace(AdmissionRequest request) {
+    /// @param namespaces finds a namespace by its name
+    static void requireActive(
+            AdmissionRequest request, Function<String, Optional<ObjectNode>> namespaces) {
         String name = request.namespace();
         if (name.isEmpty()) {
             return;

@@ -8,6 +8,8 @@ import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.ObjectLookup;
 import io.leme.gateway.meta.GroupVersionResource;
 import io.leme.gateway.meta.NamespacedName;
+import io.leme.gateway.meta.ObjectMeta;
+import io.leme.gateway.meta.status.ApiErrors;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +44,42 @@ public final class PodPriority implements AdmissionPlugin {
                 // These have no priority.
             }
         }
+    }
+
+    /// There is at most one default class.
+    @Override
+    public void validate(AdmissionRequest request) {
+        ObjectNode object = request.object();
+        ObjectNode before = request.oldObject();
+        if (object == null
+                || !request.resource().groupResource().equals(CLASSES.groupResource())
+                || !isDefault(object)
+                || (before != null && isDefault(before))) {
+            return;
+        }
+        Optional<String> other =
+                defaultClass()
+                        .map(found -> ObjectMeta.of(found).name())
+                        .filter(name -> before == null || !name.equals(request.name()));
+        if (other.isPresent()) {
+            throw ApiErrors.forbidden(
+                    CLASSES.groupResource(),
+                    request.name(),
+                    "PriorityClass "
+                            + other.get()
+                            + " is already marked as default. Only one default can exist");
+        }
+    }
+
+    /// Of several defaults, which concurrent requests can make, the one with the lowest value.
+    private Optional<ObjectNode> defaultClass() {
+        return objects.all(CLASSES, "").stream()
+                .filter(PodPriority::isDefault)
+                .min(Comparator.comparingInt(each -> each.path("value").asInt(0)));
+    }
+
+    private static boolean isDefault(ObjectNode priorityClass) {
+        return priorityClass.path("globalDefault").asBoolean(false);
     }
 
     /// A client that replaces a pod may omit the resolved fields.
@@ -87,13 +125,10 @@ public final class PodPriority implements AdmissionPlugin {
         spec.put(POLICY, policy);
     }
 
-    /// The class that the pod names, or the default class; of several defaults the one with the
-    /// lowest value.
+    /// The class that the pod names, or the default class.
     private Optional<ObjectNode> classOf(ObjectNode pod, String name) {
         if (name.isEmpty()) {
-            return objects.all(CLASSES, "").stream()
-                    .filter(each -> each.path("globalDefault").asBoolean(false))
-                    .min(Comparator.comparingInt(each -> each.path("value").asInt(0)));
+            return defaultClass();
         }
         return Optional.of(
                 objects.find(CLASSES, new NamespacedName("", name))

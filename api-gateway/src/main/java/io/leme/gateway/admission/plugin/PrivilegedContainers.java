@@ -44,8 +44,22 @@ public final class PrivilegedContainers implements AdmissionPlugin {
                 }
             }
         }
+        if (hasHostProcess(spec)) {
+            errors.add(
+                    FieldError.forbidden(
+                            path, "hostProcess containers are disallowed by cluster policy"));
+        }
         if (!errors.isEmpty()) {
             throw ApiErrors.invalid(request.kind().groupKind(), request.name(), errors);
         }
+    }
+
+    /// On Windows, a process of the host is what a privileged container is on Linux.
+    private static boolean hasHostProcess(JsonNode spec) {
+        String field = "/securityContext/windowsOptions/hostProcess";
+        boolean ofPod = spec.at(field).asBoolean(false);
+        return LISTS.stream()
+                .flatMap(list -> spec.path(list).valueStream())
+                .anyMatch(container -> container.at(field).asBoolean(ofPod));
     }
 }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.gateway.meta.GroupResource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /// A scope of a quota. A quota with scopes applies only to the pods or volume claims that match all
@@ -14,8 +13,6 @@ import java.util.stream.Stream;
 /// @param operator `Exists`, `DoesNotExist`, `In` or `NotIn`
 /// @param values for `In` and `NotIn`
 record QuotaScope(String name, String operator, List<String> values) {
-    private static final Set<String> QOS_RESOURCES = Set.of("cpu", "memory");
-
     /// Whether the quota applies to the object.
     ///
     /// @param spec of the quota
@@ -57,14 +54,18 @@ record QuotaScope(String name, String operator, List<String> values) {
                         : classes.stream().anyMatch(this::matchesClass));
     }
 
+    /// With empty resources of its own, a pod is `BestEffort` whatever its containers request.
+    /// Unlike in Kubernetes, it then counts for both scopes.
     private boolean matchesPod(JsonNode pod) {
         JsonNode spec = pod.path("spec");
         JsonNode deadline = spec.path("activeDeadlineSeconds");
         return switch (name) {
             case "Terminating" -> deadline.isNumber() && deadline.asLong() >= 0;
             case "NotTerminating" -> !deadline.isNumber();
-            case "BestEffort" -> isBestEffort(spec);
-            case "NotBestEffort" -> !isBestEffort(spec);
+            case "BestEffort" -> QosClass.of(spec) == QosClass.BEST_EFFORT;
+            case "NotBestEffort" ->
+                    QosClass.of(spec) != QosClass.BEST_EFFORT
+                            || QosClass.ofContainers(spec) != QosClass.BEST_EFFORT;
             case "PriorityClass" -> matchesClass(spec.path("priorityClassName").asText(""));
             case "CrossNamespacePodAffinity" -> hasCrossNamespaceAffinity(spec.path("affinity"));
             default -> false;
@@ -75,23 +76,10 @@ record QuotaScope(String name, String operator, List<String> values) {
         return switch (operator) {
             case "Exists" -> !className.isEmpty();
             case "DoesNotExist" -> className.isEmpty();
-            case "In" -> values.contains(className);
-            case "NotIn" -> !values.contains(className);
+            case "In" -> !className.isEmpty() && values.contains(className);
+            case "NotIn" -> className.isEmpty() || !values.contains(className);
             default -> false;
         };
-    }
-
-    private static boolean isBestEffort(JsonNode spec) {
-        return PodAdmission.containers(spec).stream()
-                .map(container -> container.path("resources"))
-                .noneMatch(resources ->
-                        hasQosResources(resources.path("requests"))
-                                || hasQosResources(resources.path("limits")));
-    }
-
-    private static boolean hasQosResources(JsonNode amounts) {
-        return QOS_RESOURCES.stream()
-                .anyMatch(name -> ResourceAmounts.of(amounts.path(name)).signum() != 0);
     }
 
     /// Whether the affinity of the pod refers to pods of other namespaces.

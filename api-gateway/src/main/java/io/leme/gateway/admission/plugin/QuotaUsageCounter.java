@@ -2,8 +2,10 @@ package io.leme.gateway.admission.plugin;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.admission.ObjectLookup;
 import io.leme.gateway.meta.GroupResource;
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -18,11 +20,15 @@ public final class QuotaUsageCounter {
 
     private final ObjectNode quota;
     private final JsonNode spec;
+    private final ObjectLookup objects;
+    private final Instant now;
     private final Map<String, BigDecimal> used = new TreeMap<>();
     private final Set<GroupResource> counted = new HashSet<>();
 
     /// @param quota its status is set by [#write]
-    public QuotaUsageCounter(ObjectNode quota) {
+    public QuotaUsageCounter(ObjectNode quota, ObjectLookup objects, Instant now) {
+        this.objects = objects;
+        this.now = now;
         this.quota = quota;
         this.spec = quota.path("spec");
         spec.path("hard").fieldNames().forEachRemaining(name -> used.put(name, BigDecimal.ZERO));
@@ -33,8 +39,7 @@ public final class QuotaUsageCounter {
     public boolean concerns(GroupResource resource) {
         return (OF_MANY_NAMES.contains(resource)
                         || (resource.equals(DeviceUsage.CLAIMS)
-                                && used.keySet().stream()
-                                        .anyMatch(name -> name.endsWith(DeviceUsage.SUFFIX)))
+                                && used.keySet().stream().anyMatch(DeviceUsage::mayCountFor))
                         || used.containsKey("count/" + resource)
                         || (resource.group().isEmpty() && used.containsKey(resource.resource())))
                 && counted.add(resource);
@@ -42,10 +47,16 @@ public final class QuotaUsageCounter {
 
     public void add(GroupResource resource, ObjectNode object) {
         if (QuotaScope.matches(spec, resource, object)) {
-            ResourceUsage.of(resource, object)
+            usage(resource, object)
                     .forEach((name, amount) ->
                             used.computeIfPresent(name, (_, before) -> before.add(amount)));
         }
+    }
+
+    private Map<String, BigDecimal> usage(GroupResource resource, ObjectNode object) {
+        return resource.equals(PodAdmission.PODS) && PodUsage.isOverdue(object, now)
+                ? Map.of("count/" + resource, BigDecimal.ONE)
+                : ResourceUsage.of(resource, object, objects);
     }
 
     /// Keeps the charged amounts that are greater than the counted ones.

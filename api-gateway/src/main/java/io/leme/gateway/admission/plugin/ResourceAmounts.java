@@ -15,7 +15,9 @@ public final class ResourceAmounts {
 
     /// Zero for an invalid quantity.
     static BigDecimal of(JsonNode quantity) {
-        return Quantity.amount(quantity.asText("")).orElse(BigDecimal.ZERO);
+        return quantity.isMissingNode()
+                ? BigDecimal.ZERO
+                : Quantity.amount(quantity.asText("")).orElse(BigDecimal.ZERO);
     }
 
     static Map<String, BigDecimal> all(JsonNode quantities) {

@@ -25,7 +25,8 @@ import java.util.function.Consumer;
 /// requests can't both get the last of it. The quota controller lowers it again when it
 /// recalculates, and is notified when something was charged that is not stored after all.
 ///
-/// New objects of all kinds are charged, and services, claims and resized pods whose usage grows.
+/// New objects of all kinds are charged, services, claims and resized pods whose usage grows, and
+/// pods that enter the scope `Terminating`.
 public final class ResourceQuotaAdmission implements AdmissionPlugin {
     public static final GroupVersionResource QUOTAS =
             new GroupVersionResource("", "v1", "resourcequotas");
@@ -34,7 +35,8 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
             Set.of(ResourceUsage.SERVICES, ResourceUsage.CLAIMS);
 
     /// Events are not counted.
-    private static final String EVENTS = "events";
+    private static final Set<GroupResource> EVENTS =
+            Set.of(new GroupResource("", "events"), new GroupResource("events.k8s.io", "events"));
 
     private final ObjectLookup objects;
     private final StatusEditor statuses;
@@ -67,7 +69,7 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
         boolean charged = false;
         try {
             for (ObjectNode quota : quotas) {
-                charge(request, object, quota, growth(request, quota));
+                charge(request, object, quota, growth(request, object, quota));
                 charged = true;
             }
         } catch (ApiException refused) {
@@ -79,12 +81,15 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
     }
 
     /// How much more of a quota the object uses. One that enters its scope has used nothing.
-    private static Map<String, BigDecimal> growth(AdmissionRequest request, ObjectNode quota) {
+    private Map<String, BigDecimal> growth(
+            AdmissionRequest request, ObjectNode object, ObjectNode quota) {
         GroupResource resource = request.resource().groupResource();
         ObjectNode old = request.oldObject();
         boolean counted = old != null && QuotaScope.matches(quota.path("spec"), resource, old);
-        Map<String, BigDecimal> before = ResourceUsage.of(resource, counted ? old : null);
-        Map<String, BigDecimal> growth = ResourceUsage.of(resource, request.object());
+        Map<String, BigDecimal> before = ResourceUsage.of(resource, counted ? old : null, objects);
+        ObjectNode wanted =
+                PodAdmission.isResize(request) ? PodUsage.withResizeGranted(object) : object;
+        Map<String, BigDecimal> growth = ResourceUsage.of(resource, wanted, objects);
         growth.replaceAll((name, now) -> now.subtract(amount(before, name)).max(BigDecimal.ZERO));
         return growth;
     }
@@ -101,10 +106,28 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
         boolean written =
                 request.subresource().isEmpty()
                         && (request.operation() == AdmissionRequest.Operation.CREATE
-                                || CHARGED_ON_UPDATE.contains(resource));
+                                || CHARGED_ON_UPDATE.contains(resource)
+                                || setsDeadline(request));
         return !request.namespace().isEmpty()
-                && !resource.resource().equals(EVENTS)
+                && !EVENTS.contains(resource)
                 && (written || PodAdmission.isResize(request));
+    }
+
+    private static boolean setsDeadline(AdmissionRequest request) {
+        ObjectNode pod = request.object();
+        ObjectNode old = request.oldObject();
+        String deadline = "/spec/activeDeadlineSeconds";
+        return pod != null
+                && old != null
+                && PodAdmission.isAbout(request)
+                && pod.at(deadline).isNumber() != old.at(deadline).isNumber();
+    }
+
+    /// A limit holds from when it is in the `spec` until it has left the status.
+    private static Set<String> limited(ObjectNode quota) {
+        Set<String> names = names(quota.path("spec").path("hard"));
+        names.addAll(names(quota.path("status").path("hard")));
+        return names;
     }
 
     private void charge(
@@ -112,19 +135,17 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
             ObjectNode object,
             ObjectNode quota,
             Map<String, BigDecimal> wanted) {
-        Set<String> limited = names(quota.path("spec").path("hard"));
-        limited.retainAll(wanted.keySet());
         requireSpecifiedResources(request, object, quota);
-        if (limited.stream().allMatch(name -> isZero(wanted, name))) {
+        if (limited(quota).stream().allMatch(name -> isZero(wanted, name))) {
             return;
         }
         if (request.dryRun()) {
-            add(request, quota.deepCopy(), limited, wanted);
+            add(request, quota.deepCopy(), wanted);
         } else {
             statuses.edit(
                     QUOTAS,
                     new NamespacedName(request.namespace(), name(quota)),
-                    newest -> add(request, newest, limited, wanted));
+                    newest -> add(request, newest, wanted));
         }
     }
 
@@ -135,11 +156,10 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
     /// A pod whose containers do not specify the limited resources can't be counted.
     private static void requireSpecifiedResources(
             AdmissionRequest request, ObjectNode object, ObjectNode quota) {
-        if (!PodAdmission.isAbout(request)) {
+        if (!request.resource().groupResource().equals(PodAdmission.PODS)) {
             return;
         }
-        List<String> unspecified =
-                PodUsage.unspecified(object.path("spec"), names(quota.path("spec").path("hard")));
+        List<String> unspecified = PodUsage.unspecified(object.path("spec"), limited(quota));
         if (!unspecified.isEmpty()) {
             throw refused(
                     request,
@@ -150,10 +170,9 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
 
     /// Adds to the usage, or rejects the request.
     private static void add(
-            AdmissionRequest request,
-            ObjectNode quota,
-            Set<String> limited,
-            Map<String, BigDecimal> wanted) {
+            AdmissionRequest request, ObjectNode quota, Map<String, BigDecimal> wanted) {
+        Set<String> limited = limited(quota);
+        limited.retainAll(wanted.keySet());
         JsonNode hard = quota.path("status").path("hard");
         ObjectNode used = quota.withObjectProperty("status").withObjectProperty("used");
         List<String> unknown =

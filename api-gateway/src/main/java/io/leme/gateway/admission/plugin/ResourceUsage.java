@@ -1,8 +1,11 @@
 package io.leme.gateway.admission.plugin;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.admission.ObjectLookup;
 import io.leme.gateway.meta.GroupResource;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -10,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The quota usage of one object, by the names of quota resources: the object itself, the requests
 /// and limits of a pod, the ports of a service, the storage or the devices of a claim.
-public final class ResourceUsage {
+final class ResourceUsage {
     static final GroupResource SERVICES = new GroupResource("", "services");
     static final GroupResource CLAIMS = new GroupResource("", "persistentvolumeclaims");
 
@@ -27,7 +30,9 @@ public final class ResourceUsage {
     private ResourceUsage() {}
 
     /// @param object of that resource, or null for none
-    public static Map<String, BigDecimal> of(GroupResource resource, @Nullable JsonNode object) {
+    /// @param objects finds the device classes and pods of resource claims
+    static Map<String, BigDecimal> of(
+            GroupResource resource, @Nullable ObjectNode object, ObjectLookup objects) {
         Map<String, BigDecimal> usage = new TreeMap<>();
         if (object == null) {
             return usage;
@@ -43,33 +48,52 @@ public final class ResourceUsage {
         } else if (resource.equals(CLAIMS)) {
             addClaim(object, usage);
         } else if (resource.equals(DeviceUsage.CLAIMS)) {
-            usage.putAll(DeviceUsage.of(object));
+            usage.putAll(DeviceUsage.of(object, objects));
         }
         return usage;
     }
 
     private static void addService(JsonNode spec, Map<String, BigDecimal> usage) {
         boolean usesLoadBalancer = spec.path("type").asText("").equals("LoadBalancer");
-        boolean usesNodePorts =
-                spec.path("type").asText("").equals("NodePort")
-                        || (usesLoadBalancer
-                                && spec.path("allocateLoadBalancerNodePorts").asBoolean(true));
         usage.put("services.loadbalancers", usesLoadBalancer ? BigDecimal.ONE : BigDecimal.ZERO);
-        usage.put(
-                "services.nodeports",
-                usesNodePorts ? BigDecimal.valueOf(spec.path("ports").size()) : BigDecimal.ZERO);
+        usage.put("services.nodeports", BigDecimal.valueOf(nodePorts(spec)));
     }
 
+    /// A load balancer without automatic node ports still gets those that it names.
+    private static long nodePorts(JsonNode spec) {
+        JsonNode ports = spec.path("ports");
+        return switch (spec.path("type").asText("")) {
+            case "NodePort" -> ports.size();
+            case "LoadBalancer" ->
+                    spec.path("allocateLoadBalancerNodePorts").asBoolean(true)
+                            ? ports.size()
+                            : ports.valueStream()
+                                    .filter(port -> port.path("nodePort").asInt(0) != 0)
+                                    .count();
+            default -> 0;
+        };
+    }
+
+    /// A claim that is lowered after a failed expansion keeps what was allocated to it.
     private static void addClaim(JsonNode claim, Map<String, BigDecimal> usage) {
-        JsonNode spec = claim.path("spec");
         BigDecimal storage =
-                ResourceAmounts.of(spec.path("resources").path("requests").path("storage"));
+                ResourceAmounts.of(claim.at("/spec/resources/requests/storage"))
+                        .max(ResourceAmounts.of(claim.at("/status/allocatedResources/storage")))
+                        .setScale(0, RoundingMode.CEILING);
         usage.put("requests.storage", storage);
-        String storageClass = spec.path("storageClassName").asText("");
+        String storageClass = storageClass(claim);
         if (!storageClass.isEmpty()) {
             String prefix = storageClass + ".storageclass.storage.k8s.io/";
             usage.put(prefix + "requests.storage", storage);
             usage.put(prefix + CLAIMS.resource(), BigDecimal.ONE);
         }
+    }
+
+    /// The class of a volume claim. The annotation is from before the field existed, and still
+    /// wins.
+    static String storageClass(JsonNode claim) {
+        JsonNode annotation =
+                claim.at("/metadata/annotations").path("volume.beta.kubernetes.io/storage-class");
+        return annotation.asText(claim.at("/spec/storageClassName").asText(""));
     }
 }

@@ -19,6 +19,8 @@ import java.util.random.RandomGenerator;
 public final class ServiceAccountAdmission implements AdmissionPlugin {
     private static final GroupVersionResource ACCOUNTS =
             new GroupVersionResource("", "v1", "serviceaccounts");
+    private static final GroupVersionResource NAMESPACES =
+            new GroupVersionResource("", "v1", "namespaces");
     private static final String DEFAULT = "default";
     private static final String NAME = "serviceAccountName";
     private static final String SECRETS = "imagePullSecrets";
@@ -92,12 +94,18 @@ public final class ServiceAccountAdmission implements AdmissionPlugin {
     }
 
     private ObjectNode account(AdmissionRequest request, ObjectNode pod, String name) {
-        return find(new NamespacedName(request.namespace(), name))
+        return find(request, new NamespacedName(request.namespace(), name))
                 .orElseThrow(() -> PodAdmission.forbidden(pod, missing(request, name)));
     }
 
-    private Optional<ObjectNode> find(NamespacedName name) {
+    private Optional<ObjectNode> find(AdmissionRequest request, NamespacedName name) {
         Optional<ObjectNode> found = objects.find(ACCOUNTS, name);
+        if (found.isEmpty() && PodAdmission.isCreation(request)) {
+            // A missing or terminating namespace is the cause, and controllers tell by it when to
+            // give up.
+            NamespaceLifecycle.requireActive(
+                    request, each -> objects.find(NAMESPACES, new NamespacedName("", each)));
+        }
         int lookups = name.name().equals(DEFAULT) ? MAX_LOOKUPS : 1;
         for (int lookup = 1; lookup < lookups && found.isEmpty(); lookup++) {
             pause.run();

@@ -1,6 +1,5 @@
 package io.leme.gateway.admission.plugin;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
@@ -34,10 +33,10 @@ public final class VolumeClaimResize implements AdmissionPlugin {
                 || size(claim).compareTo(size(before)) <= 0) {
             return;
         }
-        String storageClass = storageClass(claim);
+        String storageClass = ResourceUsage.storageClass(claim);
         boolean allowed =
                 !storageClass.isEmpty()
-                        && storageClass.equals(storageClass(before))
+                        && storageClass.equals(ResourceUsage.storageClass(before))
                         && objects.find(CLASSES, new NamespacedName("", storageClass))
                                 .filter(each -> each.path("allowVolumeExpansion").asBoolean(false))
                                 .isPresent();
@@ -52,12 +51,5 @@ public final class VolumeClaimResize implements AdmissionPlugin {
 
     private static BigDecimal size(ObjectNode claim) {
         return ResourceAmounts.of(claim.at("/spec/resources/requests/storage"));
-    }
-
-    /// The annotation is from before the field existed, and still wins.
-    private static String storageClass(ObjectNode claim) {
-        JsonNode annotation =
-                claim.at("/metadata/annotations").path("volume.beta.kubernetes.io/storage-class");
-        return annotation.asText(claim.at("/spec/storageClassName").asText(""));
     }
 }

@@ -26,7 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PodAdmissionTest {
-    private final Map<String, ObjectNode> objects = new HashMap<>();
+    private final Map<String, ObjectNode> objects =
+            new HashMap<>(Map.of("namespaces/n", tree("{}")));
     private final ObjectLookup lookup =
             new ObjectLookup() {
                 @Override
@@ -117,6 +118,18 @@ class PodAdmissionTest {
                 .hasMessage(
                         "pods \"p\" is forbidden: error looking up service account n/robot:"
                                 + " serviceaccount \"robot\" not found");
+    }
+
+    @Test
+    void theNamespaceIsNamedWhereItIsWhyTheAccountIsMissing() {
+        objects.put(
+                "namespaces/n", tree("{'metadata':{'deletionTimestamp':'2026-01-01T00:00:00Z'}}"));
+        assertThatThrownBy(() -> admitted(accounts(() -> {}), "{}"))
+                .hasMessageEndingWith("because it is being terminated");
+
+        objects.remove("namespaces/n");
+        assertThatThrownBy(() -> admitted(accounts(() -> {}), "{}"))
+                .hasMessage("namespaces \"n\" not found");
     }
 
     @Test

@@ -29,6 +29,17 @@ class PrivilegedContainersTest {
     }
 
     @Test
+    void processesOfAWindowsHostAreRefused() {
+        String pod =
+                "{'spec':{'securityContext':{'windowsOptions':{'hostProcess':true}},"
+                        + "'containers':[{}]}}";
+
+        assertThatThrownBy(() -> validate(AdmissionRequests.create("pods", pod)))
+                .hasMessageEndingWith(
+                        "spec: Forbidden: hostProcess containers are disallowed by cluster policy");
+    }
+
+    @Test
     void othersAreAllowed() {
         String pod = "{'spec':" + SPEC.formatted(false) + "}";
 

@@ -3,8 +3,11 @@ package io.leme.gateway.admission.plugin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.gateway.meta.GroupResource;
+import io.leme.gateway.registry.CatalogLookup;
+import io.leme.gateway.registry.ResourceCatalog;
 import java.math.BigDecimal;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -115,7 +118,10 @@ class ResourceUsageTest {
 
     private static Map<String, String> usage(String plural, String object) {
         Map<String, BigDecimal> usage =
-                ResourceUsage.of(new GroupResource("", plural), AdmissionRequests.tree(object));
+                ResourceUsage.of(
+                        new GroupResource("", plural),
+                        AdmissionRequests.tree(object),
+                        new CatalogLookup(() -> new ResourceCatalog(List.of())));
         return usage.entrySet().stream()
                 .collect(
                         Collectors.toMap(

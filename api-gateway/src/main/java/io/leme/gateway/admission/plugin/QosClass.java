@@ -1,0 +1,55 @@
+package io.leme.gateway.admission.plugin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.math.BigDecimal;
+import java.util.List;
+
+/// The quality of service of a pod, which follows from its requests and limits of CPU and memory.
+public enum QosClass {
+    /// The pod, or else each container, has limits that equal its requests.
+    GUARANTEED("Guaranteed"),
+    BURSTABLE("Burstable"),
+    /// There are neither requests nor limits. An amount of 0 counts as none.
+    BEST_EFFORT("BestEffort");
+
+    /// The resources that decide the class.
+    public static final List<String> RESOURCES = List.of("cpu", "memory");
+
+    private final String text;
+
+    QosClass(String text) {
+        this.text = text;
+    }
+
+    /// The value of `status.qosClass`.
+    public String text() {
+        return text;
+    }
+
+    /// The resources of the pod as a whole, where it has them, take the place of its containers'.
+    public static QosClass of(JsonNode spec) {
+        return spec.has("resources") ? ofOwners(List.of(spec)) : ofContainers(spec);
+    }
+
+    static QosClass ofContainers(JsonNode spec) {
+        return ofOwners(PodAdmission.containers(spec));
+    }
+
+    private static QosClass ofOwners(List<JsonNode> owners) {
+        boolean asks = false;
+        boolean guaranteed = true;
+        for (JsonNode owner : owners) {
+            JsonNode resources = owner.path("resources");
+            for (String name : RESOURCES) {
+                BigDecimal request = ResourceAmounts.of(resources.path("requests").path(name));
+                BigDecimal limit = ResourceAmounts.of(resources.path("limits").path(name));
+                asks |= request.signum() > 0 || limit.signum() > 0;
+                guaranteed &= limit.signum() > 0 && limit.compareTo(request) == 0;
+            }
+        }
+        if (!asks) {
+            return BEST_EFFORT;
+        }
+        return guaranteed ? GUARANTEED : BURSTABLE;
+    }
+}

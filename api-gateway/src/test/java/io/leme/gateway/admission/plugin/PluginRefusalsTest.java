@@ -1,0 +1,114 @@
+package io.leme.gateway.admission.plugin;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.leme.gateway.admission.AdmissionPlugin;
+import io.leme.gateway.admission.AdmissionRequest;
+import io.leme.gateway.admission.optional.AlwaysPullImages;
+import io.leme.gateway.admission.optional.PodNodeSelector;
+import io.leme.gateway.admission.optional.PodTolerationRestriction;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// What the plugins for priorities, images, tolerations and resizes refuse.
+class PluginRefusalsTest extends PluginFixture {
+    private static final String BOUND = "'spec':{'nodeName':'n'," + container("1") + "}";
+
+    @Test
+    void thereIsOneDefaultPriorityClass() {
+        enable(new PodPriority(lookup));
+        add("priorityclasses", "a", "'value':1,'globalDefault':true");
+        add("priorityclasses", "b", "'value':2");
+
+        assertThatThrownBy(() -> add("priorityclasses", "c", "'value':3,'globalDefault':true"))
+                .hasMessageEndingWith(
+                        "PriorityClass a is already marked as default. Only one default can exist");
+        assertThatThrownBy(() -> change("priorityclasses/b", "'globalDefault':true"))
+                .hasMessageContaining("already marked");
+        change("priorityclasses/a", "'description':'still the default'");
+    }
+
+    @Test
+    void imagesArePulledWhateverALaterPluginSays() {
+        enable(new AlwaysPullImages());
+        add("pods", "p", BOUND);
+        enable(
+                new AdmissionPlugin() {
+                    @Override
+                    public void mutate(AdmissionRequest request) {
+                        Objects.requireNonNull(request.object())
+                                .withObject("/spec/containers/0")
+                                .put("imagePullPolicy", "Never");
+                    }
+                });
+
+        assertThatThrownBy(() -> add("pods", "q", BOUND))
+                .hasMessageContaining(
+                        "spec.containers[0].imagePullPolicy: Unsupported value: \"Never\"");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{}", "7", "[1]", "[] []"})
+    void aBrokenListOfAllowedTolerationsAllowsNoPod(String list) {
+        enable(new PodTolerationRestriction(lookup));
+        annotate("tolerationsWhitelist", list);
+
+        assertThatThrownBy(() -> add("pods", "p", BOUND))
+                .hasMessageContaining("tolerationsWhitelist of the namespace is no");
+    }
+
+    @Test
+    void aBrokenNodeSelectorAllowsNoPod() {
+        enable(new PodNodeSelector(lookup));
+        annotate("node-selector", "zone!=a");
+
+        assertThatThrownBy(() -> add("pods", "p", BOUND)).hasMessageContaining("invalid selector");
+    }
+
+    @Test
+    void aPodGrowsOnlyAsFarAsItsNodeCanHoldIt() {
+        enable(NodeResizeSupport.ofCapacity(lookup));
+        add("pods", "p", BOUND);
+        assertThatThrownBy(() -> resize("2")).hasMessageEndingWith("node \"n\" not found");
+
+        add("nodes", "n", "'status':{'allocatable':{'cpu':'2'}}");
+        assertThatThrownBy(() -> resize("2500m"))
+                .hasMessageEndingWith("cpu, requested: 2500, allocatable: 2000");
+        resize("2");
+
+        change("nodes/n", "'metadata':{'labels':{'kubernetes.io/os':'windows'}}");
+        assertThatThrownBy(() -> resize("1")).hasMessageContaining("only supported on linux nodes");
+    }
+
+    @Test
+    void aPodIsResizedAsAWholeOnlyOnANodeThatDeclaresIt() {
+        enable(NodeResizeSupport.ofFeatures(lookup));
+        add("nodes", "n", "");
+        add(
+                "pods",
+                "p",
+                "'spec':{'nodeName':'n','resources':%s,%s}".formatted(cpu("3"), container("1")));
+        String larger = "'spec':{'resources':" + cpu("4") + "}";
+
+        resize("2");
+        assertThatThrownBy(() -> change("pods/p/resize", larger))
+                .hasMessageContaining("requires features InPlacePodLevelResourcesVerticalScaling");
+        change(
+                "nodes/n/status",
+                "'status':{'declaredFeatures':['InPlacePodLevelResourcesVerticalScaling']}");
+        change("pods/p/resize", larger);
+    }
+
+    private void resize(String cpu) {
+        change("pods/p/resize", "'spec':{" + container(cpu) + "}");
+    }
+
+    private void annotate(String name, String value) {
+        change(
+                "namespaces/default",
+                "'metadata':{'annotations':{'scheduler.alpha.kubernetes.io/%s':'%s'}}"
+                        .formatted(name, value));
+    }
+}
