@@ -39,7 +39,8 @@ class MistakesTest extends EngineFixture {
                 "storage-mistakes.txt",
                 "network-mistakes.txt",
                 "policy-mistakes.txt",
-                "resource-mistakes.txt"
+                "resource-mistakes.txt",
+                "update-mistakes.txt"
             })
     void everyMistakeIsToldAsKubernetesTellsIt(String file) throws IOException {
         List<String> differences = new ArrayList<>();
@@ -101,7 +102,8 @@ class MistakesTest extends EngineFixture {
     /// What is said of the right object with something else in it.
     private Set<String> told(Resource resource, ObjectNode right, String change) {
         boolean later = change.startsWith("later");
-        String json = later ? change.substring("later".length()) : change;
+        String json = change.substring(change.indexOf('{'));
+        String named = later ? change.substring("later".length(), change.indexOf('{')).strip() : "";
         ObjectNode wrong = read(PatchType.MERGE_PATCH, json).apply(right);
         String namespace = resource.definition().namespaced() ? "default" : "";
         try {
@@ -116,7 +118,7 @@ class MistakesTest extends EngineFixture {
                     resource.patch(
                             RequestContext.GATEWAY,
                             made.name(),
-                            tree(json).has("status") ? "status" : "",
+                            tree(json).has("status") ? "status" : named,
                             read(PatchType.MERGE_PATCH, json),
                             WriteOptions.DEFAULT);
                 } finally {

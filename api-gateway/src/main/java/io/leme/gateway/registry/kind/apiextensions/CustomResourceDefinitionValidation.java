@@ -64,6 +64,10 @@ final class CustomResourceDefinitionValidation {
         if (!stored.isNonEmpty()) {
             stored.invalid(NullNode.instance, "must have at least one stored version");
         }
+        approval(root);
+    }
+
+    private static void approval(ValidatedField root) {
         String group = root.at("spec").at("group").text();
         boolean own =
                 List.of("k8s.io", "kubernetes.io").stream()
@@ -87,6 +91,11 @@ final class CustomResourceDefinitionValidation {
             if (!place.value().equals(current.path("spec").path(field))) {
                 place.invalid("field is immutable");
             }
+        }
+        if (APPROVAL_TEXT
+                .matcher(current.at("/metadata/annotations").path(APPROVAL).asText(""))
+                .lookingAt()) {
+            approval(root);
         }
         // A kind that another definition has can be corrected.
         boolean refused = DefinitionNames.isRefused(current);

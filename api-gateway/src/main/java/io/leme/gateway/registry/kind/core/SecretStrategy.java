@@ -8,7 +8,6 @@ import io.leme.gateway.codec.TreeCost;
 import io.leme.gateway.codec.syntax.JsonSyntax;
 import io.leme.gateway.codec.syntax.TreeMeter;
 import io.leme.gateway.meta.GroupVersion;
-import io.leme.gateway.meta.ObjectMeta;
 import io.leme.gateway.meta.status.FieldError;
 import io.leme.gateway.meta.status.FieldErrors;
 import io.leme.gateway.registry.ResourceDefinition;
@@ -75,6 +74,17 @@ public final class SecretStrategy implements ResourceStrategy {
         });
     }
 
+    /// A secret that was stored under weaker rules stays writable.
+    @Override
+    public List<FieldError> validateReplacement(ObjectNode object, ObjectNode current) {
+        List<FieldError> errors = validate(object);
+        if (!errors.isEmpty()) {
+            FieldErrors.removeKnown(errors, validate(current));
+        }
+        errors.addAll(validateUpdate(object, current));
+        return errors;
+    }
+
     @Override
     public List<FieldError> validateUpdate(ObjectNode object, ObjectNode current) {
         List<FieldError> errors = new ArrayList<>();
@@ -90,7 +100,10 @@ public final class SecretStrategy implements ResourceStrategy {
         JsonNode data = object.path("data");
         switch (object.path("type").asText()) {
             case "kubernetes.io/service-account-token" -> {
-                if (!ObjectMeta.of(object).annotations().containsKey(ACCOUNT_ANNOTATION)) {
+                if (object.at("/metadata/annotations")
+                        .path(ACCOUNT_ANNOTATION)
+                        .asText("")
+                        .isEmpty()) {
                     errors.add(
                             FieldError.required(
                                     "metadata.annotations[" + ACCOUNT_ANNOTATION + "]", ""));
@@ -104,7 +117,11 @@ public final class SecretStrategy implements ResourceStrategy {
                     requireKey(data, "password", errors);
                 }
             }
-            case "kubernetes.io/ssh-auth" -> requireKey(data, "ssh-privatekey", errors);
+            case "kubernetes.io/ssh-auth" -> {
+                if (data.path("ssh-privatekey").asText("").isEmpty()) {
+                    errors.add(FieldError.required("data[ssh-privatekey]", ""));
+                }
+            }
             case "kubernetes.io/tls" -> {
                 requireKey(data, "tls.crt", errors);
                 requireKey(data, "tls.key", errors);

@@ -1,5 +1,6 @@
 package io.leme.gateway.registry.kind.core;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.meta.GroupVersion;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.ResourceDefinitionBuilder;
@@ -19,6 +20,17 @@ public final class ServiceAccountStrategy implements ResourceStrategy {
     @Override
     public ResourceDefinition definition() {
         return definition;
+    }
+
+    /// A secret of an account is named by its name alone, so it is always in the same namespace.
+    @Override
+    public void prepareForCreate(ObjectNode account) {
+        account.path("secrets").forEach(secret -> ((ObjectNode) secret).retain("name"));
+    }
+
+    @Override
+    public void prepareForUpdate(ObjectNode account, ObjectNode current, String subresource) {
+        prepareForCreate(account);
     }
 
     @Override

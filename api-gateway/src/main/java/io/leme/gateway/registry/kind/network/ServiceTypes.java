@@ -106,5 +106,11 @@ final class ServiceTypes {
         if (both && !spec.at(HEALTH_PORT).value().equals(current.path(HEALTH_PORT))) {
             spec.at(HEALTH_PORT).forbidden("field is immutable");
         }
+        ValidatedField balancer = spec.at("loadBalancerClass");
+        if (isLoadBalancer(spec.value())
+                && isLoadBalancer(current)
+                && !balancer.value().equals(current.path(balancer.name()))) {
+            balancer.invalid("may not change once set");
+        }
     }
 }

@@ -19,7 +19,7 @@ public interface KindRules {
     /// @param subresource empty for the main resource
     default void prepareForUpdate(ObjectNode object, ObjectNode current, String subresource) {}
 
-    /// Changes an object that is deleted for the first time.
+    /// Changes an object that is deleted for the first time, or refuses that.
     default void prepareForDelete(ObjectNode object) {}
 
     /// See [io.leme.gateway.registry.ResourceStrategy#deletionWarning].

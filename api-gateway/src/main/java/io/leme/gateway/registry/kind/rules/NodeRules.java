@@ -107,6 +107,9 @@ public final class NodeRules implements KindRules {
             spec.at("providerID")
                     .forbidden("node updates may not change providerID except from \"\" to valid");
         }
+        if (!spec.at("externalID").text().equals(before.path("externalID").asText(""))) {
+            spec.at("externalID").forbidden("may not be updated");
+        }
     }
 
     @Override

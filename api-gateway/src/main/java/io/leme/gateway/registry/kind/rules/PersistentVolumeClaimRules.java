@@ -18,6 +18,8 @@ import java.util.Set;
 public final class PersistentVolumeClaimRules implements KindRules {
     private static final String STORAGE = "storage";
     private static final String REQUESTED = "/spec/resources/requests/storage";
+    private static final String CLASS = "storageClassName";
+    private static final String CLASS_ANNOTATION = "volume.beta.kubernetes.io/storage-class";
     private static final String SOURCE = "dataSource";
     private static final String REFERENCE = "dataSourceRef";
     private static final Set<String> COPIED =
@@ -33,16 +35,28 @@ public final class PersistentVolumeClaimRules implements KindRules {
 
     @Override
     public void prepareForCreate(ObjectNode claim) {
+        dropForeignSource(claim.path("spec"));
         dropOddSource(claim.path("spec"));
         fillSources(claim.path("spec"));
     }
 
     @Override
     public void prepareForUpdate(ObjectNode claim, ObjectNode current, String subresource) {
+        if (!current.path("spec").has(REFERENCE)) {
+            dropForeignSource(claim.path("spec"));
+        }
         if (!current.path("spec").path(SOURCE).isObject()) {
             dropOddSource(claim.path("spec"));
         }
         fillSources(claim.path("spec"));
+    }
+
+    /// A claim can't copy the data of another namespace: `CrossNamespaceVolumeDataSource` is off.
+    private static void dropForeignSource(JsonNode claimSpec) {
+        if (claimSpec instanceof ObjectNode spec
+                && !text(spec.path(REFERENCE), "namespace").isEmpty()) {
+            spec.remove(REFERENCE);
+        }
     }
 
     /// Clients of old may say anything in `dataSource`: where `dataSourceRef` does not confirm it,
@@ -123,9 +137,11 @@ public final class PersistentVolumeClaimRules implements KindRules {
         if (!before.has("volumeName")) {
             after.remove("volumeName");
         }
-        if (!before.has("storageClassName")) {
-            after.remove("storageClassName");
+        if (maySetClass(claim, current)) {
+            after.remove(CLASS);
         }
+        checkClassAnnotation(root, current);
+        checkAttributesClass(root.at("spec").at(ATTRIBUTES), current);
         if (claim.at("/status/phase").asText("").equals("Bound")) {
             for (ObjectNode spec : List.of(before, after)) {
                 spec.remove(ATTRIBUTES);
@@ -145,6 +161,52 @@ public final class PersistentVolumeClaimRules implements KindRules {
         if (less && wanted.compareTo(amount(current.at("/status/capacity/storage"))) <= 0) {
             root.at("spec.resources.requests.storage")
                     .forbidden("field can not be less than status.capacity");
+        }
+    }
+
+    /// A claim without the field may get it, once, and not against its annotation.
+    private static boolean maySetClass(ObjectNode claim, ObjectNode current) {
+        JsonNode annotation = classAnnotation(current);
+        return !current.path("spec").has(CLASS)
+                && (annotation.isMissingNode()
+                        || annotation.equals(claim.path("spec").path(CLASS)));
+    }
+
+    /// The annotation wins over the field, so it is as fixed. It may only make way for the field.
+    private static void checkClassAnnotation(ValidatedField claim, ObjectNode current) {
+        JsonNode before = classAnnotation(current);
+        JsonNode after = classAnnotation(claim.value());
+        boolean moved =
+                after.isMissingNode()
+                        && !current.path("spec").has(CLASS)
+                        && before.equals(claim.at("spec").at(CLASS).value());
+        // Kubernetes lets an empty annotation be added, which would free the claim from the quota
+        // of its class.
+        boolean hidesField =
+                after.isTextual()
+                        && before.isMissingNode()
+                        && claim.at("spec").at(CLASS).isNonEmpty();
+        if (hidesField || (!moved && !after.asText("").equals(before.asText("")))) {
+            claim.at("metadata")
+                    .at("annotations")
+                    .at(CLASS_ANNOTATION)
+                    .invalid(after.asText(""), "field is immutable");
+        }
+    }
+
+    private static JsonNode classAnnotation(JsonNode claim) {
+        return claim.at("/metadata/annotations").path(CLASS_ANNOTATION);
+    }
+
+    private static void checkAttributesClass(ValidatedField name, ObjectNode current) {
+        boolean changed = !name.value().equals(current.path("spec").path(ATTRIBUTES));
+        if (changed
+                && !name.isNonEmpty()
+                && current.path("status").has("currentVolumeAttributesClassName")) {
+            name.forbidden(
+                    ("update to %s is forbidden when status.currentVolumeAttributesClassName "
+                                    + "is not nil")
+                            .formatted(name.isPresent() ? "empty string" : "nil"));
         }
     }
 

@@ -14,7 +14,9 @@ import io.leme.gateway.registry.kind.validation.VolumeValidation;
 import java.math.BigDecimal;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /// Persistent volumes: their capacity, and their source, which is immutable.
 public final class PersistentVolumeRules implements KindRules {
@@ -31,7 +33,20 @@ public final class PersistentVolumeRules implements KindRules {
                     "volumeAttributesClassName",
                     "volumeMode");
 
+    private static final Map<String, String> STABLE_LABELS =
+            Map.of(
+                    "failure-domain.beta.kubernetes.io/zone", "topology.kubernetes.io/zone",
+                    "failure-domain.beta.kubernetes.io/region", "topology.kubernetes.io/region",
+                    "beta.kubernetes.io/instance-type", "node.kubernetes.io/instance-type",
+                    "beta.kubernetes.io/arch", "kubernetes.io/arch",
+                    "beta.kubernetes.io/os", "kubernetes.io/os");
+
+    /// The only part of a source that may be added later.
+    private static final String EXPAND_SECRET = "controllerExpandSecretRef";
+
     private static final String PHASE_TIME = "lastPhaseTransitionTime";
+
+    private static final Pattern ROOT = Pattern.compile("/(?:\\.?/)*+\\.?");
 
     private final InstantSource clock;
 
@@ -94,6 +109,11 @@ public final class PersistentVolumeRules implements KindRules {
         if (spec.at("csi").isPresent()) {
             spec.at("csi").at("volumeHandle").requireNonEmpty();
         }
+        ValidatedField policy = spec.at("persistentVolumeReclaimPolicy");
+        if (policy.text().equals("Recycle")
+                && ROOT.matcher(spec.at("hostPath").at("path").text()).matches()) {
+            policy.forbidden("may not be 'recycle' for a hostPath mount of '/'");
+        }
         if (spec.at("local").isPresent() && !spec.at("nodeAffinity").isPresent()) {
             spec.at("nodeAffinity").required("Local volume requires node affinity");
         }
@@ -102,7 +122,12 @@ public final class PersistentVolumeRules implements KindRules {
     @Override
     public void validateUpdate(ObjectNode volume, ObjectNode current, List<FieldError> errors) {
         ValidatedField root = ValidatedField.root(volume, errors);
-        if (!sources(volume.path("spec")).equals(sources(current.path("spec")))) {
+        ObjectNode sources = sources(volume.path("spec"));
+        if (sources.path("csi") instanceof ObjectNode csi
+                && !current.at("/spec/csi").has(EXPAND_SECRET)) {
+            csi.remove(EXPAND_SECRET);
+        }
+        if (!sources.equals(sources(current.path("spec")))) {
             root.at("spec.persistentvolumesource")
                     .forbidden("spec.persistentvolumesource is immutable after creation");
         }
@@ -110,6 +135,32 @@ public final class PersistentVolumeRules implements KindRules {
         if (!mode.equals(current.at("/spec/volumeMode"))) {
             root.at("volumeMode").invalid(mode, "field is immutable");
         }
+        JsonNode affinity = volume.at("/spec/nodeAffinity");
+        JsonNode before = current.at("/spec/nodeAffinity");
+        if (!before.isMissingNode() && !isSameOrRenamed(affinity, before)) {
+            root.at("nodeAffinity")
+                    .with(affinity)
+                    .invalid("field is immutable, except for updating from beta label to GA");
+        }
+        ValidatedField attributes = root.at("spec").at("volumeAttributesClassName");
+        if (!attributes.isPresent() && current.path("spec").has(attributes.name())) {
+            attributes.forbidden("update from non-nil value to nil is forbidden");
+        }
+    }
+
+    /// Whether a node affinity differs from the earlier one only in beta labels that have got their
+    /// stable names.
+    private static boolean isSameOrRenamed(JsonNode affinity, JsonNode before) {
+        JsonNode renamed = before.deepCopy();
+        List<JsonNode> old = renamed.findParents("key");
+        List<JsonNode> now = affinity.findParents("key");
+        for (int i = 0; i < old.size() && i < now.size(); i++) {
+            JsonNode key = now.get(i).path("key");
+            if (key.asText().equals(STABLE_LABELS.get(old.get(i).path("key").asText()))) {
+                ((ObjectNode) old.get(i)).set("key", key);
+            }
+        }
+        return renamed.equals(affinity);
     }
 
     private static ObjectNode sources(JsonNode spec) {

@@ -1,7 +1,9 @@
 package io.leme.gateway.registry.kind.rules;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.meta.GroupResource;
 import io.leme.gateway.meta.ObjectMeta;
+import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.meta.status.FieldError;
 import io.leme.gateway.registry.kind.validation.ValidatedField;
 import java.util.List;
@@ -15,6 +17,17 @@ public final class PriorityClassRules implements KindRules {
             Map.of(
                     "system-node-critical", 2_000_001_000L,
                     "system-cluster-critical", 2_000_000_000L);
+
+    @Override
+    public void prepareForDelete(ObjectNode priority) {
+        String name = ObjectMeta.of(priority).name();
+        if (SYSTEM.containsKey(name)) {
+            throw ApiErrors.forbidden(
+                    new GroupResource("scheduling.k8s.io", "priorityclasses"),
+                    name,
+                    "this is a system priority class and cannot be deleted");
+        }
+    }
 
     @Override
     public void validateCreate(ObjectNode priority, List<FieldError> errors) {

@@ -2,6 +2,7 @@ package io.leme.gateway.registry.kind.validation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.gateway.meta.format.NameRules;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,24 @@ record ContainerValidation(Map<String, String> volumes, long graceSeconds) {
     private static final String NOT_INIT =
             "may not be set for init containers without restartPolicy=Always";
     private static final String NOT_EPHEMERAL = "cannot be set for an Ephemeral Container";
+    private static final List<String> NOT_IN_EPHEMERAL =
+            List.of(
+                    "ports",
+                    "resizePolicy",
+                    "restartPolicy",
+                    "restartPolicyRules",
+                    "livenessProbe",
+                    "readinessProbe",
+                    "startupProbe",
+                    "lifecycle");
+
+    /// The init, regular and ephemeral containers.
+    static List<ValidatedField> all(ValidatedField spec) {
+        List<ValidatedField> all = new ArrayList<>(spec.at("initContainers").elements());
+        all.addAll(spec.at("containers").elements());
+        all.addAll(spec.at("ephemeralContainers").elements());
+        return all;
+    }
 
     void check(ValidatedField spec) {
         Set<String> names = new HashSet<>();
@@ -94,6 +113,14 @@ record ContainerValidation(Map<String, String> volumes, long graceSeconds) {
                 container.at(field).forbidden(NOT_INIT);
             }
         }
+        for (ValidatedField policy : container.at("resizePolicy").elements()) {
+            if (policy.at("restartPolicy").text().equals("RestartContainer")) {
+                policy.at("restartPolicy")
+                        .invalid(
+                                "must not be set to 'RestartContainer' for non-sidecar "
+                                        + "initContainers");
+            }
+        }
     }
 
     private static void ephemeralContainer(ValidatedField container, Set<String> others) {
@@ -101,8 +128,7 @@ record ContainerValidation(Map<String, String> volumes, long graceSeconds) {
         if (target.isNonEmpty() && !others.contains(target.text())) {
             target.notFound();
         }
-        for (String field :
-                List.of("ports", "livenessProbe", "readinessProbe", "startupProbe", "lifecycle")) {
+        for (String field : NOT_IN_EPHEMERAL) {
             if (container.at(field).isPresent()) {
                 container.at(field).forbidden(NOT_EPHEMERAL);
             }
@@ -111,8 +137,10 @@ record ContainerValidation(Map<String, String> volumes, long graceSeconds) {
             container.at("resources").forbidden(NOT_EPHEMERAL);
         }
         for (ValidatedField mount : container.at("volumeMounts").elements()) {
-            if (mount.at("subPath").isNonEmpty()) {
-                mount.at("subPath").forbidden(NOT_EPHEMERAL);
+            for (String field : List.of("subPath", "subPathExpr")) {
+                if (mount.at(field).isNonEmpty()) {
+                    mount.at(field).forbidden(NOT_EPHEMERAL);
+                }
             }
         }
     }

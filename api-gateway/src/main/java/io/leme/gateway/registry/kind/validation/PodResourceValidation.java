@@ -1,11 +1,15 @@
 package io.leme.gateway.registry.kind.validation;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.leme.gateway.admission.plugin.PodUsage;
 import io.leme.gateway.admission.plugin.ResourceAmounts;
 import io.leme.gateway.meta.status.FieldError;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /// Validates the resources and resource claims of a pod as a whole, and that its containers keep to
 /// them.
@@ -36,8 +40,51 @@ final class PodResourceValidation {
             }
         }
         if (spec.at("resources").isPresent()) {
-            amounts(spec);
+            podLevel(spec);
         }
+        if (spec.at("overhead").isNonEmpty()) {
+            ObjectNode limits = JsonNodeFactory.instance.objectNode();
+            ContainerResourceValidation.check(
+                    spec.at("overhead").with(limits.set("limits", spec.at("overhead").value())));
+        }
+    }
+
+    private static void podLevel(ValidatedField spec) {
+        ValidatedField resources = spec.at("resources");
+        if (spec.at("os").at("name").text().equals("windows")) {
+            resources.forbidden("may not be set for a windows pod");
+            return;
+        }
+        if (resources.at("claims").isPresent()) {
+            resources.at("claims").forbidden("claims may not be set for Resources at pod-level");
+        }
+        ContainerResourceValidation.check(resources);
+        for (String list : List.of("limits", "requests")) {
+            resources.at(list).entries().stream()
+                    .filter(amount -> !PodUsage.isPodLevel(amount.name()))
+                    .forEach(amount ->
+                            amount.with(TextNode.valueOf(amount.name()))
+                                    .notSupported(List.of("cpu", PodUsage.HUGE_PAGES, "memory")));
+        }
+        covers(spec, "requests", _ -> true);
+        covers(spec, "limits", name -> name.startsWith(PodUsage.HUGE_PAGES));
+        containerLimits(spec);
+    }
+
+    /// An amount of the pod is at least the sum of its containers, or else it would hide them from
+    /// quotas.
+    private static void covers(ValidatedField spec, String list, Predicate<String> applies) {
+        PodUsage.ofContainers(spec.value(), list)
+                .forEach((name, sum) -> {
+                    ValidatedField own = spec.at("resources").at(list).key(name);
+                    if (applies.test(name)
+                            && own.isPresent()
+                            && sum.compareTo(ContainerResourceValidation.number(own)) > 0) {
+                        own.invalid(
+                                "must be greater than or equal to aggregate container %s of %s"
+                                        .formatted(list, ResourceAmounts.text(sum, own.text())));
+                    }
+                });
     }
 
     private static void reference(ValidatedField claim, Set<String> claims) {
@@ -56,19 +103,8 @@ final class PodResourceValidation {
         }
     }
 
-    private static void amounts(ValidatedField spec) {
+    private static void containerLimits(ValidatedField spec) {
         ValidatedField resources = spec.at("resources");
-        ContainerResourceValidation.check(resources);
-        PodUsage.ofContainers(spec.value(), "requests")
-                .forEach((name, sum) -> {
-                    ValidatedField request = resources.at("requests").key(name);
-                    if (request.isPresent()
-                            && sum.compareTo(ContainerResourceValidation.number(request)) > 0) {
-                        request.invalid(
-                                "must be greater than or equal to aggregate container requests of "
-                                        + ResourceAmounts.text(sum, request.text()));
-                    }
-                });
         // Kubernetes names the containers as if they were among the resources.
         for (ValidatedField container :
                 resources.at("containers").with(spec.at("containers").value()).elements()) {

@@ -27,6 +27,9 @@ public final class PodSpecValidation {
                     .forEach(problem ->
                             template.at("annotations").invalid(annotation.name(), problem));
         }
+        PodAnnotationValidation.check(
+                template.at("annotations").with(template.at("metadata").at("annotations").value()),
+                template.at("spec"));
         check(template.at("spec"), claimed);
         ValidatedField ephemeral = template.at("spec").at("ephemeralContainers");
         if (ephemeral.isNonEmpty()) {
@@ -43,7 +46,7 @@ public final class PodSpecValidation {
         if (spec.at("hostNetwork").isTrue()) {
             hostPorts(spec.at("containers"));
         }
-        SecurityContextValidation.pod(spec.at("securityContext"));
+        SecurityContextValidation.pod(spec);
         SchedulingValidation.check(spec);
         names(spec);
         hostNamespaces(spec);
@@ -152,11 +155,24 @@ public final class PodSpecValidation {
                 volume.at("image").at("reference").requireNonEmpty();
             }
         }
-        for (String list : List.of("containers", "initContainers")) {
-            for (ValidatedField container : spec.at(list).elements()) {
-                String image = container.at("image").text();
-                if (!image.equals(image.strip())) {
-                    container.at("image").invalid("must not have leading or trailing whitespace");
+    }
+
+    /// Validation of new and changed pods that does not apply to templates.
+    public static void checkPod(ValidatedField spec) {
+        for (ValidatedField container : ContainerValidation.all(spec)) {
+            String image = container.at("image").text();
+            if (!image.equals(image.strip())) {
+                container.at("image").invalid("must not have leading or trailing whitespace");
+            }
+        }
+        if (spec.at("serviceAccountName").isNonEmpty()) {
+            return;
+        }
+        for (ValidatedField volume : spec.at("volumes").elements()) {
+            for (ValidatedField source : volume.at("projected").at("sources").elements()) {
+                ValidatedField token = source.at("serviceAccountToken");
+                if (token.isPresent()) {
+                    token.forbidden("must not be specified when serviceAccountName is not set");
                 }
             }
         }

@@ -27,7 +27,7 @@ public final class SchedulingValidation {
         constraints.at("tolerations").elements().forEach(SchedulingValidation::toleration);
     }
 
-    private static void toleration(ValidatedField toleration) {
+    static void toleration(ValidatedField toleration) {
         ValidatedField key = toleration.at("key");
         ValidatedField operator = toleration.at("operator");
         ValidatedField effect = toleration.at("effect");

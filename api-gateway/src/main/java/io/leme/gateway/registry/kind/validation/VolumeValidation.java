@@ -163,7 +163,7 @@ public final class VolumeValidation {
     }
 
     /// @param path in the errors of Kubernetes, which have no index here
-    private static void descending(ValidatedField part, String path) {
+    static void descending(ValidatedField part, String path) {
         ValidatedField told = new ValidatedField(path, part.value(), part.errors());
         if (part.text().startsWith("/")) {
             told.invalid("must be a relative path");

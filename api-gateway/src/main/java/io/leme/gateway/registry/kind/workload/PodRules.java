@@ -4,11 +4,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.leme.gateway.admission.plugin.PodUsage;
+import io.leme.gateway.admission.plugin.QosClass;
 import io.leme.gateway.admission.plugin.ResourceAmounts;
 import io.leme.gateway.meta.status.FieldError;
+import io.leme.gateway.registry.kind.action.PodActions;
 import io.leme.gateway.registry.kind.rules.KindRules;
+import io.leme.gateway.registry.kind.validation.PodAnnotationValidation;
 import io.leme.gateway.registry.kind.validation.PodSpecValidation;
+import io.leme.gateway.registry.kind.validation.SecurityProfileAnnotations;
 import io.leme.gateway.registry.kind.validation.ValidatedField;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -52,22 +57,41 @@ public final class PodRules implements KindRules {
                 }
             }
         }
-        if (spec.path(RESOURCES) instanceof ObjectNode resources && resources.has("limits")) {
-            defaultRequestsToContainers(spec, resources);
-            defaultRequestsToLimits(resources);
+        if (spec.path(RESOURCES) instanceof ObjectNode resources && !resources.isEmpty()) {
+            defaultHugePagesToContainers(spec, resources);
+            if (resources.has("limits")) {
+                defaultRequestsToContainers(spec, resources);
+                defaultRequestsToLimits(resources);
+            }
         }
+    }
+
+    /// Without a limit of its own, a pod with resources would have no huge pages for its
+    /// containers.
+    private static void defaultHugePagesToContainers(JsonNode spec, ObjectNode resources) {
+        PodUsage.ofContainers(spec, "limits")
+                .forEach((name, sum) -> {
+                    if (name.startsWith(PodUsage.HUGE_PAGES)
+                            && !resources.path("requests").has(name)) {
+                        resources
+                                .withObjectProperty("limits")
+                                .putIfAbsent(name, text(spec, name, sum));
+                    }
+                });
+    }
+
+    private static TextNode text(JsonNode spec, String name, BigDecimal sum) {
+        return TextNode.valueOf(
+                ResourceAmounts.text(sum, spec.path("containers").findPath(name).asText()));
     }
 
     private static void defaultRequestsToContainers(JsonNode spec, ObjectNode resources) {
         PodUsage.ofContainers(spec, "requests")
                 .forEach((name, sum) -> {
-                    if (PodStatusRules.COMPUTE.contains(name)) {
-                        String text =
-                                ResourceAmounts.text(
-                                        sum, spec.path("containers").findPath(name).asText());
+                    if (QosClass.RESOURCES.contains(name)) {
                         resources
                                 .withObjectProperty("requests")
-                                .putIfAbsent(name, TextNode.valueOf(text));
+                                .putIfAbsent(name, text(spec, name, sum));
                     }
                 });
     }
@@ -93,8 +117,9 @@ public final class PodRules implements KindRules {
     @Override
     public void prepareForCreate(ObjectNode pod) {
         ObjectNode status = pod.withObjectProperty("status");
-        status.put("qosClass", PodStatusRules.qualityOfService(pod.path("spec")));
+        status.put("qosClass", QosClass.of(pod.path("spec")).text());
         PodSpecDefaults.mergeLabelKeys(pod);
+        SecurityProfileAnnotations.copyToFields(pod);
         if (!pod.at("/spec/schedulingGates").isEmpty()) {
             status.putArray("conditions")
                     .addObject()
@@ -138,12 +163,16 @@ public final class PodRules implements KindRules {
 
     @Override
     public void validate(ObjectNode pod, List<FieldError> errors) {
-        PodSpecValidation.check(ValidatedField.root(pod, errors).at("spec"), Set.of());
+        ValidatedField spec = ValidatedField.root(pod, errors).at("spec");
+        PodSpecValidation.check(spec, Set.of());
+        PodSpecValidation.checkPod(spec);
     }
 
     @Override
     public void validateCreate(ObjectNode pod, List<FieldError> errors) {
-        ValidatedField spec = ValidatedField.root(pod, errors).at("spec");
+        ValidatedField root = ValidatedField.root(pod, errors);
+        ValidatedField spec = root.at("spec");
+        PodAnnotationValidation.check(root.at("metadata").at("annotations"), spec);
         PodSpecValidation.checkNew(spec);
         if (spec.at("nodeName").isNonEmpty() && spec.at("schedulingGates").isNonEmpty()) {
             spec.at("nodeName")
@@ -153,8 +182,9 @@ public final class PodRules implements KindRules {
 
     @Override
     public void validateUpdate(ObjectNode pod, ObjectNode current, List<FieldError> errors) {
-        PodUpdateValidation.check(
-                ValidatedField.root(pod, errors).at("spec"), current.path("spec"));
+        ValidatedField root = ValidatedField.root(pod, errors);
+        PodAnnotationValidation.checkUpdate(root, current);
+        PodUpdateValidation.check(root.at("spec"), current.path("spec"));
     }
 
     @Override

@@ -1,59 +1,25 @@
 package io.leme.gateway.registry.kind.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.admission.plugin.PodAdmission;
 import io.leme.gateway.meta.format.NameRules;
-import io.leme.gateway.meta.format.Quantity;
+import io.leme.gateway.registry.kind.validation.ContainerStatusValidation;
 import io.leme.gateway.registry.kind.validation.IpAddressValidation;
 import io.leme.gateway.registry.kind.validation.SubresourceWrites;
 import io.leme.gateway.registry.kind.validation.ValidatedField;
-import java.math.BigDecimal;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /// The status of a pod: its QoS class, its addresses, and the states of its containers.
 final class PodStatusRules {
-    /// The resources that decide the QoS class.
-    static final List<String> COMPUTE = List.of("cpu", "memory");
-
     private static final String QOS_CLASS = "qosClass";
+    private static final String GENERATION = "observedGeneration";
 
     private PodStatusRules() {}
-
-    /// `Guaranteed`: the pod, or else each container, has limits that equal its requests.
-    /// `BestEffort`: there are none of either. An amount of 0 counts as none.
-    static String qualityOfService(JsonNode spec) {
-        List<JsonNode> owners = new ArrayList<>();
-        if (spec.has("resources")) {
-            owners.add(spec);
-        } else {
-            PodRules.CONTAINER_LISTS.forEach(list -> spec.path(list).forEach(owners::add));
-        }
-        boolean asks = false;
-        boolean guaranteed = true;
-        for (JsonNode owner : owners) {
-            for (String resource : COMPUTE) {
-                BigDecimal request =
-                        amount(owner.path("resources").path("requests").path(resource));
-                BigDecimal limit = amount(owner.path("resources").path("limits").path(resource));
-                asks |= request.signum() > 0 || limit.signum() > 0;
-                guaranteed &= limit.signum() > 0 && limit.compareTo(request) == 0;
-            }
-        }
-        if (!asks) {
-            return "BestEffort";
-        }
-        return guaranteed ? "Guaranteed" : "Burstable";
-    }
-
-    static BigDecimal amount(JsonNode quantity) {
-        return quantity.isMissingNode()
-                ? BigDecimal.ZERO
-                : Quantity.amount(quantity.asText()).orElse(BigDecimal.ZERO);
-    }
 
     /// `podIP` is the first of `podIPs`; if they differ it wins, because older kubelets set it
     /// alone.
@@ -71,9 +37,18 @@ final class PodStatusRules {
     static void prepare(ObjectNode pod, ObjectNode current) {
         SubresourceWrites.restoreMetadata(pod, current, "ownerReferences");
         ObjectNode status = pod.withObjectProperty("status");
-        for (String field : List.of(QOS_CLASS, "observedGeneration")) {
+        for (String field : List.of(QOS_CLASS, GENERATION)) {
             if (!status.has(field)) {
                 SubresourceWrites.copy(current.path("status"), status, field);
+            }
+        }
+        Map<JsonNode, JsonNode> before = new HashMap<>();
+        current.at("/status/conditions")
+                .forEach(each -> before.putIfAbsent(each.path("type"), each));
+        for (JsonNode each : status.path("conditions")) {
+            if (each instanceof ObjectNode condition && !condition.has(GENERATION)) {
+                SubresourceWrites.copy(
+                        before.getOrDefault(each.path("type"), each), condition, GENERATION);
             }
         }
     }
@@ -91,6 +66,7 @@ final class PodStatusRules {
             }
         }
         for (ValidatedField condition : status.at("conditions").elements()) {
+            generation(condition);
             // Kubernetes names this field with a capital letter.
             condition
                     .at("Type")
@@ -102,8 +78,21 @@ final class PodStatusRules {
                 addresses(status.at(list));
             }
         }
-        restarts(status.at("containerStatuses"), current, "containers");
-        restarts(status.at("initContainerStatuses"), current, "initContainers");
+        ValidatedField firstHost = status.at("hostIPs").first().at("ip");
+        if (status.at("hostIPs").isNonEmpty()
+                && !firstHost.text().equals(status.at("hostIP").text())) {
+            firstHost.invalid("must be equal to `hostIP`");
+        }
+        generation(status);
+        ContainerStatusValidation.check(status, current);
+        claims(status.at("resourceClaimStatuses"), current.path("spec"));
+        extendedClaim(status.at("extendedResourceClaimStatus"), current.path("spec"));
+    }
+
+    private static void generation(ValidatedField owner) {
+        if (owner.at(GENERATION).number() < 0) {
+            owner.at(GENERATION).invalid("must be a non-negative integer");
+        }
     }
 
     private static boolean isChanged(ValidatedField field, JsonNode before) {
@@ -121,40 +110,55 @@ final class PodStatusRules {
         }
     }
 
-    /// A container that has ended stays so, unless its restart policy or any restart rule of the
-    /// pod lets it run again.
-    private static void restarts(ValidatedField statuses, ObjectNode current, String list) {
-        JsonNode spec = current.path("spec");
-        for (ValidatedField old :
-                statuses.with(current.path("status").path(statuses.name())).elements()) {
-            ValidatedField ended = old.at("state").at("terminated");
-            if (!ended.isPresent()) {
-                continue;
+    /// The node authorizer lets a kubelet read the claims that are named here.
+    private static void claims(ValidatedField statuses, JsonNode spec) {
+        Set<String> known = new HashSet<>(spec.path("resourceClaims").findValuesAsText("name"));
+        Set<String> seen = new HashSet<>();
+        for (ValidatedField status : statuses.elements()) {
+            ValidatedField name = status.at("name");
+            if (!known.contains(name.text())) {
+                name.invalid(
+                        name.text(), "must match the name of an entry in `spec.resourceClaims`");
             }
-            JsonNode now = named(statuses.value(), old.at("name").value());
-            if (now.isMissingNode() || now.path("state").has("terminated")) {
-                continue;
+            if (!seen.add(name.text())) {
+                name.duplicate();
             }
-            String policy =
-                    named(spec.path(list), now.path("name"))
-                            .path("restartPolicy")
-                            .asText(spec.path("restartPolicy").asText());
-            boolean restarts =
-                    policy.equals("Always")
-                            || (policy.equals("OnFailure") && ended.at("exitCode").number() != 0)
-                            || spec.findValue("restartPolicyRules") != null;
-            if (!restarts) {
-                old.at("state").forbidden("may not be transitioned to non-terminated state");
+            if (status.at("resourceClaimName").isPresent()) {
+                status.at("resourceClaimName").validate(NameRules::dnsSubdomain);
             }
         }
     }
 
-    private static JsonNode named(JsonNode list, JsonNode name) {
-        for (JsonNode each : list) {
-            if (each.path("name").equals(name)) {
-                return each;
-            }
+    private static void extendedClaim(ValidatedField status, JsonNode spec) {
+        if (!status.isPresent()) {
+            return;
         }
-        return MissingNode.getInstance();
+        ValidatedField mappings = status.at("requestMappings");
+        if (!mappings.isNonEmpty()) {
+            mappings.required("at least one request mapping is required");
+        }
+        Map<JsonNode, JsonNode> requests = new HashMap<>();
+        PodAdmission.containers(spec)
+                .forEach(each -> requests.put(each.path("name"), each.at("/resources/requests")));
+        for (ValidatedField mapping : mappings.elements()) {
+            JsonNode requested = requests.get(mapping.at("containerName").value());
+            if (requested == null) {
+                mapping.at("containerName")
+                        .invalid(
+                                "must match the name of an entry in spec.initContainers.name or"
+                                        + " spec.containers.name");
+            } else if (!requested.has(mapping.at("resourceName").text())) {
+                mapping.at("resourceName")
+                        .invalid(
+                                "must match the extended resource name of an entry in"
+                                        + " spec.initContainers.resources.requests or"
+                                        + " spec.containers.resources.requests");
+            }
+            status.at("requestName")
+                    .with(mapping.at("requestName").value())
+                    .validate(NameRules::dnsLabel);
+        }
+        status.at("resourceClaimName").requireNonEmpty();
+        status.at("resourceClaimName").validateIfNonEmpty(NameRules::dnsSubdomain);
     }
 }

@@ -1,7 +1,9 @@
 package io.leme.gateway.registry.kind.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.admission.plugin.QosClass;
 import io.leme.gateway.meta.GroupKind;
 import io.leme.gateway.registry.kind.validation.SubresourceWrites;
 import io.leme.gateway.registry.kind.validation.ValidatedField;
@@ -98,14 +100,14 @@ final class PodSubresources {
         }
         ValidatedField spec = pod.at("spec");
         JsonNode before = current.path("spec");
-        String quality = PodStatusRules.qualityOfService(before);
-        if (!quality.equals(PodStatusRules.qualityOfService(spec.value()))) {
+        String quality = QosClass.of(before).text();
+        if (!quality.equals(QosClass.of(spec.value()).text())) {
             spec.invalid(quality, "Pod QOS Class may not change as a result of resizing");
         }
         if (!nodeCanResize(current)) {
             spec.forbidden("Pod running on node without support for resize");
         }
-        checkNoneRemoved(spec.at(RESOURCES), before.path(RESOURCES), "pod-level resource ");
+        checkPodLevel(spec, before);
         for (String list : PodRules.CONTAINER_LISTS) {
             List<ValidatedField> containers = spec.at(list).elements();
             if (containers.size() != before.path(list).size()) {
@@ -115,6 +117,17 @@ final class PodSubresources {
             for (int i = 0; i < containers.size(); i++) {
                 checkContainer(spec, list, containers.get(i), before.path(list).get(i));
             }
+        }
+    }
+
+    private static void checkPodLevel(ValidatedField spec, JsonNode before) {
+        if (!before.path(RESOURCES).isEmpty() && !spec.at(RESOURCES).isPresent()) {
+            spec.at(RESOURCES).forbidden("pod-level resources cannot be removed");
+            return;
+        }
+        checkNoneRemoved(spec.at(RESOURCES), before.path(RESOURCES), "pod-level resource ");
+        if (!fixedResources(spec.value()).equals(fixedResources(before))) {
+            spec.forbidden("only cpu and memory resources are mutable at pod-level");
         }
     }
 
@@ -147,9 +160,13 @@ final class PodSubresources {
         }
     }
 
-    private static ObjectNode fixedResources(JsonNode container) {
-        ObjectNode resources = container.<ObjectNode>deepCopy().withObjectProperty(RESOURCES);
-        AMOUNTS.forEach(list -> resources.withObjectProperty(list).remove(PodStatusRules.COMPUTE));
+    /// @param owner a container, or the `spec` of a pod
+    private static ObjectNode fixedResources(JsonNode owner) {
+        ObjectNode resources =
+                owner.path(RESOURCES) instanceof ObjectNode own
+                        ? own.deepCopy()
+                        : JsonNodeFactory.instance.objectNode();
+        AMOUNTS.forEach(list -> resources.withObjectProperty(list).remove(QosClass.RESOURCES));
         return resources;
     }
 

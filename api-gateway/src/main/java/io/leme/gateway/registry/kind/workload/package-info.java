@@ -1,6 +1,5 @@
 /// The rules of pods and of the kinds that create, scale or protect them: deployments, stateful
-/// sets, daemon sets, jobs, autoscalers and disruption budgets; and the subresources `binding` and
-/// `eviction` of pods.
+/// sets, daemon sets, jobs, autoscalers and disruption budgets.
 ///
 /// Called by `registry.kind`.
 @NullMarked

@@ -1,4 +1,4 @@
-package io.leme.gateway.registry.kind.workload;
+package io.leme.gateway.registry.kind.action;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.meta.GroupKind;
