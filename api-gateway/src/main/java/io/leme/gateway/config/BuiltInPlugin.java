@@ -16,6 +16,7 @@ public enum BuiltInPlugin {
     CERTIFICATE_APPROVAL("CertificateApproval", true),
     CERTIFICATE_SIGNING("CertificateSigning", true),
     CERTIFICATE_SUBJECT("CertificateSubjectRestriction", true),
+    DECLARED_FEATURES("NodeDeclaredFeatureValidator", true),
     DEFAULT_INGRESS_CLASS("DefaultIngressClass", true),
     DEFAULT_STORAGE_CLASS("DefaultStorageClass", true),
     DEFAULT_TOLERATION_SECONDS("DefaultTolerationSeconds", true),
@@ -30,6 +31,7 @@ public enum BuiltInPlugin {
     NODE_RESTRICTION("NodeRestriction", true),
     OWNER_REFERENCE_PERMISSIONS("OwnerReferencesPermissionEnforcement", false),
     POD_NODE_SELECTOR("PodNodeSelector", false),
+    POD_RESIZE("PodResizeValidator", true),
     POD_SECURITY("PodSecurity", true),
     POD_TOLERATION_RESTRICTION("PodTolerationRestriction", false),
     POD_TOPOLOGY_LABELS("PodTopologyLabels", true),
@@ -60,10 +62,8 @@ public enum BuiltInPlugin {
                     "EventRateLimit",
                     "ImagePolicyWebhook",
                     "JobValidation",
-                    "NodeDeclaredFeatureValidator",
                     "PodGroupProtection",
-                    "PodGroupWorkloadExists",
-                    "PodResizeValidator");
+                    "PodGroupWorkloadExists");
 
     private final String nameInKubernetes;
     private final boolean onByDefault;
