@@ -22,6 +22,7 @@ public final class RuntimeClassAdmission implements AdmissionPlugin {
     private static final GroupVersionResource CLASSES =
             new GroupVersionResource("node.k8s.io", "v1", "runtimeclasses");
     private static final String OVERHEAD = "overhead";
+    private static final String FIXED = "podFixed";
     private static final String SELECTOR = "nodeSelector";
 
     private final ObjectLookup objects;
@@ -39,7 +40,7 @@ public final class RuntimeClassAdmission implements AdmissionPlugin {
         ObjectNode spec = PodAdmission.spec(pod);
         classOf(pod)
                 .ifPresent(found -> {
-                    setOverhead(pod, spec, found.path(OVERHEAD).path("podFixed"));
+                    setOverhead(pod, spec, found.path(OVERHEAD));
                     selectNodes(pod, spec, found.path("scheduling"));
                 });
     }
@@ -54,10 +55,10 @@ public final class RuntimeClassAdmission implements AdmissionPlugin {
         JsonNode overhead = pod.path("spec").path(OVERHEAD);
         JsonNode defined =
                 classOf(pod)
-                        .map(found -> found.path(OVERHEAD).path("podFixed"))
+                        .map(found -> found.path(OVERHEAD))
                         .orElse(JsonNodeFactory.instance.missingNode());
         if (defined.isObject()) {
-            requireEqual(pod, overhead, defined);
+            requireEqual(pod, overhead, defined.path(FIXED));
         } else if (overhead.isObject()) {
             throw rejected(
                     pod, "Pod Overhead set without corresponding RuntimeClass defined Overhead");
@@ -81,9 +82,11 @@ public final class RuntimeClassAdmission implements AdmissionPlugin {
             return;
         }
         if (!spec.path(OVERHEAD).isEmpty()) {
-            requireEqual(pod, spec.path(OVERHEAD), defined);
+            requireEqual(pod, spec.path(OVERHEAD), defined.path(FIXED));
         }
-        spec.set(OVERHEAD, defined.deepCopy());
+        if (!defined.path(FIXED).isEmpty()) {
+            spec.set(OVERHEAD, defined.path(FIXED).deepCopy());
+        }
     }
 
     private static void requireEqual(ObjectNode pod, JsonNode overhead, JsonNode defined) {
