@@ -66,6 +66,7 @@ class KubeletTokenTest extends EngineFixture {
         return create(
                         resource("", "pods"),
                         ("{'metadata':{'name':'%s'},'spec':{'nodeName':'%s','volumes':[%s],"
+                                        + "'serviceAccountName':'default',"
                                         + "'containers':[{'name':'a','image':'i'}]}}")
                                 .formatted(name, node, volumes))
                 .meta()
