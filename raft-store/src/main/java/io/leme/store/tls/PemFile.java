@@ -2,12 +2,14 @@ package io.leme.store.tls;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.PublicKey;
+import java.security.cert.CRL;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509CRL;
@@ -26,14 +28,19 @@ public record PemFile(Path path) {
         T run() throws IOException, GeneralSecurityException;
     }
 
+    private interface Parser<T> {
+        T parse(InputStream der) throws GeneralSecurityException;
+    }
+
     /// Returns all certificates, at least one, in the order of the file. The file may also be in
     /// DER format.
     public List<X509Certificate> certificates() throws IOException {
         List<X509Certificate> found = new ArrayList<>();
-        for (byte[] der : encodings("(X509 )?CERTIFICATE|PKCS7", "certificate")) {
-            decode("certificate", () -> x509().generateCertificates(new ByteArrayInputStream(der)))
-                    .forEach(certificate -> found.add((X509Certificate) certificate));
-        }
+        decodeAll(
+                        "(X509 )?CERTIFICATE|PKCS7",
+                        "certificate",
+                        der -> x509().generateCertificates(der))
+                .forEach(some -> some.forEach(each -> found.add((X509Certificate) each)));
         if (found.isEmpty()) {
             throw new UnusablePemException(path + " holds no certificate");
         }
@@ -65,9 +72,8 @@ public record PemFile(Path path) {
     /// Returns the list of revoked certificates. The file may also be in DER format.
     public X509CRL revocations() throws IOException {
         String what = "list of revoked certificates";
-        for (byte[] der : encodings("X509 CRL", what)) {
-            if (decode(what, () -> x509().generateCRL(new ByteArrayInputStream(der)))
-                    instanceof X509CRL list) {
+        for (CRL each : decodeAll("X509 CRL", what, der -> x509().generateCRL(der))) {
+            if (each instanceof X509CRL list) {
                 return list;
             }
         }
@@ -87,7 +93,8 @@ public record PemFile(Path path) {
             throw new UnusablePemException(
                     path + " holds a key of OpenSSH: convert it with `ssh-keygen -p -m PKCS8`");
         }
-        return decode("private key", () -> KeyEncodings.privateKey(block.der()));
+        return decode(
+                "private key in line " + block.line(), () -> KeyEncodings.privateKey(block.der()));
     }
 
     private Optional<PemBlock> first(String labels) throws IOException {
@@ -96,20 +103,23 @@ public record PemFile(Path path) {
                 .findFirst();
     }
 
-    /// The content of the blocks with these labels, or the whole file if it has no blocks.
-    private List<byte[]> encodings(String labels, String what) throws IOException {
+    /// Parses the blocks with these labels, or the whole file if it has no blocks.
+    private <T> List<T> decodeAll(String labels, String what, Parser<T> parser) throws IOException {
         byte[] content = content();
         List<PemBlock> blocks = PemBlock.all(content);
         if (blocks.isEmpty()) {
-            return List.of(content);
+            return List.of(decode(what, () -> parser.parse(new ByteArrayInputStream(content))));
         }
-        return decode(
-                what,
-                () ->
-                        blocks.stream()
-                                .filter(block -> block.label().matches(labels))
-                                .map(PemBlock::der)
-                                .toList());
+        List<T> parsed = new ArrayList<>();
+        for (PemBlock block : blocks) {
+            if (block.label().matches(labels)) {
+                parsed.add(
+                        decode(
+                                what + " in line " + block.line(),
+                                () -> parser.parse(new ByteArrayInputStream(block.der()))));
+            }
+        }
+        return parsed;
     }
 
     private byte[] content() throws IOException {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.security.Principal;
 import java.security.PrivateKey;
@@ -18,7 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /// The certificate and the private key of a port, in two files. Each handshake checks whether the
 /// files have changed, and loads them if they match each other. Until they do, the old pair stays
-/// in use.
+/// in use and each handshake tries again, because what was wrong may not show in the files, such as
+/// their permissions.
 ///
 /// Threads: any. A handshake ends with the pair that it began with, which it refers to by its
 /// alias.
@@ -29,10 +31,22 @@ public final class ReloadingKeyManager extends X509ExtendedKeyManager {
     private final Path keyFile;
     private volatile Pair current;
     private volatile Pair previous;
-    private volatile State refused;
 
-    /// The modification times and the sizes of the files.
-    private record State(FileTime certificate, FileTime key, long sizes) {}
+    /// Why the files were refused last, so that it is logged once.
+    private String problem = "";
+
+    private record State(Stamp certificate, Stamp key) {}
+
+    /// What tells that a file has changed.
+    ///
+    /// @param identity differs for a file that was moved here with its old time
+    private record Stamp(FileTime modified, long size, @Nullable Object identity) {
+        static Stamp of(Path file) throws IOException {
+            var attributes = Files.readAttributes(file, BasicFileAttributes.class);
+            return new Stamp(
+                    attributes.lastModifiedTime(), attributes.size(), attributes.fileKey());
+        }
+    }
 
     private record Pair(
             String alias, State state, List<X509Certificate> chain, PrivateKey privateKey) {}
@@ -43,14 +57,10 @@ public final class ReloadingKeyManager extends X509ExtendedKeyManager {
         this.keyFile = keyFile;
         this.current = read(state(), 0);
         this.previous = current;
-        this.refused = current.state;
     }
 
     private State state() throws IOException {
-        return new State(
-                Files.getLastModifiedTime(certificateFile),
-                Files.getLastModifiedTime(keyFile),
-                Files.size(certificateFile) << Integer.SIZE | Files.size(keyFile));
+        return new State(Stamp.of(certificateFile), Stamp.of(keyFile));
     }
 
     private Pair read(State state, long number) throws IOException {
@@ -68,7 +78,7 @@ public final class ReloadingKeyManager extends X509ExtendedKeyManager {
     private Pair refreshed() {
         try {
             State now = state();
-            if (!now.equals(current.state) && !now.equals(refused)) {
+            if (!now.equals(current.state)) {
                 refresh(now);
             }
         } catch (IOException gone) {
@@ -78,17 +88,20 @@ public final class ReloadingKeyManager extends X509ExtendedKeyManager {
     }
 
     private synchronized void refresh(State now) {
-        if (now.equals(current.state) || now.equals(refused)) {
+        if (now.equals(current.state)) {
             return;
         }
         try {
             Pair next = read(now, Long.parseLong(current.alias) + 1);
             previous = current;
             current = next;
+            problem = "";
             LOG.info("took the new certificate in {}", certificateFile);
         } catch (IOException unusable) {
-            refused = now;
-            LOG.warn("kept the old certificate: {}", unusable.getMessage());
+            if (!problem.equals(unusable.getMessage())) {
+                problem = String.valueOf(unusable.getMessage());
+                LOG.warn("kept the old certificate: {}", problem);
+            }
         }
     }
 

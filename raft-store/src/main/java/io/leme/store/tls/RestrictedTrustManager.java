@@ -1,40 +1,40 @@
 package io.leme.store.tls;
 
+import io.leme.store.x509.ChainTrustManager;
+import io.leme.store.x509.ChainVerifier;
+import io.leme.store.x509.HandshakeTrustManager;
+import io.leme.store.x509.ParsedCertificate;
 import java.io.IOException;
-import java.net.Socket;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.CertificateException;
 import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.util.List;
-import javax.net.ssl.SSLEngine;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
-import javax.net.ssl.X509ExtendedTrustManager;
+import java.util.Optional;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Trusts certificates of an authority. Those of clients also have to satisfy
-/// [ClientCertificateRules]; those of servers that this process connects to do not. Where etcd
-/// verifies no certificates of clients or of servers, all of them are trusted.
+/// Trusts certificates of an authority that satisfy [ClientCertificateRules]. As in etcd, the names
+/// in these also hold for the servers that this process connects to, and the revocations do not.
+/// Where etcd verifies no certificates of clients or of servers, all of them are trusted.
 ///
 /// The list of revoked certificates is read at each handshake, as in etcd. Java does not check a
 /// client that resumes a session, so with such a list no session can be resumed.
-public final class RestrictedTrustManager extends X509ExtendedTrustManager {
+public final class RestrictedTrustManager extends HandshakeTrustManager {
     private static final Logger LOG = LoggerFactory.getLogger(RestrictedTrustManager.class);
 
     /// Null where every certificate is trusted.
-    private final @Nullable X509ExtendedTrustManager clients;
+    private final @Nullable ChainTrustManager clients;
 
-    private final @Nullable X509ExtendedTrustManager servers;
+    private final @Nullable ChainTrustManager servers;
     private final ClientCertificateRules rules;
 
     private RestrictedTrustManager(
-            @Nullable X509ExtendedTrustManager clients,
-            @Nullable X509ExtendedTrustManager servers,
+            @Nullable ChainTrustManager clients,
+            @Nullable ChainTrustManager servers,
             ClientCertificateRules rules) {
         this.clients = clients;
         this.servers = servers;
@@ -44,51 +44,35 @@ public final class RestrictedTrustManager extends X509ExtendedTrustManager {
     /// @throws IOException when the file of the authority cannot be used
     public static RestrictedTrustManager of(Path authority, ClientCertificateRules rules)
             throws IOException {
-        try {
-            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-            store.load(null, null);
-            int number = 0;
-            for (X509Certificate certificate : new PemFile(authority).certificates()) {
-                store.setCertificateEntry("authority-" + number++, certificate);
-            }
-            X509ExtendedTrustManager certified = certifiedBy(store);
-            checkRevocations(rules);
-            return new RestrictedTrustManager(certified, certified, rules);
-        } catch (GeneralSecurityException unusable) {
-            throw new UnusablePemException(
-                    authority + " cannot be used: " + unusable.getMessage(), unusable);
-        }
+        var chains =
+                new ChainTrustManager(new ChainVerifier(new PemFile(authority).certificates()));
+        checkRevocations(rules);
+        return new RestrictedTrustManager(chains, chains, rules);
     }
 
     /// Trusts the authorities of the Java runtime.
     public static RestrictedTrustManager ofSystem(
             boolean verifiesClients, ClientCertificateRules rules) throws IOException {
         try {
-            X509ExtendedTrustManager certified = certifiedBy(null);
+            var chains = new ChainTrustManager(ChainVerifier.ofPlatform());
             checkRevocations(rules);
-            return new RestrictedTrustManager(verifiesClients ? certified : null, certified, rules);
+            return new RestrictedTrustManager(verifiesClients ? chains : null, chains, rules);
         } catch (GeneralSecurityException unusable) {
             throw new UnusablePemException(
                     "the system's CAs cannot be used: " + unusable.getMessage(), unusable);
         }
     }
 
+    /// For a client that trusts the authority in a file, or else those of the Java runtime.
+    public static RestrictedTrustManager ofServers(Optional<Path> authority) throws IOException {
+        return authority.isPresent()
+                ? of(authority.get(), ClientCertificateRules.NONE)
+                : ofSystem(true, ClientCertificateRules.NONE);
+    }
+
     /// Verifies nothing, as etcd with `--peer-auto-tls`.
     public static RestrictedTrustManager ofEverybody() {
         return new RestrictedTrustManager(null, null, ClientCertificateRules.NONE);
-    }
-
-    private static X509ExtendedTrustManager certifiedBy(@Nullable KeyStore authorities)
-            throws GeneralSecurityException {
-        TrustManagerFactory factory =
-                TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        factory.init(authorities);
-        for (TrustManager manager : factory.getTrustManagers()) {
-            if (manager instanceof X509ExtendedTrustManager certified) {
-                return certified;
-            }
-        }
-        throw new IllegalStateException("every Java has a trust manager for X.509");
     }
 
     /// An unusable list does not stop the start, as in etcd, because it may be written later.
@@ -102,25 +86,43 @@ public final class RestrictedTrustManager extends X509ExtendedTrustManager {
         }
     }
 
-    private void checkRules(X509Certificate[] chain) throws CertificateException {
+    @Override
+    protected void checkClient(List<X509Certificate> chain, Optional<SSLSession> handshake)
+            throws CertificateException {
+        if (clients != null) {
+            clients.checkClient(chain, handshake);
+        }
+        requireAllowedName(chain.getFirst());
         if (rules.revocations().isPresent()) {
             requireNotRevoked(chain, rules.revocations().get());
+            handshake.ifPresent(SSLSession::invalidate);
         }
+    }
+
+    @Override
+    protected void checkServer(
+            List<X509Certificate> chain, Optional<String> host, Optional<SSLSession> handshake)
+            throws CertificateException {
+        if (servers != null) {
+            servers.checkServer(chain, host, handshake);
+        }
+        requireAllowedName(chain.getFirst());
+    }
+
+    private void requireAllowedName(X509Certificate leaf) throws CertificateException {
         List<String> names = rules.commonNames();
-        if (!names.isEmpty()
-                && CertificateNames.commonName(chain[0]).filter(names::contains).isEmpty()) {
+        if (!names.isEmpty() && !names.contains(ParsedCertificate.subjectOf(leaf).commonName())) {
             throw new CertificateException(
                     "the certificate's common name is not " + String.join(" or ", names));
         }
         List<String> hosts = rules.hostnames();
-        if (!hosts.isEmpty()
-                && hosts.stream().noneMatch(host -> CertificateNames.isFor(chain[0], host))) {
+        if (!hosts.isEmpty() && hosts.stream().noneMatch(ParsedCertificate.of(leaf)::isFor)) {
             throw new CertificateException(
                     "the certificate is not for " + String.join(" or ", hosts));
         }
     }
 
-    private static void requireNotRevoked(X509Certificate[] chain, Path list)
+    private static void requireNotRevoked(List<X509Certificate> chain, Path list)
             throws CertificateException {
         X509CRL revoked;
         try {
@@ -133,70 +135,6 @@ public final class RestrictedTrustManager extends X509ExtendedTrustManager {
                 throw new CertificateException(
                         "certificate serial %x revoked".formatted(certificate.getSerialNumber()));
             }
-        }
-    }
-
-    @Override
-    public void checkClientTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
-            throws CertificateException {
-        if (clients != null) {
-            clients.checkClientTrusted(chain, authType, engine);
-        }
-        checkRules(chain);
-        if (rules.revocations().isPresent()) {
-            engine.getHandshakeSession().invalidate();
-        }
-    }
-
-    @Override
-    public void checkClientTrusted(X509Certificate[] chain, String authType, Socket socket)
-            throws CertificateException {
-        if (clients != null) {
-            clients.checkClientTrusted(chain, authType, socket);
-        }
-        checkRules(chain);
-    }
-
-    @Override
-    public void checkClientTrusted(X509Certificate[] chain, String authType)
-            throws CertificateException {
-        if (clients != null) {
-            clients.checkClientTrusted(chain, authType);
-        }
-        checkRules(chain);
-    }
-
-    @Override
-    public void checkServerTrusted(X509Certificate[] chain, String authType, SSLEngine engine)
-            throws CertificateException {
-        if (servers == null) {
-            return;
-        }
-        String host = engine.getPeerHost();
-        if (host == null || !host.contains("_")) {
-            servers.checkServerTrusted(chain, authType, engine);
-            return;
-        }
-        // The JDK refuses every certificate for a name with an underscore, which etcd accepts.
-        servers.checkServerTrusted(chain, authType);
-        if (!CertificateNames.isFor(chain[0], host)) {
-            throw new CertificateException("the certificate is not for " + host);
-        }
-    }
-
-    @Override
-    public void checkServerTrusted(X509Certificate[] chain, String authType, Socket socket)
-            throws CertificateException {
-        if (servers != null) {
-            servers.checkServerTrusted(chain, authType, socket);
-        }
-    }
-
-    @Override
-    public void checkServerTrusted(X509Certificate[] chain, String authType)
-            throws CertificateException {
-        if (servers != null) {
-            servers.checkServerTrusted(chain, authType);
         }
     }
 

@@ -3,7 +3,7 @@
 /// The identity of a port is a key manager that checks its files at each handshake
 /// ([io.leme.store.tls.ReloadingKeyManager]), as etcd does, so that a certificate is renewed by
 /// replacing its files. Clients are admitted by a trust manager
-/// ([io.leme.store.tls.RestrictedTrustManager]), which requires a chain up to the authority,
+/// ([io.leme.store.tls.RestrictedTrustManager]), which requires a chain that `x509` verifies,
 /// without revoked certificates, and the configured name.
 ///
 /// Used by `config` for both ports, by `rpc` for the servers that it calls, and by `auth` for the

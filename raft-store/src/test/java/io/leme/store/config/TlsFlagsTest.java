@@ -141,7 +141,7 @@ class TlsFlagsTest {
         trust.checkServerTrusted(chain(named), EXCHANGE, first);
         assertThatExceptionOfType(CertificateException.class)
                 .isThrownBy(() -> trust.checkServerTrusted(chain(named), EXCHANGE, second))
-                .withMessage("the certificate is not for etcd_2");
+                .withMessage("x509: certificate is valid for etcd_1, not etcd_2");
         assertThatExceptionOfType(CertificateException.class)
                 .isThrownBy(() ->
                         peer("--peer-trusted-ca-file=" + authority.authority())
