@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 /// qualified names.
 final class LayersTest {
     private static final String ROOT = "io.leme.gateway";
+    private static final String VERIFIER = "io.leme.store.x509..";
 
     private static final JavaClasses PRODUCT =
             new ClassFileImporter()
@@ -47,9 +48,20 @@ final class LayersTest {
                 .that()
                 .resideOutsideOfPackages(ROOT, ROOT + ".cli")
                 .should()
-                .dependOnClassesThat()
-                .resideInAPackage("io.leme.store..")
+                .dependOnClassesThat(
+                        resideInAPackage("io.leme.store..").and(resideOutsideOfPackage(VERIFIER)))
                 .allowEmptyShould(true)
+                .check(PRODUCT);
+    }
+
+    @Test
+    void onlyPkiUsesTheVerifierOfTheStore() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(ROOT + ".pki")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage(VERIFIER)
                 .check(PRODUCT);
     }
 

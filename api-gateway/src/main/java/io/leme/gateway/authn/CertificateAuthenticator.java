@@ -1,41 +1,25 @@
 package io.leme.gateway.authn;
 
-import io.leme.gateway.pki.PkiException;
+import io.leme.gateway.pki.CertificateSubject;
+import io.leme.gateway.pki.ClientAuthorities;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
-import java.security.cert.CertPathValidator;
-import java.security.cert.CertPathValidatorException;
-import java.security.cert.CertificateFactory;
-import java.security.cert.CertificateParsingException;
-import java.security.cert.PKIXParameters;
-import java.security.cert.TrustAnchor;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.Date;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import javax.naming.NamingException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Authenticates callers by client certificate, as Kubernetes does: the subject's CN is the user,
-/// and each O is a group.
+/// and each O is a group. A valid certificate without a CN counts as no credential.
 ///
-/// The certificate has to be signed by one of the current authorities, be within its validity
-/// period, and be meant for clients. Revocation lists are not checked, as in Kubernetes.
+/// The certificate needs a chain for clients up to one of the current authorities. Revocation lists
+/// are not checked, as in Kubernetes.
 public final class CertificateAuthenticator implements Authenticator {
-    private static final String CLIENT_USE = "1.3.6.1.5.5.7.3.2";
-    private static final String ANY_USE = "2.5.29.37.0";
-    private static final Logger LOG = LoggerFactory.getLogger(CertificateAuthenticator.class);
-
     /// Verified chains are cached for a while, because checking signatures takes longer than many
     /// requests.
     private static final int MAX_CACHED = 4096;
@@ -43,17 +27,18 @@ public final class CertificateAuthenticator implements Authenticator {
     private static final Duration CACHE_DURATION = Duration.ofMinutes(1);
 
     private final Map<List<X509Certificate>, Known> known = new ConcurrentHashMap<>();
-    private final Supplier<List<X509Certificate>> source;
+    private final ClientAuthorities authorities;
     private final Clock clock;
-    private volatile List<X509Certificate> authorities;
 
-    /// @param authorities reads the CA certificates, at least one, whenever a certificate is
-    ///   verified. If it throws a [PkiException] after the first call, the previous authorities
-    ///   stay in use.
+    /// A verified chain.
+    ///
+    /// @param until time at which it is verified again
+    private record Known(AuthenticationResult verdict, Instant until) {}
+
+    /// @param authorities as for [ClientAuthorities]
     public CertificateAuthenticator(Supplier<List<X509Certificate>> authorities, Clock clock) {
-        this.source = authorities;
+        this.authorities = new ClientAuthorities(authorities);
         this.clock = clock;
-        this.authorities = authorities.get();
     }
 
     @Override
@@ -63,94 +48,44 @@ public final class CertificateAuthenticator implements Authenticator {
             return new AuthenticationResult.Absent();
         }
         Known cached = known.get(chain);
-        if (cached != null && clock.instant().isBefore(cached.until())) {
-            return cached.verdict();
-        }
-        AuthenticationResult verdict = verify(credentials);
-        if (verdict instanceof AuthenticationResult.Known good) {
-            cache(chain, good);
-        }
-        return verdict;
+        Instant now = clock.instant();
+        return cached != null && now.isBefore(cached.until())
+                ? cached.verdict()
+                : verify(chain, now);
     }
 
-    private void cache(List<X509Certificate> chain, AuthenticationResult.Known verdict) {
-        if (known.size() >= MAX_CACHED) {
-            known.clear();
-        }
-        Date end =
-                chain.stream()
-                        .map(X509Certificate::getNotAfter)
-                        .min(Comparator.naturalOrder())
-                        .orElseThrow();
-        Instant soon = clock.instant().plus(CACHE_DURATION);
-        known.put(
-                chain, new Known(verdict, soon.isBefore(end.toInstant()) ? soon : end.toInstant()));
-    }
-
-    private AuthenticationResult verify(Credentials credentials) {
-        X509Certificate own = credentials.certificates().getFirst();
+    private AuthenticationResult verify(List<X509Certificate> chain, Instant now) {
         try {
-            validate(credentials.certificates());
-            if (!isForClients(own)) {
-                return new AuthenticationResult.Refused("the certificate is not meant for clients");
+            ClientAuthorities.Holder holder = authorities.verify(chain, now);
+            AuthenticationResult verdict = user(holder.subject(), chain.getFirst());
+            if (known.size() >= MAX_CACHED) {
+                known.clear();
             }
-            return user(own);
-        } catch (CertPathValidatorException e) {
+            Instant soon = now.plus(CACHE_DURATION);
+            Instant end = holder.notAfter();
+            known.put(chain, new Known(verdict, soon.isBefore(end) ? soon : end));
+            return verdict;
+        } catch (GeneralSecurityException e) {
             return new AuthenticationResult.Refused(
                     "the certificate is not good: " + e.getMessage());
-        } catch (GeneralSecurityException | NamingException e) {
+        }
+    }
+
+    private static AuthenticationResult user(CertificateSubject subject, X509Certificate own)
+            throws GeneralSecurityException {
+        if (subject.commonName().isEmpty()) {
+            return new AuthenticationResult.Absent();
+        }
+        List<String> uids = subject.uids();
+        if (uids.size() > 1 || uids.contains("")) {
             return new AuthenticationResult.Refused(
-                    "the certificate can't be read: " + e.getMessage());
+                    "the certificate has several UIDs, or an empty one");
         }
-    }
-
-    /// A verified chain.
-    ///
-    /// @param until time at which it is verified again
-    private record Known(AuthenticationResult.Known verdict, Instant until) {}
-
-    private void validate(List<X509Certificate> chain) throws GeneralSecurityException {
-        List<X509Certificate> trusted = authorities();
-        List<X509Certificate> path = new ArrayList<>(chain);
-        path.removeAll(trusted);
-
-        var parameters =
-                new PKIXParameters(
-                        trusted.stream()
-                                .map(each -> new TrustAnchor(each, null))
-                                .collect(Collectors.toUnmodifiableSet()));
-        parameters.setRevocationEnabled(false);
-        parameters.setDate(Date.from(clock.instant()));
-        var certificates = CertificateFactory.getInstance("X.509").generateCertPath(path);
-        CertPathValidator.getInstance("PKIX").validate(certificates, parameters);
-    }
-
-    private List<X509Certificate> authorities() {
-        try {
-            authorities = source.get();
-        } catch (PkiException e) {
-            LOG.debug("The previous authorities stay in use: {}", e.getMessage());
-        }
-        return authorities;
-    }
-
-    private static boolean isForClients(X509Certificate certificate)
-            throws CertificateParsingException {
-        List<String> uses = certificate.getExtendedKeyUsage();
-        return uses == null || uses.contains(CLIENT_USE) || uses.contains(ANY_USE);
-    }
-
-    private static AuthenticationResult user(X509Certificate certificate)
-            throws NamingException, GeneralSecurityException {
-        CertificateSubject subject = CertificateSubject.of(certificate.getSubjectX500Principal());
-        List<String> names = subject.commonNames();
-        if (names.isEmpty() || names.getLast().isEmpty()) {
-            return new AuthenticationResult.Refused("the certificate names nobody");
-        }
-        byte[] digest = MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded());
+        byte[] digest = MessageDigest.getInstance("SHA-256").digest(own.getEncoded());
         var credential = List.of("X509SHA256=" + HexFormat.of().formatHex(digest));
+        String uid = uids.isEmpty() ? "" : uids.getFirst();
         return new AuthenticationResult.Known(
-                User.authenticated(names.getLast(), "", subject.organizations())
+                User.authenticated(subject.commonName(), uid, subject.organizations())
                         .with(Map.of("authentication.kubernetes.io/credential-id", credential)));
     }
 }

@@ -27,6 +27,7 @@ import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
@@ -129,9 +130,13 @@ public final class CertificateAuthority {
     }
 
     static X509Certificate sign(
-            JcaX509v3CertificateBuilder builder, PrivateKey signer, SecureRandom random) {
+            X509v3CertificateBuilder builder, PrivateKey signer, SecureRandom random) {
         String algorithm =
-                signer.getAlgorithm().equals("RSA") ? "SHA256withRSA" : "SHA256withECDSA";
+                switch (signer.getAlgorithm()) {
+                    case "RSA" -> "SHA256withRSA";
+                    case "EC" -> "SHA256withECDSA";
+                    default -> "Ed25519";
+                };
         try {
             var content =
                     new JcaContentSignerBuilder(algorithm).setSecureRandom(random).build(signer);

@@ -1,145 +1,148 @@
 package io.leme.gateway.pki;
 
-import java.io.IOException;
-import java.security.PublicKey;
+import io.leme.store.x509.AlternativeNames;
+import io.leme.store.x509.DistinguishedName;
+import io.leme.store.x509.PublicKeyInfo;
+import io.leme.store.x509.SignedContent;
+import io.leme.store.x509.der.Der;
+import io.leme.store.x509.der.EncodedExtension;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateParsingException;
+import java.util.HashMap;
 import java.util.List;
-import java.util.stream.Stream;
-import org.bouncycastle.asn1.ASN1Encodable;
-import org.bouncycastle.asn1.ASN1ObjectIdentifier;
-import org.bouncycastle.asn1.ASN1String;
-import org.bouncycastle.asn1.DERPrintableString;
-import org.bouncycastle.asn1.DERUTF8String;
-import org.bouncycastle.asn1.x500.X500Name;
-import org.bouncycastle.asn1.x500.X500NameBuilder;
-import org.bouncycastle.asn1.x500.style.BCStyle;
-import org.bouncycastle.asn1.x509.Extension;
-import org.bouncycastle.asn1.x509.GeneralName;
-import org.bouncycastle.asn1.x509.GeneralNames;
-import org.bouncycastle.operator.OperatorCreationException;
-import org.bouncycastle.operator.jcajce.JcaContentVerifierProviderBuilder;
-import org.bouncycastle.pkcs.PKCS10CertificationRequest;
-import org.bouncycastle.pkcs.PKCSException;
+import java.util.Map;
+import java.util.Optional;
 
-/// A request for a certificate (PKCS #10) whose signature is verified. It has only what may go into
-/// the certificate, so that those who check a request see all that will be certified.
+/// A request for a certificate (PKCS #10), as Go reads it. Validation, admission, the approver and
+/// the signer all read requests by this class, and it has only what may go into the certificate. So
+/// those who check a request see all that will be certified.
 public final class CertificateRequest {
-    /// The attributes of a subject that Kubernetes certifies, in its order.
-    private static final List<ASN1ObjectIdentifier> ATTRIBUTES =
-            List.of(
-                    BCStyle.C,
-                    BCStyle.ST,
-                    BCStyle.L,
-                    BCStyle.STREET,
-                    BCStyle.POSTAL_CODE,
-                    BCStyle.O,
-                    BCStyle.OU,
-                    BCStyle.CN,
-                    BCStyle.SERIALNUMBER);
+    private static final String LABEL = "CERTIFICATE REQUEST";
+    private static final String EXTENSION_REQUEST = "1.2.840.113549.1.9.14";
 
-    private final X500Name subject;
-    private final PublicKey key;
-    private final List<GeneralName> names;
+    private final SignedContent signed;
+    private final DistinguishedName subject;
+    private final PublicKeyInfo key;
+    private final AlternativeNames names;
 
     /// The kinds of subject alternative names that are certified.
     public enum NameKind {
-        DNS(GeneralName.dNSName),
-        EMAIL(GeneralName.rfc822Name),
-        IP(GeneralName.iPAddress),
-        URI(GeneralName.uniformResourceIdentifier);
-
-        private final int tag;
-
-        NameKind(int tag) {
-            this.tag = tag;
-        }
+        DNS,
+        EMAIL,
+        IP,
+        URI
     }
 
-    private CertificateRequest(PKCS10CertificationRequest request, PublicKey key) {
-        this.subject = certifiedPart(request.getSubject());
-        this.key = key;
-        GeneralNames asked =
-                GeneralNames.fromExtensions(
-                        request.getRequestedExtensions(), Extension.subjectAlternativeName);
-        this.names =
-                Stream.ofNullable(asked)
-                        .flatMap(all -> Stream.of(all.getNames()))
-                        .filter(name ->
-                                Stream.of(NameKind.values())
-                                        .anyMatch(kind -> kind.tag == name.getTagNo()))
-                        .toList();
+    private CertificateRequest(byte[] der) throws CertificateParsingException {
+        this.signed = new SignedContent(der);
+        Der fields = signed.fields();
+        var _ = fields.next(Der.INTEGER).integer();
+        this.subject = DistinguishedName.ofRequest(fields.next(Der.SEQUENCE));
+        this.key = PublicKeyInfo.parse(fields.next(Der.SEQUENCE));
+        EncodedExtension asked =
+                extensions(fields.next(Der.CONSTRUCTED_0)).get(AlternativeNames.EXTENSION);
+        this.names = asked == null ? AlternativeNames.NONE : AlternativeNames.parse(asked.value());
     }
 
-    /// @throws PkiException if the text is no request, or is not signed with the key in it
-    // BouncyCastle reports malformed input by many unchecked exceptions.
-    @SuppressWarnings("IllegalCatch")
-    public static CertificateRequest parse(String pem) {
-        PemBlocks.Block block =
-                PemBlocks.in(pem).stream()
-                        .findFirst()
-                        .filter(first -> first.label().equals("CERTIFICATE REQUEST"))
-                        .orElseThrow(() ->
-                                new PkiException("PEM block type must be CERTIFICATE REQUEST"));
+    /// Does not check the signature.
+    ///
+    /// @param field `spec.request` of an object: PEM in base64
+    /// @throws PkiException if its first block is no request
+    public static CertificateRequest parse(String field) {
+        PemDecoder.Decoded block =
+                new PemDecoder(field)
+                        .next()
+                        .filter(first -> first.label.equals(LABEL))
+                        .orElseThrow(() -> new PkiException("PEM block type must be " + LABEL));
         try {
-            var request = new PKCS10CertificationRequest(block.der());
-            PublicKey key = PemFiles.converter().getPublicKey(request.getSubjectPublicKeyInfo());
-            if (request.isSignatureValid(new JcaContentVerifierProviderBuilder().build(key))) {
-                return new CertificateRequest(request, key);
+            return new CertificateRequest(block.der);
+        } catch (CertificateParsingException e) {
+            throw new PkiException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /// Why `spec.request` of a new object is not valid; empty if it is. A second request in the
+    /// text is refused, because the programs of approvers and signers differ in which one they
+    /// take.
+    public static Optional<String> problem(String field) {
+        if (new PemDecoder(field).hasSeveral(LABEL)) {
+            return Optional.of("must have only one PEM block of the type " + LABEL);
+        }
+        try {
+            return parse(field).signatureProblem();
+        } catch (PkiException invalid) {
+            return Optional.of(String.valueOf(invalid.getMessage()));
+        }
+    }
+
+    private static Map<String, EncodedExtension> extensions(Der attributes)
+            throws CertificateParsingException {
+        Map<String, EncodedExtension> byType = new HashMap<>();
+        while (attributes.hasNext()) {
+            for (Der each : requestedIn(attributes.next())) {
+                var extension = new EncodedExtension(each);
+                if (byType.put(extension.type(), extension) != null) {
+                    throw new CertificateParsingException(
+                            "x509: certificate request contains duplicate requested extensions");
+                }
             }
-        } catch (IOException | OperatorCreationException | PKCSException | RuntimeException e) {
-            throw new PkiException("unable to parse certificate request", e);
         }
-        throw new PkiException("unable to verify certificate request signature");
+        return byType;
     }
 
-    /// Of several common names only the last is kept, as in Kubernetes.
-    private static X500Name certifiedPart(X500Name asked) {
-        var subject = new X500NameBuilder();
-        for (ASN1ObjectIdentifier type : ATTRIBUTES) {
-            List<String> values = values(asked, type);
-            int first = type.equals(BCStyle.CN) ? Math.max(0, values.size() - 1) : 0;
-            // Given as text, a value would be unescaped, and one with a leading # read as DER.
-            values.subList(first, values.size())
-                    .forEach(value -> subject.addRDN(type, encoded(value)));
+    /// An attribute that is malformed itself is ignored, and so are all values but the first.
+    private static List<Der> requestedIn(Der attribute) throws CertificateParsingException {
+        Der value;
+        try {
+            if (attribute.tag() != Der.SEQUENCE
+                    || !attribute.nextIdentifier().equals(EXTENSION_REQUEST)) {
+                return List.of();
+            }
+            Der values = attribute.next(Der.SET);
+            value = values.next();
+            while (values.hasNext()) {
+                var _ = values.next();
+            }
+        } catch (CertificateParsingException malformed) {
+            return List.of();
         }
-        return subject.build();
+        return Der.of(value.encoded()).next(Der.SEQUENCE).rest(Der.SEQUENCE);
     }
 
-    private static ASN1Encodable encoded(String value) {
-        return DERPrintableString.isPrintableString(value)
-                ? new DERPrintableString(value)
-                : new DERUTF8String(value);
+    /// Why the request is not signed with the key in it; empty if it is.
+    public Optional<String> signatureProblem() {
+        try {
+            signed.checkAsRequest(key);
+            return Optional.empty();
+        } catch (CertificateException invalid) {
+            return Optional.of(String.valueOf(invalid.getMessage()));
+        }
     }
 
-    private static List<String> values(X500Name name, ASN1ObjectIdentifier type) {
-        return Stream.of(name.getRDNs())
-                .flatMap(rdn -> Stream.of(rdn.getTypesAndValues()))
-                .filter(attribute -> attribute.getType().equals(type))
-                .map(attribute -> ((ASN1String) attribute.getValue()).getString())
-                .toList();
-    }
-
-    /// Empty if the subject has none.
-    public String commonName() {
-        return values(subject, BCStyle.CN).stream().findFirst().orElse("");
-    }
-
-    public List<String> organizations() {
-        return values(subject, BCStyle.O);
+    public CertificateSubject subject() {
+        return CertificateSubject.of(subject);
     }
 
     public boolean has(NameKind kind) {
-        return names.stream().anyMatch(name -> name.getTagNo() == kind.tag);
+        List<?> ofKind =
+                switch (kind) {
+                    case DNS -> names.dnsNames();
+                    case EMAIL -> names.emails();
+                    case IP -> names.addresses();
+                    case URI -> names.uris();
+                };
+        return !ofKind.isEmpty();
     }
 
-    X500Name subject() {
+    DistinguishedName name() {
         return subject;
     }
 
-    PublicKey key() {
+    PublicKeyInfo key() {
         return key;
     }
 
-    List<GeneralName> names() {
+    AlternativeNames names() {
         return names;
     }
 }

@@ -8,17 +8,31 @@ import java.security.Signature;
 import java.security.SignatureException;
 import java.security.cert.X509Certificate;
 import java.security.interfaces.RSAKey;
+import java.util.List;
 import java.util.Optional;
 
 /// A certificate and the private key that belongs to it.
 ///
-/// @param certificate presented to the peer
+/// @param chain presented to the peer: the certificate, and then those of its issuers
 /// @param key private key; stored in its own file and never sent
-public record Identity(X509Certificate certificate, PrivateKey key) {
+public record Identity(List<X509Certificate> chain, PrivateKey key) {
+    public Identity {
+        chain = List.copyOf(chain);
+    }
+
+    /// An identity without intermediates.
+    public Identity(X509Certificate certificate, PrivateKey key) {
+        this(List.of(certificate), key);
+    }
+
+    public X509Certificate certificate() {
+        return chain.getFirst();
+    }
+
     /// Whether the certificate and the key belong together. Compares what both contain, because the
     /// first signature with an elliptic curve takes a noticeable part of a start.
     public boolean isPair() {
-        PublicKey certified = certificate.getPublicKey();
+        PublicKey certified = certificate().getPublicKey();
         if (key instanceof RSAKey secret && certified instanceof RSAKey open) {
             return secret.getModulus().equals(open.getModulus());
         }

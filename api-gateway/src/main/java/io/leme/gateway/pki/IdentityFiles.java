@@ -12,7 +12,6 @@ public record IdentityFiles(Path certificate, Path key) {
     ///
     /// @throws PkiException if a file is missing or invalid
     public Identity read() {
-        return new Identity(
-                PemFiles.certificates(certificate).getFirst(), PemFiles.privateKey(key));
+        return new Identity(PemFiles.certificates(certificate), PemFiles.privateKey(key));
     }
 }

@@ -46,7 +46,8 @@ final class IssuerCheck {
                 : AuthorityKeyIdentifier.getInstance(value(extension)).getKeyIdentifierOctets();
     }
 
-    private static byte @Nullable [] ownKey(X509Certificate certificate) {
+    /// The subject key identifier, if there is one.
+    static byte @Nullable [] ownKey(X509Certificate certificate) {
         byte[] extension = certificate.getExtensionValue(Extension.subjectKeyIdentifier.getId());
         return extension == null
                 ? null

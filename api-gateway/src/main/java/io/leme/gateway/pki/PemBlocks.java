@@ -1,8 +1,10 @@
 package io.leme.gateway.pki;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Finds the blocks of a PEM text. The parsers of the JDK and of BouncyCastle are not used for
@@ -21,7 +23,8 @@ final class PemBlocks {
 
     /// @param label what follows `BEGIN`
     /// @param body the text between the two markers
-    record Block(String label, String body) {
+    /// @param line where it begins, from 1
+    record Block(String label, String body, int line) {
         boolean isCertificate() {
             return label.matches("(X509 )?CERTIFICATE|PKCS7");
         }
@@ -44,10 +47,19 @@ final class PemBlocks {
     /// The blocks in their order. Text around them, indentation and the kind of line ends make no
     /// difference.
     static List<Block> in(String text) {
-        return BLOCK.matcher(text)
-                .results()
-                .map(found -> new Block(found.group(1), found.group(2)))
-                .toList();
+        List<Block> blocks = new ArrayList<>();
+        int line = 1;
+        int counted = 0;
+        for (Matcher found = BLOCK.matcher(text); found.find(); counted = found.start()) {
+            line +=
+                    (int)
+                            text.substring(counted, found.start())
+                                    .chars()
+                                    .filter(each -> each == '\n')
+                                    .count();
+            blocks.add(new Block(found.group(1), found.group(2), line));
+        }
+        return blocks;
     }
 
     /// Decodes UTF-16 with a byte order mark, or any encoding that extends ASCII.

@@ -15,6 +15,7 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.bouncycastle.openssl.PKCS8Generator;
 import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
@@ -55,8 +56,25 @@ public final class PemFiles {
                     .map(X509Certificate.class::cast)
                     .toList();
         } catch (CertificateException | IllegalArgumentException e) {
-            throw new PkiException(file + " does not hold PEM certificates", e);
+            throw new PkiException(
+                    "%s does not hold PEM certificates in line %d: %s"
+                            .formatted(file, block.line(), e.getMessage()),
+                    e);
         }
+    }
+
+    /// The certificates of a text, without those that can't be read.
+    static List<X509Certificate> readableCertificates(String pem) {
+        return PemBlocks.in(pem).stream()
+                .filter(Block::isCertificate)
+                .flatMap(block -> {
+                    try {
+                        return certificates("", block).stream();
+                    } catch (PkiException unreadable) {
+                        return Stream.empty();
+                    }
+                })
+                .toList();
     }
 
     /// Reads the first private key of a file: PKCS #8, or the older format of its algorithm. It
@@ -118,7 +136,8 @@ public final class PemFiles {
             return decoding.decode(block.der());
         } catch (IOException | RuntimeException e) {
             throw new PkiException(
-                    "%s does not hold a key this program reads (%s)".formatted(file, block.label()),
+                    "%s does not hold a key this program reads (%s) in line %d"
+                            .formatted(file, block.label(), block.line()),
                     e);
         }
     }

@@ -1,7 +1,6 @@
 package io.leme.gateway.pki;
 
 import java.io.IOException;
-import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -10,15 +9,15 @@ import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
-import org.bouncycastle.asn1.x509.GeneralName;
-import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
-import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
-import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.bouncycastle.cert.X509v3CertificateBuilder;
 
 /// Issues certificates for the keys of others, with the periods of validity that Kubernetes gives.
 public final class RequestSigner {
@@ -58,25 +57,33 @@ public final class RequestSigner {
         }
         Instant start = now.minus(BACKDATED);
         Instant end = (lifetime.compareTo(SHORT_LIFETIME) < 0 ? now : start).plus(lifetime);
+        X500Name subject = CertifiedNames.subject(request.name());
         var builder =
-                new JcaX509v3CertificateBuilder(
-                        issuer,
+                new X509v3CertificateBuilder(
+                        X500Name.getInstance(issuer.getSubjectX500Principal().getEncoded()),
                         CertificateAuthority.serialNumber(random),
                         Date.from(start),
                         Date.from(end.isBefore(issuerEnd) ? end : issuerEnd),
-                        request.subject(),
-                        request.key());
+                        subject,
+                        SubjectPublicKeyInfo.getInstance(request.key().encoded()));
         try {
-            addExtensions(builder, request, usages);
-        } catch (IOException | GeneralSecurityException e) {
-            throw new PkiException("a certificate for " + request.commonName() + " failed", e);
+            addExtensions(builder, usages);
+            if (!request.names().isEmpty()) {
+                // RFC 5280 wants the extension critical if the subject is empty.
+                builder.addExtension(
+                        Extension.subjectAlternativeName,
+                        subject.size() == 0,
+                        CertifiedNames.alternatives(request.names()));
+            }
+        } catch (IOException e) {
+            throw new PkiException(
+                    "a certificate for " + request.subject().commonName() + " failed", e);
         }
         return CertificateAuthority.sign(builder, authority.key(), random);
     }
 
-    private void addExtensions(
-            JcaX509v3CertificateBuilder builder, CertificateRequest request, List<String> usages)
-            throws IOException, GeneralSecurityException {
+    private void addExtensions(X509v3CertificateBuilder builder, List<String> usages)
+            throws IOException {
         int bits =
                 usages.stream()
                         .mapToInt(usage -> KEY_USAGES.getOrDefault(usage, 0))
@@ -92,16 +99,13 @@ public final class RequestSigner {
                         .toArray(KeyPurposeId[]::new);
         builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
         builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
-        builder.addExtension(
-                Extension.authorityKeyIdentifier,
-                false,
-                new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(authority.certificate()));
-        if (!request.names().isEmpty()) {
-            // RFC 5280 wants the extension critical if the subject is empty.
+        // Without the authority's serial number, so that its certificate can be renewed.
+        byte[] keyIdentifier = IssuerCheck.ownKey(authority.certificate());
+        if (keyIdentifier != null) {
             builder.addExtension(
-                    Extension.subjectAlternativeName,
-                    request.subject().size() == 0,
-                    new GeneralNames(request.names().toArray(GeneralName[]::new)));
+                    Extension.authorityKeyIdentifier,
+                    false,
+                    new AuthorityKeyIdentifier(keyIdentifier));
         }
     }
 }

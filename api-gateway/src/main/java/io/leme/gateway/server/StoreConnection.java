@@ -11,6 +11,8 @@ import io.leme.client.kv.Operation;
 import io.leme.client.kv.Txn;
 import io.leme.gateway.config.GatewaySettings.KeyPairFiles;
 import io.leme.gateway.config.GatewaySettings.StoreAccess;
+import io.leme.gateway.pki.ClientTls;
+import io.leme.gateway.pki.PkiException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +29,7 @@ record StoreConnection(LemeClient client, ByteSequence probedKey) implements Aut
         try {
             return new StoreConnection(
                     client(access), ByteSequence.utf8(access.prefix() + "/health"));
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException | PkiException e) {
             throw new StartupException("the store can't be used: " + e.getMessage(), e);
         }
     }
@@ -42,7 +44,9 @@ record StoreConnection(LemeClient client, ByteSequence probedKey) implements Aut
         if (secure) {
             Path certificate = access.identity().map(KeyPairFiles::certificate).orElse(null);
             Path key = access.identity().map(KeyPairFiles::key).orElse(null);
-            builder.tls(new TlsMaterial(access.authority().orElse(null), certificate, key));
+            builder.tls(
+                    new TlsMaterial(
+                            null, certificate, key, ClientTls.trustManager(access.authority())));
         }
         return builder.build();
     }

@@ -131,7 +131,8 @@ class AuthenticatorTest {
         assertThat(byCertificate(NOW).authenticate(server))
                 .isEqualTo(
                         new AuthenticationResult.Refused(
-                                "the certificate is not meant for clients"));
+                                "the certificate is not good: x509: certificate specifies"
+                                        + " an incompatible key usage"));
     }
 
     @Test

@@ -34,17 +34,19 @@ enum BuiltInSigner {
         return switch (this) {
             case CLIENT -> clientUsages(usages);
             case KUBELET_CLIENT ->
-                    nodeSubject(request)
+                    nodeGroup(request)
                             .or(() -> forbiddenNames(request, NameKind.values()))
+                            .or(() -> nodeName(request))
                             .or(() -> kubeletUsages(usages, CLIENT_AUTH));
             case KUBELET_SERVING ->
-                    nodeSubject(request)
+                    nodeGroup(request)
                             .or(() ->
                                     unless(
                                             request.has(NameKind.DNS) || request.has(NameKind.IP),
                                             "DNS or IP subjectAltName is required"))
                             .or(() -> forbiddenNames(request, NameKind.EMAIL, NameKind.URI))
-                            .or(() -> kubeletUsages(usages, "server auth"));
+                            .or(() -> kubeletUsages(usages, "server auth"))
+                            .or(() -> nodeName(request));
         };
     }
 
@@ -59,14 +61,16 @@ enum BuiltInSigner {
                                 "missing required usage for client certificate: " + CLIENT_AUTH));
     }
 
-    private static Optional<String> nodeSubject(CertificateRequest request) {
+    private static Optional<String> nodeGroup(CertificateRequest request) {
         return unless(
-                        request.organizations().equals(List.of("system:nodes")),
-                        "subject organization is not system:nodes")
-                .or(() ->
-                        unless(
-                                request.commonName().startsWith("system:node:"),
-                                "subject common name does not begin with system:node:"));
+                request.subject().organizations().equals(List.of("system:nodes")),
+                "subject organization is not system:nodes");
+    }
+
+    private static Optional<String> nodeName(CertificateRequest request) {
+        return unless(
+                request.subject().commonName().startsWith("system:node:"),
+                "subject common name does not begin with system:node:");
     }
 
     private static Optional<String> forbiddenNames(CertificateRequest request, NameKind... kinds) {

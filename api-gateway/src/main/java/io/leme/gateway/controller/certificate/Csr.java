@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.apiclient.Conditions;
 import io.leme.gateway.apiclient.KubeObject;
 import io.leme.gateway.pki.CertificateRequest;
+import io.leme.gateway.pki.PkiException;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,9 +32,13 @@ record Csr(KubeObject object) {
         return object.spec().path("usages").valueStream().map(JsonNode::asText).toList();
     }
 
-    /// @throws PkiException if it is not valid
+    /// @throws PkiException if it is not valid, which a gateway that stored it may not have checked
     CertificateRequest request() {
-        return CertificateRequest.parse(Base64Text.decode(object.spec().path("request")));
+        var request = CertificateRequest.parse(object.spec().path("request").asText(""));
+        if (request.signatureProblem().isPresent()) {
+            throw new PkiException("unable to verify certificate request signature");
+        }
+        return request;
     }
 
     /// A copy of the status with one more true condition. The server fills in its times.

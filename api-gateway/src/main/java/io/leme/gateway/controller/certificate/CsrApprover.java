@@ -10,7 +10,6 @@ import io.leme.gateway.informer.Informer;
 import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.meta.status.StatusReason;
-import io.leme.gateway.pki.CertificateRequest;
 import io.leme.gateway.pki.PkiException;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +40,7 @@ record CsrApprover(Informer requests, ApiClient client) {
                     .map(_ -> csr.request())
                     .filter(request ->
                             BuiltInSigner.KUBELET_CLIENT.problem(request, csr.usages()).isEmpty())
-                    .map(CertificateRequest::commonName);
+                    .map(request -> request.subject().commonName());
         } catch (PkiException _) {
             return Optional.empty();
         }

@@ -1,18 +1,24 @@
 package io.leme.gateway.controller.certificate;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.gateway.apiclient.ApiClient;
 import io.leme.gateway.apiclient.ApiKind;
 import io.leme.gateway.apiclient.Conditions;
+import io.leme.gateway.apiclient.KubeObject;
 import io.leme.gateway.informer.Controller;
 import io.leme.gateway.informer.ControllerContext;
 import io.leme.gateway.informer.Informer;
 import io.leme.gateway.meta.KubernetesTime;
 import io.leme.gateway.meta.NamespacedName;
+import io.leme.gateway.pki.IssuedCertificates;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/// Deletes a request an hour after it was answered, or after a day without an answer.
+/// Deletes a request an hour after it was answered, after a day without an answer, or when its
+/// certificate has expired. One that has only conditions of other types stays, as in Kubernetes.
 ///
 /// It waits in wall time, because otherwise a request would be gone before a person could approve
 /// it when cluster time runs fast.
@@ -39,24 +45,34 @@ final class CsrCleaner {
 
     private void sync(NamespacedName key) {
         requests.get(key)
-                .ifPresent(request -> {
-                    Duration left = Duration.between(context.now(), expiry(new Csr(request)));
-                    if (left.isPositive()) {
-                        controller.enqueueAfterWallTime(
-                                key, left.compareTo(UNANSWERED) < 0 ? left : UNANSWERED);
-                    } else {
-                        client.delete(request);
-                    }
-                });
+                .ifPresent(request ->
+                        expiry(new Csr(request)).ifPresent(expiry -> deleteAt(expiry, request)));
     }
 
-    private static Instant expiry(Csr csr) {
+    private void deleteAt(Instant expiry, KubeObject request) {
+        Duration left = Duration.between(context.now(), expiry);
+        if (left.isPositive()) {
+            controller.enqueueAfterWallTime(
+                    request.key(), left.compareTo(UNANSWERED) < 0 ? left : UNANSWERED);
+        } else {
+            client.delete(request);
+        }
+    }
+
+    private static Optional<Instant> expiry(Csr csr) {
+        JsonNode status = csr.object().status();
+        if (status.path("conditions").isEmpty()) {
+            return Optional.of(csr.object().created().plus(UNANSWERED));
+        }
         Optional<Instant> approved = updated(csr, Csr.APPROVED);
-        return updated(csr, Csr.DENIED)
-                .or(() -> updated(csr, Csr.FAILED))
-                .or(() -> approved.filter(_ -> csr.isIssued()))
-                .map(answered -> answered.plus(ANSWERED))
-                .orElseGet(() -> approved.orElseGet(csr.object()::created).plus(UNANSWERED));
+        return Stream.of(
+                        updated(csr, Csr.DENIED).map(time -> time.plus(ANSWERED)),
+                        updated(csr, Csr.FAILED).map(time -> time.plus(ANSWERED)),
+                        approved.map(time -> time.plus(csr.isIssued() ? ANSWERED : UNANSWERED)),
+                        approved.flatMap(_ ->
+                                IssuedCertificates.notAfter(status.path("certificate").asText(""))))
+                .flatMap(Optional::stream)
+                .min(Comparator.naturalOrder());
     }
 
     private static Optional<Instant> updated(Csr csr, String condition) {

@@ -32,7 +32,11 @@ record CsrSigner(
 
     private void sync(NamespacedName key) {
         Csr csr = requests.get(key).map(Csr::new).orElse(null);
-        if (csr != null && csr.is(Csr.APPROVED) && !csr.is(Csr.FAILED) && !csr.isIssued()) {
+        if (csr != null
+                && csr.is(Csr.APPROVED)
+                && !csr.is(Csr.DENIED)
+                && !csr.is(Csr.FAILED)
+                && !csr.isIssued()) {
             csr.signer()
                     .ifPresent(signer -> client.updateStatus(csr.object(), answer(csr, signer)));
         }

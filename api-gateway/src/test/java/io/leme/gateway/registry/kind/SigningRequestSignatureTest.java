@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.gateway.meta.option.ListOptions;
-import io.leme.gateway.pki.CertificateRequest;
 import io.leme.gateway.registry.Resource;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -37,9 +36,10 @@ class SigningRequestSignatureTest extends EngineFixture {
             nested[i] = 0x30;
             nested[i + 1] = (byte) 0x80;
         }
-        for (byte[] der : List.of(new byte[] {0x30, 0}, new byte[] {0x30, 9, 2}, nested)) {
-            assertInvalid(Base64.getEncoder().encodeToString(der), "malformed certificate request");
-        }
+        Base64.Encoder base64 = Base64.getEncoder();
+        assertInvalid(base64.encodeToString(new byte[] {0x30, 0}), "sequence truncated");
+        assertInvalid(base64.encodeToString(new byte[] {0x30, 9, 2}), "data truncated");
+        assertInvalid(base64.encodeToString(nested), "indefinite or non-minimal length");
     }
 
     @Test
@@ -47,15 +47,6 @@ class SigningRequestSignatureTest extends EngineFixture {
         String both = "# " + pemOf("ed25519") + pemOf("ed25519-changed");
 
         assertThatThrownBy(() -> submit("both", both)).hasMessageContaining("only one PEM block");
-    }
-
-    /// A request may have been stored by a gateway that does not check it.
-    @Test
-    void theSignerChecksTheSignatureToo() throws IOException {
-        String changed = pemOf("ed25519-changed");
-
-        assertThatThrownBy(() -> CertificateRequest.parse(changed))
-                .hasMessage("unable to verify certificate request signature");
     }
 
     private void assertInvalid(String der, String problem) {

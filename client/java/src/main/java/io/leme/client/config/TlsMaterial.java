@@ -2,6 +2,7 @@ package io.leme.client.config;
 
 import java.nio.file.Path;
 import java.util.Objects;
+import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /// Trusted authorities and client certificate, as PEM files.
@@ -15,15 +16,30 @@ import org.jspecify.annotations.Nullable;
 /// @param certificateChain the client's certificate, followed by its issuers; null for none
 /// @param privateKey the key of the client's certificate, which may be in the same file: PKCS #8,
 ///   PKCS #1 or SEC 1, not encrypted; set if and only if `certificateChain` is
+/// @param trustManager verifies servers, with their host names, in place of
+///   `certificateAuthorities`; null for the rules of the JDK
 public record TlsMaterial(
         @Nullable Path certificateAuthorities,
         @Nullable Path certificateChain,
-        @Nullable Path privateKey) {
+        @Nullable Path privateKey,
+        @Nullable X509ExtendedTrustManager trustManager) {
     public TlsMaterial {
+        if (certificateAuthorities != null && trustManager != null) {
+            throw new IllegalArgumentException(
+                    "authorities and a trust manager exclude each other");
+        }
         if ((certificateChain == null) != (privateKey == null)) {
             throw new IllegalArgumentException(
                     "a certificate requires its key, and a key its certificate");
         }
+    }
+
+    /// Verifies servers by the rules of the JDK.
+    public TlsMaterial(
+            @Nullable Path certificateAuthorities,
+            @Nullable Path certificateChain,
+            @Nullable Path privateKey) {
+        this(certificateAuthorities, certificateChain, privateKey, null);
     }
 
     /// Trusts these authorities, without a client certificate.
@@ -38,6 +54,7 @@ public record TlsMaterial(
 
     /// Adds a client certificate.
     public TlsMaterial withIdentity(Path newCertificateChain, Path newPrivateKey) {
-        return new TlsMaterial(certificateAuthorities, newCertificateChain, newPrivateKey);
+        return new TlsMaterial(
+                certificateAuthorities, newCertificateChain, newPrivateKey, trustManager);
     }
 }

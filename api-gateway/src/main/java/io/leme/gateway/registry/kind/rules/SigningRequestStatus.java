@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.meta.GroupKind;
+import io.leme.gateway.pki.IssuedCertificates;
 import io.leme.gateway.registry.kind.validation.SubresourceWrites;
 import io.leme.gateway.registry.kind.validation.ValidatedField;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -101,13 +101,9 @@ final class SigningRequestStatus {
     }
 
     private static void certificate(ValidatedField certificate, JsonNode before) {
-        String pem =
-                CertificateSigningRequestRules.decoded(certificate.text())
-                        .map(bytes -> new String(bytes, StandardCharsets.ISO_8859_1))
-                        .orElse("");
-        if (certificate.isNonEmpty() && !pem.contains("-----BEGIN CERTIFICATE-----")) {
-            certificate.invalid(
-                    "<certificate data>", "must contain at least one CERTIFICATE PEM block");
+        if (certificate.isNonEmpty()) {
+            IssuedCertificates.problem(certificate.text())
+                    .ifPresent(problem -> certificate.invalid("<certificate data>", problem));
         }
         if (before.has(CERTIFICATE)) {
             certificate.forbidden("updates may not modify existing certificate content");

@@ -48,6 +48,8 @@ final class ReloadingTlsCredentials implements AutoCloseable {
             loaders.add(
                     () -> trust.updateTrustCredentials(new PemContent(authorities).certificates()));
             credentials.trustManager(trust);
+        } else if (material.trustManager() != null) {
+            credentials.trustManager(material.trustManager());
         }
         Path chain = material.certificateChain();
         Path key = material.privateKey();
