@@ -4,25 +4,28 @@
 
 # find_memory [ROOT]: puts the memory that this process may use into `memory`: that of the machine, or
 # the smallest limit of its control groups (v1 or v2). Where neither can be read, it is plenty.
+# memory.high counts as a limit, because the kernel throttles a group above it until it stands still.
 find_memory() {
-  local root=${1:-} key value unit controllers path folder file
+  local root=${1:-} value controllers path folder files file
   memory=1048576
-  { read -r key value unit <"$root/proc/meminfo"; } 2>/dev/null || return 0
+  { read -r _ value _ <"$root/proc/meminfo"; } 2>/dev/null || return 0
   memory=$((value / 1024))
   [[ -r $root/proc/self/cgroup ]] || return 0
-  while IFS=: read -r key controllers path; do
+  while IFS=: read -r _ controllers path; do
     case ,$controllers, in
-      ,,) folder=$root/sys/fs/cgroup file=memory.max ;;
-      *,memory,*) folder=$root/sys/fs/cgroup/memory file=memory.limit_in_bytes ;;
+      ,,) folder=$root/sys/fs/cgroup files=(memory.max memory.high) ;;
+      *,memory,*) folder=$root/sys/fs/cgroup/memory files=(memory.limit_in_bytes) ;;
       *) continue ;;
     esac
     # A container may know the path of its group on the host only, and sees the group as the root.
     path=${path%/}
     [[ -d $folder$path ]] || path=
     while true; do
-      value=max
-      { read -r value <"$folder$path/$file"; } 2>/dev/null || true
-      [[ $value == max ]] || ((value / 1048576 >= memory)) || memory=$((value / 1048576))
+      for file in "${files[@]}"; do
+        value=max
+        { read -r value <"$folder$path/$file"; } 2>/dev/null || true
+        [[ $value == max ]] || ((value / 1048576 >= memory)) || memory=$((value / 1048576))
+      done
       [[ -n $path ]] || break
       path=${path%/*}
     done

@@ -66,13 +66,17 @@ class LauncherMemoryTest {
         "0::/pod/member, pod/memory.max, 700, 700",
         "0::/pod/member, pod/member/memory.max, 8192, 4096",
         "0::/pod/member, pod/member/memory.max, -1, 4096",
+        "0::/pod/member, pod/member/memory.high, 600, 600",
+        "0::/pod/member, pod/memory.high, 300, 300",
+        "0::/pod/member, pod/member/memory.high, 8192, 4096",
+        "0::/pod/member, pod/member/memory.high, -1, 4096",
         "4:memory:/pod/member, memory/pod/memory.limit_in_bytes, 1024, 1024",
         "4:memory:/pod/member, memory/pod/member/memory.limit_in_bytes, -1, 4096",
         "'4:cpu,memory:/path/on/the/host', memory/memory.limit_in_bytes, 384, 384"
     })
     void theMemoryIsThatOfTheMachineOrOfTheSmallestGroup(
             String group, String file, long limit, String memory) throws Exception {
-        String none = file.endsWith(".max") ? "max" : "9223372036854771712";
+        String none = group.startsWith("0::") ? "max" : "9223372036854771712";
         Files.createDirectories(root.resolve("sys/fs/cgroup/pod/member"));
         Files.createDirectories(root.resolve("sys/fs/cgroup/memory/pod/member"));
         Files.createDirectories(root.resolve("proc/self"));
