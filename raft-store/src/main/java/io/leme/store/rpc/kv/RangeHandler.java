@@ -33,6 +33,7 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 
 /// The methods of etcd's KV service that only read: Range and RangeStream. Keys and values are
 /// encoded as they come from storage. Objects of generated classes would cost more than reading and
@@ -126,17 +127,21 @@ public final class RangeHandler {
     /// Reads many keys for a client in this process. Their memory is reserved until the call ends.
     private CompletableFuture<BufferedRangeResponse> readMetered(
             Range range, boolean serializable, Caller caller) {
-        BytePool.Claim claim = heapRanges.newShare().newClaim();
-        Context.current().addListener(_ -> claim.close(), Runnable::run);
+        UnaryOperator<KeySink> metered = meteredUntilCallEnds();
         return keyValues.range(
                 range,
                 serializable,
                 caller,
                 view -> {
                     EncodedKeyValues keys = new EncodedKeyValues(chunks);
-                    KeySink metered = new MeteredKeys(keys, claim, heapRanges.limitBytes());
-                    return response(view.range(range, metered), keys);
+                    return response(view.range(range, metered.apply(keys)), keys);
                 });
+    }
+
+    private UnaryOperator<KeySink> meteredUntilCallEnds() {
+        BytePool.Claim claim = heapRanges.newShare().newClaim();
+        Context.current().addListener(_ -> claim.close(), Runnable::run);
+        return sink -> new MeteredKeys(sink, claim, heapRanges.limitBytes());
     }
 
     /// Sends the response while it is read.
@@ -197,7 +202,8 @@ public final class RangeHandler {
                                 observer,
                                 headers,
                                 chunks,
-                                STREAM_MESSAGE_BYTES));
+                                STREAM_MESSAGE_BYTES,
+                                meteredUntilCallEnds()));
         BlockingCall.start(pieces, observer);
     }
 
@@ -215,9 +221,11 @@ public final class RangeHandler {
         }
     }
 
+    /// A target without an order does not count, as in etcd, although it sorts.
     private static boolean isSorted(RangeRequest request) {
-        return request.getSortTarget() != RangeRequest.SortTarget.KEY
-                || request.getSortOrder() == RangeRequest.SortOrder.DESCEND;
+        return request.getSortOrder() == RangeRequest.SortOrder.DESCEND
+                || (request.getSortOrder() == RangeRequest.SortOrder.ASCEND
+                        && request.getSortTarget() != RangeRequest.SortTarget.KEY);
     }
 
     private static boolean isFiltered(RangeRequest request) {

@@ -2,18 +2,24 @@ package io.leme.store.rpc.kv;
 
 import io.grpc.StatusException;
 import io.grpc.stub.StreamObserver;
+import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.command.Range;
 import io.leme.store.command.Range.RevisionBounds;
 import io.leme.store.command.Range.SortOrder;
 import io.leme.store.command.Range.SortTarget;
 import io.leme.store.command.Result;
+import io.leme.store.mvcc.revision.KeySink;
 import io.leme.store.rpc.call.BlockingCall;
 import io.leme.store.rpc.call.BlockingSender;
 import io.leme.store.rpc.convert.ResponseHeaderFactory;
 import io.leme.store.service.Caller;
 import io.leme.store.service.KeyValueOperations;
 import io.leme.wire.rpc.RangeResponse;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.UnaryOperator;
 
 /// Sends a range as a stream of messages, all of one revision. Each has some of the keys; the last
 /// one also has header, count and `more`, so that the merged messages equal the response of a
@@ -29,12 +35,15 @@ final class RangeStreamSender implements BlockingCall.Sender {
     private final Output output;
 
     /// The client, and the target size of the messages.
+    ///
+    /// @param metered reserves the memory of the keys that a sink takes, until the call ends
     record Output(
             BlockingSender<BufferedRangeResponse> sender,
             StreamObserver<BufferedRangeResponse> observer,
             ResponseHeaderFactory headers,
             ChunkPool chunks,
-            int messageBytes) {}
+            int messageBytes,
+            UnaryOperator<KeySink> metered) {}
 
     RangeStreamSender(
             KeyValueOperations keyValues,
@@ -65,7 +74,10 @@ final class RangeStreamSender implements BlockingCall.Sender {
         EncodedKeyValues keys = new EncodedKeyValues(output.chunks);
         if (!request.countOnly()) {
             long revision = request.revision() > 0 ? request.revision() : counted.revision();
-            keys = sendKeys(revision, counted.count());
+            keys =
+                    request.target() == SortTarget.KEY
+                            ? sendKeys(revision, counted.count())
+                            : sendSorted(revision);
             last.setMore(request.limit() > 0 && counted.count() > request.limit());
         }
         output.sender.send(new BufferedRangeResponse(last.build(), keys));
@@ -92,6 +104,56 @@ final class RangeStreamSender implements BlockingCall.Sender {
         return remaining > 0
                 ? read(page(rest, remaining, revision, false))
                 : new EncodedKeyValues(output.chunks);
+    }
+
+    /// As [#sendKeys], in the order of the sort target. Holds the keys of the whole range, and the
+    /// values of one message.
+    private EncodedKeyValues sendSorted(long revision) throws StatusException {
+        Range sorted =
+                new Range(
+                        request.range(),
+                        request.limit(),
+                        revision,
+                        request.order(),
+                        request.target(),
+                        true,
+                        false,
+                        RevisionBounds.NONE);
+        List<Bytes> order = new ArrayList<>();
+        KeySink sink = output.metered.apply((key, _, _, _, _, _) -> order.add(key));
+        var _ = keyValues.range(sorted, true, caller, view -> view.range(sorted, sink)).join();
+
+        Iterator<Bytes> rest = order.iterator();
+        EncodedKeyValues keys = readNext(rest, revision);
+        while (rest.hasNext()) {
+            output.sender.send(new BufferedRangeResponse(RangeResponse.getDefaultInstance(), keys));
+            keys = readNext(rest, revision);
+        }
+        return keys;
+    }
+
+    /// Reads as many of `rest` as make a message.
+    private EncodedKeyValues readNext(Iterator<Bytes> rest, long revision) {
+        return keyValues
+                .range(
+                        page(request.range(), 0, revision, false),
+                        true,
+                        caller,
+                        view -> {
+                            EncodedKeyValues keys = new EncodedKeyValues(output.chunks);
+                            while (rest.hasNext() && keys.bytes() < output.messageBytes) {
+                                var _ =
+                                        view.page(
+                                                page(
+                                                        KeyInterval.single(rest.next()),
+                                                        1,
+                                                        revision,
+                                                        false),
+                                                keys);
+                            }
+                            return keys;
+                        })
+                .join();
     }
 
     private EncodedKeyValues read(Range page) {
