@@ -82,14 +82,24 @@ public final class JwtTokenProvider implements TokenProvider {
 
     private Optional<CallerIdentity> identity(String claims) throws IOException {
         JsonNode decodedClaims = decoded(claims);
-        String user = decodedClaims.path("username").asText();
+        String user = decodedClaims.path("username").textValue();
         boolean isValid =
-                !user.isEmpty()
+                user != null
+                        && !user.isEmpty()
                         && decodedClaims.path("revision").isNumber()
-                        && decodedClaims.path("exp").asLong() > clock.instant().getEpochSecond();
+                        && isInTime(decodedClaims);
         return isValid
                 ? Optional.of(new CallerIdentity(user, decodedClaims.path("revision").asLong()))
                 : Optional.empty();
+    }
+
+    private boolean isInTime(JsonNode claims) {
+        long now = clock.instant().getEpochSecond();
+        JsonNode end = claims.path("exp");
+        JsonNode start = claims.path("nbf");
+        return end.isNumber()
+                && now < end.asLong()
+                && (start.isMissingNode() || (start.isNumber() && start.asLong() <= now));
     }
 
     private static JsonNode decoded(String part) throws IOException {

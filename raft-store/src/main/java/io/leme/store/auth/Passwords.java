@@ -15,6 +15,9 @@ public final class Passwords {
     /// them.
     public static final int MAX_PASSWORD_BYTES = 72;
 
+    /// A well-formed hash of no known password, for users whose password was removed.
+    public static final String LOCKED_HASH = "$2a$04$" + ".".repeat(53);
+
     private final int cost;
     private final RandomGenerator random;
 
@@ -39,7 +42,9 @@ public final class Passwords {
     public static boolean matches(String hash, String password) {
         byte[] bytes = password.getBytes(StandardCharsets.UTF_8);
         try {
-            return bytes.length <= MAX_PASSWORD_BYTES && OpenBSDBCrypt.checkPassword(hash, bytes);
+            return hash.length() == LOCKED_HASH.length()
+                    && bytes.length <= MAX_PASSWORD_BYTES
+                    && OpenBSDBCrypt.checkPassword(hash, bytes);
         } catch (IllegalArgumentException noHash) {
             return false;
         } finally {

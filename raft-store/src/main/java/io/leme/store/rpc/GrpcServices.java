@@ -2,6 +2,7 @@ package io.leme.store.rpc;
 
 import io.grpc.BindableService;
 import io.grpc.ClientInterceptors;
+import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerServiceDefinition;
@@ -52,6 +53,11 @@ import java.util.function.Function;
 final class GrpcServices {
     /// Added to the limit for requests, as in etcd.
     private static final int MESSAGE_OVERHEAD = 512 * 1024;
+
+    /// Set by a grpc-gateway in front of the member. Its certificate must not name the user of the
+    /// requests that it passes on, as in etcd.
+    private static final Metadata.Key<String> FROM_GATEWAY =
+            Metadata.Key.of("grpcgateway-accept", Metadata.ASCII_STRING_MARSHALLER);
 
     private final StoreSettings settings;
     private final Services services;
@@ -152,6 +158,7 @@ final class GrpcServices {
                         upkeep.alarms(),
                         services.members(),
                         upkeep.backups(),
+                        services.callers(),
                         headers),
                 new AuthService(services.accounts(), services.callers(), headers),
                 new HealthStatusManager().getHealthService());
@@ -220,7 +227,10 @@ final class GrpcServices {
         all.add(
                 new AuthInterceptor(
                         services.callers(),
-                        (call, _) -> namesUser ? commonName.apply(call) : Optional.empty()));
+                        (call, metadata) ->
+                                namesUser && !metadata.containsKey(FROM_GATEWAY)
+                                        ? commonName.apply(call)
+                                        : Optional.empty()));
         return all;
     }
 

@@ -35,6 +35,7 @@ public final class Caller {
 
     public void requireRead(Range range) {
         requireRead(range.range());
+        requireKnownRevision();
     }
 
     public void requireRead(KeyInterval range) {
@@ -45,6 +46,16 @@ public final class Caller {
         AuthState state = auth.get();
         if (state.enabled()) {
             throwIfPresent(new KeyAccessCheck(state, identity, lease -> List.of()).refusal(txn));
+            requireKnownRevision();
+        }
+    }
+
+    /// A signed token may be newer than the permissions that this member has applied, which may
+    /// have been revoked since. etcd refuses its reads too.
+    private void requireKnownRevision() {
+        AuthState state = auth.get();
+        if (state.enabled() && identity.authRevision() > state.revision()) {
+            throw new StoreErrorException(StoreError.AUTH_OLD_REVISION);
         }
     }
 

@@ -15,9 +15,12 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Tokens that are signed and remembered by nobody.
@@ -65,6 +68,31 @@ class JwtTokenProviderTest {
                 }) {
             assertThat(tokens.identify(wrong, 1)).as(wrong).isEmpty();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "'username':'ann','exp':2000000001,'nbf':2000000000 | true",
+                "'username':'ann','exp':2000000060,'nbf':2000000001 | false",
+                "'username':'ann','exp':2000000060,'nbf':'now' | false",
+                "'username':'ann','exp':'2000000060' | false",
+                "'username':'ann' | false",
+                "'username':7,'exp':2000000060 | false",
+                "'username':null,'exp':2000000060 | false"
+            })
+    void theClaimsOfAnotherIssuerAreChecked(String claims, boolean valid) throws Exception {
+        JwtKeys keys = keys(JwtMethod.HS256);
+        var base64 = Base64.getUrlEncoder().withoutPadding();
+        String content =
+                Stream.of("{'alg':'HS256'}", "{'revision':1," + claims + "}")
+                        .map(json -> base64.encodeToString(json.replace('\'', '"').getBytes(UTF_8)))
+                        .collect(Collectors.joining("."));
+        String token = content + "." + base64.encodeToString(keys.sign(content.getBytes(UTF_8)));
+
+        assertThat(later(keys, Duration.ZERO).identify(token, 1).isPresent()).isEqualTo(valid);
     }
 
     /// The first example of RFC 7515, which has no user.

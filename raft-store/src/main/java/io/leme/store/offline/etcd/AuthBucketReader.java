@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.leme.store.auth.AuthRole;
 import io.leme.store.auth.AuthState;
 import io.leme.store.auth.AuthUser;
+import io.leme.store.auth.Passwords;
 import io.leme.store.base.ByteInput;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
@@ -11,6 +12,7 @@ import io.leme.store.command.Permission;
 import io.leme.store.command.Permission.Kind;
 import io.leme.store.offline.BadSnapshotException;
 import io.leme.store.offline.bolt.Bucket;
+import io.leme.wire.auth.UserAddOptions;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,12 +25,13 @@ import java.util.TreeSet;
 /// Reads users, roles and whether authentication is enabled from the buckets `auth`, `authUsers`
 /// and `authRoles`.
 ///
-/// The rows are protobuf messages. A user has name (1), bcrypt hash (2) and names of roles (3); a
-/// role has name (1) and permissions (2).
+/// The rows are protobuf messages. A user has name (1), bcrypt hash (2), names of roles (3) and
+/// options (4); a role has name (1) and permissions (2).
 final class AuthBucketReader {
     private static final int NAME = 1;
     private static final int HASH = 2;
     private static final int ROLES = 3;
+    private static final int OPTIONS = 4;
     private static final int PERMISSIONS = 2;
 
     private AuthBucketReader() {}
@@ -53,10 +56,20 @@ final class AuthBucketReader {
                         var fields = ProtobufFields.of(row);
                         var roles = new TreeSet<>(fields.strings(ROLES));
                         String name = fields.string(NAME);
-                        users.put(name, new AuthUser(name, fields.string(HASH), roles));
+                        users.put(name, new AuthUser(name, hash(fields), roles));
                     });
         }
         return users;
+    }
+
+    /// A user whose password was removed can get one again, unlike one that was added without.
+    private static String hash(ProtobufFields user) throws IOException {
+        for (ByteString options : user.all(OPTIONS)) {
+            if (UserAddOptions.parseFrom(options).getNoPassword()) {
+                return "";
+            }
+        }
+        return user.string(HASH).isEmpty() ? Passwords.LOCKED_HASH : user.string(HASH);
     }
 
     private static NavigableMap<String, AuthRole> roles(Bucket root) throws IOException {

@@ -17,7 +17,8 @@ import java.util.function.BiFunction;
 
 /// Adds the caller's credentials to the context of each call, and lets only root call
 /// administrative methods. Permissions on keys are checked where keys are read and where commands
-/// are applied; so is the permission to change alarms.
+/// are applied. The permission to change alarms depends on the request, and is checked by its
+/// service.
 public final class AuthInterceptor implements ServerInterceptor {
     private static final Set<String> ROOT_METHODS =
             Set.of(

@@ -22,12 +22,14 @@ public record CallerCredentials(Optional<String> token, Optional<String> commonN
             Context.keyWithDefault("credentials", NONE);
     private static final String BEARER = "Bearer ";
 
+    /// The first of several, as in etcd.
     static Optional<String> token(Metadata metadata) {
-        String token = metadata.get(TOKEN);
-        if (token == null) {
-            token = metadata.get(AUTHORIZATION);
+        Iterable<String> tokens = metadata.getAll(TOKEN);
+        if (tokens == null) {
+            tokens = metadata.getAll(AUTHORIZATION);
         }
-        return Optional.ofNullable(token)
+        return Optional.ofNullable(tokens)
+                .map(all -> all.iterator().next())
                 .map(text -> text.startsWith(BEARER) ? text.substring(BEARER.length()) : text);
     }
 

@@ -39,7 +39,11 @@ public final class CallerProposer implements Proposer {
                                     ? command
                                     : new CallerCommand(user.user(), user.authRevision(), command));
         } catch (StoreErrorException refused) {
-            return command -> CompletableFuture.failedFuture(refused);
+            // A client whose token has ended may send it along when it logs in again.
+            return command ->
+                    command instanceof Login
+                            ? proposer.propose(command)
+                            : CompletableFuture.failedFuture(refused);
         }
     }
 }

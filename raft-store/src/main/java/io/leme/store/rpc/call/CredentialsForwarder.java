@@ -8,13 +8,16 @@ import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /// Forwards the credentials of the current call to the in-process calls that are made on its
 /// behalf. The common name travels under a metadata key that is ignored on the client port.
 public final class CredentialsForwarder implements ClientInterceptor {
-    private static final Metadata.Key<String> COMMON_NAME =
-            Metadata.Key.of("leme-common-name", Metadata.ASCII_STRING_MARSHALLER);
+    /// Binary, because a text key would turn each letter outside of ASCII into a question mark, and
+    /// so one user into another.
+    private static final Metadata.Key<byte[]> COMMON_NAME =
+            Metadata.Key.of("leme-common-name-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
     @Override
     public <ReqT, RespT> ClientCall<ReqT, RespT> interceptCall(
@@ -24,7 +27,9 @@ public final class CredentialsForwarder implements ClientInterceptor {
             @Override
             public void start(Listener<RespT> listener, Metadata metadata) {
                 current.token().ifPresent(token -> metadata.put(CallerCredentials.TOKEN, token));
-                current.commonName().ifPresent(name -> metadata.put(COMMON_NAME, name));
+                current.commonName()
+                        .ifPresent(name ->
+                                metadata.put(COMMON_NAME, name.getBytes(StandardCharsets.UTF_8)));
                 super.start(listener, metadata);
             }
         };
@@ -32,6 +37,7 @@ public final class CredentialsForwarder implements ClientInterceptor {
 
     /// The forwarded common name.
     public static Optional<String> commonName(ServerCall<?, ?> call, Metadata metadata) {
-        return Optional.ofNullable(metadata.get(COMMON_NAME));
+        return Optional.ofNullable(metadata.get(COMMON_NAME))
+                .map(name -> new String(name, StandardCharsets.UTF_8));
     }
 }

@@ -3,6 +3,7 @@ package io.leme.store.rpc.service;
 import io.grpc.stub.StreamObserver;
 import io.leme.store.auth.AuthRole;
 import io.leme.store.auth.AuthUser;
+import io.leme.store.auth.Passwords;
 import io.leme.store.command.AuthChange;
 import io.leme.store.command.Permission.Kind;
 import io.leme.store.command.Result;
@@ -135,12 +136,17 @@ public final class AuthService extends AuthGrpc.AuthImplBase {
     public void userChangePassword(
             AuthUserChangePasswordRequest request,
             StreamObserver<AuthUserChangePasswordResponse> observer) {
+        Function<String, AuthChange> change =
+                hash -> new AuthChange.ChangePassword(request.getName(), hash);
+        Function<ResponseHeader, AuthUserChangePasswordResponse> toResponse =
+                header -> AuthUserChangePasswordResponse.newBuilder().setHeader(header).build();
+        // As in etcd, an empty password locks the user out. It does not become the password.
+        if (request.getPassword().isEmpty() && request.getHashedPassword().isEmpty()) {
+            change(change.apply(Passwords.LOCKED_HASH), toResponse, observer);
+            return;
+        }
         withPassword(
-                request.getPassword(),
-                request.getHashedPassword(),
-                hash -> new AuthChange.ChangePassword(request.getName(), hash),
-                header -> AuthUserChangePasswordResponse.newBuilder().setHeader(header).build(),
-                observer);
+                request.getPassword(), request.getHashedPassword(), change, toResponse, observer);
     }
 
     @Override
@@ -260,7 +266,8 @@ public final class AuthService extends AuthGrpc.AuthImplBase {
         send(accounts.change(change), toResponse, observer);
     }
 
-    /// @param hashed the hash of the password in base64, from clients that hash it themselves
+    /// @param hashed the hash of the password in base64, from clients that hash it themselves; as
+    ///   in etcd, it is ignored beside a password
     private <RespT> void withPassword(
             String password,
             String hashed,
@@ -270,7 +277,10 @@ public final class AuthService extends AuthGrpc.AuthImplBase {
         String hash;
         Caller caller;
         try {
-            hash = new String(Base64.getDecoder().decode(hashed), StandardCharsets.UTF_8);
+            hash =
+                    new String(
+                            Base64.getDecoder().decode(password.isEmpty() ? hashed : ""),
+                            StandardCharsets.UTF_8);
             caller = CallerCredentials.caller(callers);
         } catch (IllegalArgumentException malformed) {
             observer.onError(Responder.error(new StoreErrorException(StoreError.AUTH_FAILED)));

@@ -9,8 +9,10 @@ import io.leme.store.config.Release;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.rpc.call.BlockingCall;
+import io.leme.store.rpc.call.CallerCredentials;
 import io.leme.store.rpc.call.Responder;
 import io.leme.store.rpc.convert.ResponseHeaderFactory;
+import io.leme.store.service.CallerAuthenticator;
 import io.leme.store.service.cluster.Members;
 import io.leme.store.service.maintenance.Alarms;
 import io.leme.store.service.maintenance.LocalMemberStatus;
@@ -49,6 +51,7 @@ public final class MaintenanceService implements BindableService, MaintenanceGrp
     private final Alarms alarms;
     private final Members members;
     private final SnapshotArchives backups;
+    private final CallerAuthenticator callers;
     private final ResponseHeaderFactory headers;
 
     public MaintenanceService(
@@ -56,11 +59,13 @@ public final class MaintenanceService implements BindableService, MaintenanceGrp
             Alarms alarms,
             Members members,
             SnapshotArchives backups,
+            CallerAuthenticator callers,
             ResponseHeaderFactory headers) {
         this.maintenance = maintenance;
         this.alarms = alarms;
         this.members = members;
         this.backups = backups;
+        this.callers = callers;
         this.headers = headers;
     }
 
@@ -73,6 +78,14 @@ public final class MaintenanceService implements BindableService, MaintenanceGrp
     /// Raising or clearing the alarm NONE does nothing, and unknown alarms count as NONE.
     @Override
     public void alarm(AlarmRequest request, StreamObserver<AlarmResponse> observer) {
+        try {
+            if (request.getAction() != AlarmRequest.AlarmAction.GET) {
+                CallerCredentials.caller(callers).requireRoot();
+            }
+        } catch (StoreErrorException refused) {
+            observer.onError(Responder.error(refused));
+            return;
+        }
         Responder.send(alarms(request), this::alarms, observer);
     }
 

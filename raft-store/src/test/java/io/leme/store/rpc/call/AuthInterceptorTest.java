@@ -1,19 +1,30 @@
 package io.leme.store.rpc.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.common.util.concurrent.ListenableFuture;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.grpc.ClientInterceptor;
+import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import io.leme.store.auth.AuthState;
+import io.leme.store.auth.AuthUser;
+import io.leme.store.auth.CallerIdentity;
 import io.leme.store.auth.SimpleTokenProvider;
+import io.leme.store.auth.TokenProvider;
+import io.leme.store.base.KeyInterval;
 import io.leme.store.base.Ticker;
+import io.leme.store.command.Login;
+import io.leme.store.command.Range;
+import io.leme.store.command.Result;
+import io.leme.store.command.RevokeLease;
+import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.service.CallerAuthenticator;
 import io.leme.wire.rpc.KVGrpc;
@@ -24,8 +35,11 @@ import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.PutResponse;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -47,11 +61,7 @@ class AuthInterceptorTest {
 
     /// @param patience how long it waits for a login that it has yet to apply
     private LoopbackServer member(Duration patience) {
-        var callers =
-                new CallerAuthenticator(
-                        state::get,
-                        tokens,
-                        new CallerAuthenticator.Lag(() -> APPLIED, patience, Runnable::run));
+        var callers = callers(patience);
         return LoopbackServer.open(
                 List.of(
                         new PutsAsCaller(callers).bindService(),
@@ -126,6 +136,50 @@ class AuthInterceptorTest {
 
         assertThat(stream.read()).isNotNull();
         stream.cancel("seen", null);
+    }
+
+    @Test
+    void theFirstOfSeveralTokensCounts() {
+        var metadata = new Metadata();
+        metadata.put(CallerCredentials.AUTHORIZATION, "Bearer other.1");
+        metadata.put(CallerCredentials.TOKEN, "first.2");
+        metadata.put(CallerCredentials.TOKEN, "second.3");
+
+        assertThat(CallerCredentials.token(metadata)).contains("first.2");
+    }
+
+    @Test
+    void anEndedTokenHindersNoLogin() throws Exception {
+        var done = CompletableFuture.<Result>completedFuture(new Result.Done(1));
+        var proposer = new CallerProposer(_ -> done, callers(PATIENCE));
+        Context call =
+                new CallerCredentials(Optional.of("ended.1"), Optional.empty()).addTo(Context.ROOT);
+
+        assertThat(call.call(() -> proposer.propose(new Login("user", 2, "new")))).isCompleted();
+        assertThat(call.call(() -> proposer.propose(new RevokeLease(1))))
+                .isCompletedExceptionally();
+    }
+
+    @Test
+    void aTokenThatIsNewerThanThePermissionsHereReadsNothing() {
+        var root = new AuthUser("root", "", new TreeSet<>(List.of("root")));
+        var known = new AuthState(true, 2, new TreeMap<>(Map.of("root", root)), new TreeMap<>());
+        TokenProvider signed =
+                (token, _) -> Optional.of(new CallerIdentity("root", Long.parseLong(token)));
+        var callers = new CallerAuthenticator(() -> known, signed, lag(PATIENCE));
+        Range all = Range.of(KeyInterval.EVERYTHING);
+
+        callers.find(Optional.of("2"), Optional.empty()).requireRead(all);
+        assertThatThrownBy(() -> callers.find(Optional.of("3"), Optional.empty()).requireRead(all))
+                .hasMessage(StoreError.AUTH_OLD_REVISION.text());
+    }
+
+    private CallerAuthenticator callers(Duration patience) {
+        return new CallerAuthenticator(state::get, tokens, lag(patience));
+    }
+
+    private static CallerAuthenticator.Lag lag(Duration patience) {
+        return new CallerAuthenticator.Lag(() -> APPLIED, patience, Runnable::run);
     }
 
     private ListenableFuture<PutResponse> put(String token) {
