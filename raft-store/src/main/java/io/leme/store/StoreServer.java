@@ -3,7 +3,6 @@ package io.leme.store;
 import io.leme.store.apply.Applier;
 import io.leme.store.auth.SimpleTokenProvider;
 import io.leme.store.base.Ticker;
-import io.leme.store.command.ExpireLease;
 import io.leme.store.command.PublishMember;
 import io.leme.store.config.ClusterSettings;
 import io.leme.store.config.InvalidSettingsException;
@@ -19,14 +18,12 @@ import io.leme.store.consensus.groupcommit.GroupCommitEnvironment;
 import io.leme.store.consensus.groupcommit.GroupCommitLimits;
 import io.leme.store.consensus.groupcommit.LeaderHistory;
 import io.leme.store.consensus.ratis.RatisNode;
-import io.leme.store.lease.Lease;
-import io.leme.store.lease.LeaseClock;
 import io.leme.store.rpc.ClientPort;
 import io.leme.store.rpc.convert.ProtobufEventEncoder;
 import io.leme.store.server.ApplyEventDispatcher;
 import io.leme.store.server.ClusterBootstrap;
-import io.leme.store.server.DeferredProposer;
 import io.leme.store.server.MemberDisks;
+import io.leme.store.server.MemberLeases;
 import io.leme.store.server.MemberPorts;
 import io.leme.store.server.MemberPublisher;
 import io.leme.store.server.PeriodicTasks;
@@ -53,12 +50,10 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,7 +61,6 @@ import org.slf4j.LoggerFactory;
 /// in reverse order.
 public final class StoreServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StoreServer.class);
-    private static final Duration LEASE_CHECK = Duration.ofMillis(20);
     private static final Duration MEMBERSHIP_CHECK = Duration.ofMillis(200);
 
     private final StoreSettings settings;
@@ -155,14 +149,8 @@ public final class StoreServer implements AutoCloseable {
         StoreMetrics storeMetrics = new StoreMetrics(metrics);
         Applier state = resources.add("state", state(root.resolve("state"), storeMetrics.disk()));
         WatchHub hub = resources.add("watches", watches(state, halt));
-        DeferredProposer leaseProposer = new DeferredProposer();
-        LeaseClock clock =
-                new LeaseClock(
-                        Ticker.SYSTEM,
-                        settings.cluster().electionTimeout(),
-                        (id, term) -> leaseProposer.propose(new ExpireLease(id, term)));
-        clock.replaced(ttls(state));
-        events.join(hub, clock, () -> clock.replaced(ttls(state)));
+        MemberLeases leases = new MemberLeases(state, settings.cluster().electionTimeout());
+        events.join(hub, leases.clock(), leases::load);
         hub.start();
 
         RatisNode node =
@@ -174,9 +162,8 @@ public final class StoreServer implements AutoCloseable {
                                 halt,
                                 RatisSettingsFactory.retention(settings)));
         GroupCommit proposals = proposals(node, hub);
-        leaseProposer.join(proposals);
-        node.leadership().addListener(new LeaseLeadership(clock));
-        tasks.schedule(LEASE_CHECK, clock::expireDue);
+        node.leadership().addListener(new LeaderLog());
+        leases.start(proposals, node.leadership(), tasks);
         storeMetrics.consensus(node.leadership(), proposals);
         storeMetrics.log(node.metrics());
         storeMetrics.state(state);
@@ -184,7 +171,7 @@ public final class StoreServer implements AutoCloseable {
         storeMetrics.applied(events.counts());
         ClientPort.Services services =
                 new ServiceFactory(settings, node, state, proposals, threads, random)
-                        .create(tokens, clock, hub, tasks);
+                        .create(tokens, leases.clock(), hub, tasks);
         resources.add(
                 "disk monitor",
                 disks.monitor(state, node.space(), services.upkeep().quota(), threads));
@@ -291,26 +278,12 @@ public final class StoreServer implements AutoCloseable {
                         });
     }
 
-    private static Map<Long, Long> ttls(Applier state) {
-        return state.leases().stream().collect(Collectors.toMap(Lease::id, Lease::ttlSeconds));
-    }
-
     private static List<String> texts(List<URI> urls) {
         return urls.stream().map(URI::toString).toList();
     }
 
-    /// Passes changes of leadership on to the lease clock, and logs them.
-    private record LeaseLeadership(LeaseClock clock) implements Leadership.Listener {
-        @Override
-        public void elected(long term) {
-            clock.elected(term);
-        }
-
-        @Override
-        public void deposed() {
-            clock.deposed();
-        }
-
+    /// Logs changes of the leader.
+    private static final class LeaderLog implements Leadership.Listener {
         @Override
         public void leaderChanged(OptionalLong leader) {
             if (leader.isPresent()) {

@@ -71,6 +71,7 @@ public final class Applier
     private final CompactionStats compactionStats = new CompactionStats();
     private volatile boolean replacing;
     private volatile long replacedBytes;
+    private volatile long firstTerm = -1;
 
     /// Opens the state in `root`, or creates a fresh one.
     ///
@@ -188,6 +189,12 @@ public final class Applier
     private void write(StatePosition after, Batch batch) {
         after.writeTo(batch);
         boolean compacted = after.compactRevision() != position.compactRevision();
+        if (compacted) {
+            observer.compacting(after.compactRevision());
+        }
+        if (after.appliedIndex() == StateRestore.FIRST_INDEX + 1) {
+            firstTerm = after.appliedTerm();
+        }
         synchronized (writeLock) {
             backend.write(batch);
             position = after;
@@ -304,6 +311,11 @@ public final class Applier
         try (ReadView view = open()) {
             return view.leases();
         }
+    }
+
+    /// Whether this process has applied the entry that follows a restore, and it is of `term`.
+    public boolean isFirstTermAfterRestore(long term) {
+        return firstTerm == term;
     }
 
     public StateHash stateHash() {

@@ -56,6 +56,9 @@ public interface ApplyObserver {
     /// All tokens are invalid.
     default void allLoggedOut() {}
 
+    /// Called before the state is published that is compacted at `revision`.
+    default void compacting(long revision) {}
+
     void compacted(long revision);
 
     /// The whole state was replaced by a snapshot. Everything that was cached from it is invalid.

@@ -1,5 +1,6 @@
 package io.leme.store.apply;
 
+import io.leme.store.lease.LeaseTable;
 import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.Batch;
@@ -18,7 +19,7 @@ import io.leme.store.storage.Table;
 public record StateRestore(long revisionBump, boolean markCompacted) {
     public static final StateRestore DEFAULT = new StateRestore(0, false);
 
-    private static final long FIRST_INDEX = 1;
+    static final long FIRST_INDEX = 1;
 
     /// Not 0, because Ratis does not count the vote of a member whose last entry has term 0.
     private static final long FIRST_TERM = 1;
@@ -37,6 +38,10 @@ public record StateRestore(long revisionBump, boolean markCompacted) {
         Batch batch = backend.newBatch();
         var rows = new IndexedBatch(backend, batch);
         MemberTable.clear(rows);
+        // A cluster has run on this state, and may have renewed the leases since their import.
+        if (before.appliedIndex() > FIRST_INDEX) {
+            new LeaseTable(rows).forgetImportedTimes();
+        }
         rows.seal();
         new StatePosition(
                         FIRST_INDEX,

@@ -59,6 +59,26 @@ public record StoreBudget(long totalBytes) {
         return part(8, 2, 1024);
     }
 
+    /// For the leases of the cluster, which every member holds.
+    public long leaseBytes() {
+        return Math.max(4 * MEBIBYTE, totalBytes / 8);
+    }
+
+    /// For watchers and their keys.
+    public long watcherBytes() {
+        return Math.max(8 * MEBIBYTE, totalBytes / 8);
+    }
+
+    /// For the connections of clients.
+    public long connectionBytes() {
+        return Math.max(16 * MEBIBYTE, totalBytes / 5);
+    }
+
+    /// For the open calls of all connections, and their headers.
+    public long streamBytes() {
+        return Math.max(16 * MEBIBYTE, totalBytes / 5);
+    }
+
     private long part(int divisor, int minMebibytes, int maxMebibytes) {
         return Math.clamp(totalBytes / divisor, minMebibytes * MEBIBYTE, maxMebibytes * MEBIBYTE);
     }

@@ -35,6 +35,17 @@ public enum StoreError {
     LEASE_TTL_TOO_LARGE(OUT_OF_RANGE, BAD_REQUEST, "too large lease TTL"),
     NO_SPACE(RESOURCE_EXHAUSTED, NOT_NOW, "mvcc: database space exceeded"),
     TOO_MANY_REQUESTS(RESOURCE_EXHAUSTED, NOT_NOW, "too many requests"),
+    /// This and the next three are not in etcd, which has no such limits.
+    TOO_MANY_LEASES(
+            RESOURCE_EXHAUSTED,
+            NOT_NOW,
+            "too many leases, revoke some or give the members more memory"),
+    TOO_MANY_WATCHERS(
+            RESOURCE_EXHAUSTED, NOT_NOW, "too many watchers, cancel some or use another member"),
+    TOO_MANY_STREAMS(
+            RESOURCE_EXHAUSTED, NOT_NOW, "too many open calls, end some or use another member"),
+    TOO_MANY_CONNECTIONS(
+            RESOURCE_EXHAUSTED, NOT_NOW, "too many connections, close some or use another member"),
     /// Not in etcd, which allocates the memory that it needs.
     NO_ROOM_FOR_ANSWER(
             RESOURCE_EXHAUSTED,

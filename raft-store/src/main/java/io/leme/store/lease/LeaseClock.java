@@ -1,6 +1,8 @@
 package io.leme.store.lease;
 
 import io.leme.store.base.Ticker;
+import io.leme.store.error.StoreError;
+import io.leme.store.error.StoreErrorException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,6 +15,8 @@ import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /// Expires leases while this member leads (etcd: lessor).
 ///
@@ -25,6 +29,9 @@ import java.util.concurrent.TimeUnit;
 /// pending. So when very many leases expire together, about ten thousand of them are removed each
 /// second, and the writes of clients do not wait behind long batches of them.
 public final class LeaseClock {
+    /// The heap that a lease takes here, with its part of the deadlines of revoked ones.
+    public static final int LEASE_BYTES = 160;
+
     static final int MAX_PENDING_EXPIRIES = 250;
 
     private static final int SPARE_DEADLINES = 1024;
@@ -35,10 +42,15 @@ public final class LeaseClock {
 
     private final Ticker ticker;
     private final Duration electionTimeout;
+    private final BooleanSupplier inGrace;
     private final Expiry expiry;
     private final Map<Long, TimedLease> leases = new HashMap<>();
-    private final PriorityQueue<Deadline> deadlines =
-            new PriorityQueue<>(Comparator.comparingLong(Deadline::nanos));
+    private final PriorityQueue<TimedLease> deadlines =
+            new PriorityQueue<>(Comparator.comparingLong(lease -> lease.checkAt));
+
+    /// The ends of expired leases for which renewals wait.
+    private final Map<Long, CompletableFuture<Void>> awaitedEnds = new HashMap<>();
+
     private final long origin;
     private int pendingExpiries;
     private OptionalLong leadingTerm = OptionalLong.empty();
@@ -56,98 +68,145 @@ public final class LeaseClock {
         record NoSuchLease() implements Renewal {}
 
         /// The lease had expired before the renewal arrived. `ended` completes when the lease is
-        /// removed.
+        /// removed, and fails when this member no longer leads. All renewals of the lease share it.
         record Expired(CompletableFuture<Void> ended) implements Renewal {}
     }
 
     /// @param remainingSeconds rounded down, and at least 0
     public record TimeToLive(long grantedSeconds, long remainingSeconds) {}
 
-    /// Refers to the lease, not only to its id, because the lease may have been revoked and its id
-    /// granted again.
-    private record Deadline(long id, TimedLease lease, long nanos) {}
-
     private static final class TimedLease {
+        final long id;
         final long ttlSeconds;
-        final CompletableFuture<Void> ended = new CompletableFuture<>();
-        long deadline;
-        boolean expiring;
 
-        TimedLease(long ttlSeconds) {
-            this.ttlSeconds = ttlSeconds;
+        /// 0 once it is used or outdated.
+        long importedSeconds;
+
+        long deadline;
+
+        /// Its place in `deadlines`, which must not change while it is there.
+        long checkAt;
+
+        /// Stays set when the proposal fails, because it may be applied all the same.
+        boolean expiryProposed;
+
+        TimedLease(Lease lease) {
+            this.id = lease.id();
+            this.ttlSeconds = lease.ttlSeconds();
+            this.importedSeconds = Math.min(lease.importedSeconds(), ttlSeconds);
         }
     }
 
-    public LeaseClock(Ticker ticker, Duration electionTimeout, Expiry expiry) {
+    /// @param inGrace whether renewals may wait unread, as [PauseGrace] tells
+    public LeaseClock(
+            Ticker ticker, Duration electionTimeout, BooleanSupplier inGrace, Expiry expiry) {
         this.ticker = ticker;
         this.electionTimeout = electionTimeout;
+        this.inGrace = inGrace;
         this.expiry = expiry;
         this.origin = ticker.nanos();
     }
 
     public synchronized void granted(long id, long ttlSeconds) {
-        TimedLease lease = new TimedLease(ttlSeconds);
-        leases.put(id, lease);
-        extend(lease, Duration.ZERO);
+        add(new Lease(id, ttlSeconds));
+    }
+
+    private void add(Lease granted) {
+        TimedLease lease = new TimedLease(granted);
+        leases.put(lease.id, lease);
+        lease.deadline = after(lease.ttlSeconds);
         if (leadingTerm.isPresent()) {
-            deadlines.add(new Deadline(id, lease, lease.deadline));
+            check(lease, lease.deadline);
             dropStaleDeadlines();
         }
     }
 
     public void revoked(long id) {
-        TimedLease lease;
+        CompletableFuture<Void> end;
         synchronized (this) {
-            lease = leases.remove(id);
+            leases.remove(id);
+            end = awaitedEnds.remove(id);
         }
-        if (lease != null) {
-            lease.ended.complete(null);
+        if (end != null) {
+            end.complete(null);
         }
     }
 
     /// Replaces all leases, after the whole state was replaced.
     ///
-    /// @param ttlSeconds the granted time to live by lease id
-    public void replaced(Map<Long, Long> ttlSeconds) {
-        List<TimedLease> removed;
+    /// @param source passes on the leases one by one, because a list of all may not fit the heap
+    public void replaced(Consumer<Consumer<Lease>> source) {
         synchronized (this) {
-            removed = new ArrayList<>(leases.values());
             leases.clear();
             deadlines.clear();
-            ttlSeconds.forEach(this::granted);
+            source.accept(this::add);
         }
-        removed.forEach(lease -> lease.ended.complete(null));
+        failAwaitedEnds();
     }
 
     /// Starts expiring leases in `term`. Every lease gets its full time to live and an election
     /// timeout.
     public synchronized void elected(long term) {
+        leases.values().forEach(lease -> lease.importedSeconds = 0);
+        electedAfterImport(term);
+    }
+
+    /// As [#elected], but imported leases get only the time that they had left. Only for the first
+    /// leader after the import: later ones do not know which leases it has renewed.
+    public synchronized void electedAfterImport(long term) {
         leadingTerm = OptionalLong.of(term);
         deadlines.clear();
-        leases.forEach((id, lease) -> {
-            lease.expiring = false;
-            extend(lease, electionTimeout);
-            deadlines.add(new Deadline(id, lease, lease.deadline));
-        });
+        for (TimedLease lease : leases.values()) {
+            long seconds = lease.importedSeconds > 0 ? lease.importedSeconds : lease.ttlSeconds;
+            lease.expiryProposed = false;
+            lease.deadline = after(seconds) + electionTimeout.toNanos();
+            check(lease, lease.deadline);
+        }
     }
 
-    public synchronized void deposed() {
-        leadingTerm = OptionalLong.empty();
+    public void deposed() {
+        synchronized (this) {
+            leadingTerm = OptionalLong.empty();
+            deadlines.clear();
+        }
+        failAwaitedEnds();
     }
 
-    /// Renews a lease. Must only be called after leadership was confirmed. On a member that was
-    /// elected but not notified of it yet, deadlines are outdated; they do not expire anything.
+    private void failAwaitedEnds() {
+        List<CompletableFuture<Void>> ends;
+        synchronized (this) {
+            ends = List.copyOf(awaitedEnds.values());
+            awaitedEnds.clear();
+        }
+        ends.forEach(
+                end -> end.completeExceptionally(new StoreErrorException(StoreError.NOT_LEADER)));
+    }
+
+    /// Renews a lease. The result only holds if leadership was confirmed before. On a member that
+    /// was elected but not notified of it yet, deadlines are outdated; they do not expire anything.
     public synchronized Renewal renew(long id) {
         TimedLease lease = leases.get(id);
         if (lease == null) {
             return new Renewal.NoSuchLease();
         }
-        if (leadingTerm.isPresent() && lease.deadline <= now()) {
-            return new Renewal.Expired(lease.ended.copy());
+        if (leadingTerm.isPresent() && hasExpired(lease)) {
+            return new Renewal.Expired(
+                    awaitedEnds.computeIfAbsent(id, _ -> new CompletableFuture<>()));
         }
 
-        extend(lease, Duration.ZERO);
+        // Its place in `deadlines` is corrected when it is due, so that renewals use no memory.
+        lease.deadline = after(lease.ttlSeconds);
+        lease.importedSeconds = 0;
         return new Renewal.Renewed(lease.ttlSeconds);
+    }
+
+    private boolean hasExpired(TimedLease lease) {
+        return lease.expiryProposed || (lease.deadline <= now() && !inGrace.getAsBoolean());
+    }
+
+    /// The number of leases.
+    public synchronized int size() {
+        return leases.size();
     }
 
     /// The granted and remaining time of a lease; empty if there is no such lease.
@@ -163,74 +222,81 @@ public final class LeaseClock {
 
     /// The ids of all leases, sorted by deadline.
     public synchronized List<Long> ids() {
-        return leases.entrySet().stream()
+        return leases.values().stream()
                 .sorted(
-                        Comparator.<Map.Entry<Long, TimedLease>>comparingLong(
-                                        entry -> entry.getValue().deadline)
-                                .thenComparing(Map.Entry::getKey))
-                .map(Map.Entry::getKey)
+                        Comparator.<TimedLease>comparingLong(lease -> lease.deadline)
+                                .thenComparingLong(lease -> lease.id))
+                .map(lease -> lease.id)
                 .toList();
     }
 
     /// Proposes the expiry of the leases whose deadline has passed. A proposal that failed is
     /// repeated later.
     public void expireDue() {
-        List<Long> due = new ArrayList<>();
+        List<TimedLease> due;
         long term;
         synchronized (this) {
             if (leadingTerm.isEmpty()) {
                 return;
             }
             term = leadingTerm.getAsLong();
-            collectDue(due);
+            due = takeDue();
         }
-        for (long id : due) {
-            expiry.propose(id, term).whenComplete((applied, failure) -> finished(id, term));
+        for (TimedLease lease : due) {
+            expiry.propose(lease.id, term)
+                    .whenComplete((applied, failure) -> finished(lease, term));
         }
     }
 
-    private void collectDue(List<Long> due) {
+    private List<TimedLease> takeDue() {
+        // Read first: a pause after the question for the grace must not count.
         long now = now();
-        Deadline head = deadlines.peek();
-        while (head != null && head.nanos <= now && pendingExpiries < MAX_PENDING_EXPIRIES) {
-            deadlines.remove();
-            TimedLease lease = head.lease;
-            boolean exists = !isStale(head);
+        if (inGrace.getAsBoolean()) {
+            return List.of();
+        }
+        List<TimedLease> due = new ArrayList<>();
+        while (!deadlines.isEmpty()
+                && deadlines.element().checkAt <= now
+                && pendingExpiries < MAX_PENDING_EXPIRIES) {
+            TimedLease lease = deadlines.remove();
+            boolean exists = !isStale(lease);
             if (exists && lease.deadline > now) {
-                deadlines.add(new Deadline(head.id, lease, lease.deadline));
-            } else if (exists && !lease.expiring) {
-                lease.expiring = true;
-                due.add(head.id);
+                check(lease, lease.deadline);
+            } else if (exists) {
+                lease.expiryProposed = true;
+                due.add(lease);
                 pendingExpiries++;
             }
-            head = deadlines.peek();
         }
+        return due;
     }
 
-    private synchronized void finished(long id, long term) {
+    private synchronized void finished(TimedLease lease, long term) {
         pendingExpiries--;
-        TimedLease lease = leases.get(id);
-        if (lease != null && lease.expiring && leadingTerm.equals(OptionalLong.of(term))) {
-            lease.expiring = false;
-            deadlines.add(new Deadline(id, lease, now() + RETRY_NANOS));
+        if (!isStale(lease) && leadingTerm.equals(OptionalLong.of(term))) {
+            check(lease, now() + RETRY_NANOS);
         }
     }
 
-    /// Does not update `deadlines`: the old entry is corrected when it is due, so that renewals use
-    /// no memory.
-    private void extend(TimedLease lease, Duration extra) {
-        lease.deadline = now() + TimeUnit.SECONDS.toNanos(lease.ttlSeconds) + extra.toNanos();
+    private void check(TimedLease lease, long atNanos) {
+        lease.checkAt = atNanos;
+        deadlines.add(lease);
     }
 
     /// Drops the deadlines of revoked leases when there are many of them.
     private void dropStaleDeadlines() {
-        if (deadlines.size() > 2 * leases.size() + SPARE_DEADLINES) {
+        if (deadlines.size() > leases.size() + leases.size() / 2 + SPARE_DEADLINES) {
             deadlines.removeIf(this::isStale);
         }
     }
 
-    private boolean isStale(Deadline deadline) {
-        return leases.get(deadline.id) != deadline.lease;
+    /// Compares the lease, not only its id, because the id may have been granted again.
+    private boolean isStale(TimedLease lease) {
+        return leases.get(lease.id) != lease;
+    }
+
+    private long after(long seconds) {
+        return now() + TimeUnit.SECONDS.toNanos(seconds);
     }
 
     /// Starts at 0, so that the deadlines of the longest leases (9,000,000,000 s) do not overflow.

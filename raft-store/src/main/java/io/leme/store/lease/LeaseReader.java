@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads leases and the keys attached to them.
 ///
-/// Rows, version 1: `leases` maps an id (8 bytes) to the TTL in seconds (base-128); `lease_keys`
-/// holds id (8 bytes) and key, with an empty value.
+/// Rows, version 1: `leases` maps an id (8 bytes) to the TTL in seconds (base-128), which
+/// [Lease#importedSeconds] may follow; releases that do not know that number ignore it.
+/// `lease_keys` holds id (8 bytes) and key, with an empty value.
 public final class LeaseReader {
     private final Reader rows;
 
@@ -38,7 +39,9 @@ public final class LeaseReader {
         try (Cursor cursor = rows.cursor(Table.LEASES, Bytes.EMPTY, null)) {
             while (cursor.next()) {
                 long id = new ByteInput(cursor.key()).fixed64();
-                visitor.accept(new Lease(id, new ByteInput(cursor.value()).varint()));
+                var row = new ByteInput(cursor.value());
+                long ttlSeconds = row.varint();
+                visitor.accept(new Lease(id, ttlSeconds, row.hasMore() ? row.varint() : 0));
             }
         }
     }

@@ -4,6 +4,7 @@ import io.leme.store.base.ArrayOutput;
 import io.leme.store.base.Bytes;
 import io.leme.store.storage.IndexedBatch;
 import io.leme.store.storage.Table;
+import java.util.ArrayList;
 import java.util.List;
 
 /// Changes leases and attached keys while an entry is applied. A key is attached to at most one
@@ -28,7 +29,21 @@ public final class LeaseTable {
     public void grant(Lease lease) {
         var row = new ArrayOutput(Long.BYTES);
         row.varint(lease.ttlSeconds());
+        if (lease.importedSeconds() > 0) {
+            row.varint(lease.importedSeconds());
+        }
         rows.put(Table.LEASES, LeaseReader.leaseKey(lease.id()), row.toBytes());
+    }
+
+    /// Removes [Lease#importedSeconds] from all leases.
+    public void forgetImportedTimes() {
+        List<Lease> imported = new ArrayList<>();
+        reader.forEach(lease -> {
+            if (lease.importedSeconds() > 0) {
+                imported.add(lease);
+            }
+        });
+        imported.forEach(lease -> grant(new Lease(lease.id(), lease.ttlSeconds())));
     }
 
     /// Removes a lease, whose keys must be detached before.

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /// A proposer that can be passed on before the log is open. Until [#join] it fails with NO_LEADER.
-public final class DeferredProposer implements Proposer {
+final class DeferredProposer implements Proposer {
     private volatile @Nullable Proposer proposer;
 
     public void join(Proposer opened) {

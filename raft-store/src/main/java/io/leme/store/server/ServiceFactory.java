@@ -5,6 +5,7 @@ import io.leme.store.auth.JwtTokenProvider;
 import io.leme.store.auth.Passwords;
 import io.leme.store.auth.SimpleTokenProvider;
 import io.leme.store.auth.TokenProvider;
+import io.leme.store.base.StoreBudget;
 import io.leme.store.base.Ticker;
 import io.leme.store.config.ClusterSettings;
 import io.leme.store.config.MemberSettings;
@@ -114,9 +115,11 @@ public final class ServiceFactory {
                 state,
                 new LeaseOperations.Settings(
                         LeaseOperations.Settings.shortestTtlSeconds(electionTimeout),
+                        StoreBudget.ofHeap().leaseBytes() / LeaseClock.LEASE_BYTES,
                         requestTimeout(),
                         random,
-                        reads));
+                        reads,
+                        new BoundedExecutor(threads.renewalChecks)));
     }
 
     private Members members(CallerProposer asCaller) {

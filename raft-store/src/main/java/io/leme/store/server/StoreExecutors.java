@@ -13,10 +13,11 @@ import java.util.concurrent.TimeUnit;
 ///
 /// `timers` runs short tasks. `answers` completes futures of callers that did not arrive on an
 /// event loop, with one task for each applied entry of this member. `reads` runs ranges, with at
-/// most `MOST_WAITING_READS` in its queue. `passwords` hashes passwords; it has few threads,
-/// because unauthenticated clients can request that, and a short queue, because each hash takes a
-/// tenth of a second. `history` reads past events for all unsynced watchers, one task at a time.
-/// `disks` measures free space and writes the reserve files, which may block.
+/// most `MOST_WAITING_READS` in its queue. `renewalChecks` reads the keys of leases that are
+/// renewed, to check permissions. `passwords` hashes passwords; it has few threads, because
+/// unauthenticated clients can request that, and a short queue, because each hash takes a tenth of
+/// a second. `history` reads past events for all unsynced watchers, one task at a time. `disks`
+/// measures free space and writes the reserve files, which may block.
 public final class StoreExecutors implements AutoCloseable {
     private static final int MOST_WAITING_READS = 20_000;
     private static final int MOST_WAITING_PASSWORDS = 100;
@@ -24,6 +25,7 @@ public final class StoreExecutors implements AutoCloseable {
     public final ScheduledThreadPoolExecutor timers;
     public final CompletionExecutors answers;
     public final ExecutorService reads;
+    final ExecutorService renewalChecks;
     final ExecutorService passwords;
     public final ExecutorService history;
     public final ScheduledThreadPoolExecutor disks;
@@ -38,6 +40,7 @@ public final class StoreExecutors implements AutoCloseable {
         this.history = single("watch-history");
         int processors = Runtime.getRuntime().availableProcessors();
         this.reads = bounded("reads", Math.max(2, processors), MOST_WAITING_READS);
+        this.renewalChecks = bounded("renewal-checks", 2, MOST_WAITING_READS);
         this.passwords = bounded("passwords", Math.max(1, processors / 2), MOST_WAITING_PASSWORDS);
     }
 
@@ -45,6 +48,7 @@ public final class StoreExecutors implements AutoCloseable {
     public void close() {
         timers.shutdownNow();
         reads.shutdownNow();
+        renewalChecks.shutdownNow();
         passwords.shutdownNow();
         history.shutdownNow();
         others.shutdown();

@@ -1,6 +1,7 @@
 package io.leme.store.service;
 
 import io.leme.store.base.Bytes;
+import io.leme.store.base.Usage;
 import io.leme.store.command.GrantLease;
 import io.leme.store.command.Result;
 import io.leme.store.command.RevokeLease;
@@ -18,6 +19,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.random.RandomGenerator;
 
 /// Grants, revokes, renews and lists leases.
@@ -37,14 +40,20 @@ public final class LeaseOperations {
     private final LeaseClock clock;
     private final ReadViewSource views;
     private final Settings settings;
+    private final AtomicInteger pendingGrants = new AtomicInteger();
+    private final LongAdder refusedGrants = new LongAdder();
 
     /// @param shortestTtlSeconds replaces shorter TTLs
+    /// @param maxLeases no lease is granted while there are as many
     /// @param deadline of a call to the leader
+    /// @param renewalChecks checks the permissions of renewals, which must not wait behind `reads`
     public record Settings(
             long shortestTtlSeconds,
+            long maxLeases,
             Duration deadline,
             RandomGenerator random,
-            BoundedExecutor reads) {
+            BoundedExecutor reads,
+            BoundedExecutor renewalChecks) {
         /// etcd's shortest TTL: one and a half election timeouts, in whole seconds, rounded up.
         public static long shortestTtlSeconds(Duration electionTimeout) {
             long millis = electionTimeout.toMillis() * 3 / 2;
@@ -85,10 +94,22 @@ public final class LeaseOperations {
         return renewals.renewed();
     }
 
-    /// Grants a lease. With an `id` of 0 the server chooses one.
+    /// The number of leases, their limit, and the grants that were refused because of it.
+    public Usage usage() {
+        return new Usage(clock.size(), settings.maxLeases, refusedGrants.sum());
+    }
+
+    /// Grants a lease. With an `id` of 0 the server chooses one. The limit is checked here and not
+    /// when the grant is applied, because members may have different limits.
     public CompletableFuture<Result> grant(long id, long ttlSeconds) {
         if (ttlSeconds > LONGEST_TTL_SECONDS) {
             return failed(StoreError.LEASE_TTL_TOO_LARGE);
+        }
+
+        if (pendingGrants.incrementAndGet() + clock.size() > settings.maxLeases) {
+            pendingGrants.decrementAndGet();
+            refusedGrants.increment();
+            return failed(StoreError.TOO_MANY_LEASES);
         }
 
         long chosen = id;
@@ -96,7 +117,8 @@ public final class LeaseOperations {
             chosen = settings.random.nextLong() & Long.MAX_VALUE;
         }
         long ttl = Math.max(ttlSeconds, settings.shortestTtlSeconds);
-        return proposer.propose(new GrantLease(chosen, ttl));
+        return proposer.propose(new GrantLease(chosen, ttl))
+                .whenComplete((_, _) -> pendingGrants.decrementAndGet());
     }
 
     public CompletableFuture<Result> revoke(long id) {
@@ -112,7 +134,7 @@ public final class LeaseOperations {
         if (caller.isRoot()) {
             return renewals.renew(id);
         }
-        return settings.reads
+        return settings.renewalChecks
                 .submit(() -> renewable(id, caller))
                 .thenCompose(lease -> renewals.renew(lease));
     }
@@ -152,9 +174,11 @@ public final class LeaseOperations {
     }
 
     private CompletableFuture<LeaseState> timeToLiveHere(long id) {
+        CompletableFuture<Void> applied = readIndex.await();
         return readIndex
                 .confirmLeadership()
-                .thenApply(confirmed -> {
+                .thenCompose(confirmed -> applied)
+                .thenApply(current -> {
                     Optional<LeaseClock.TimeToLive> known = clock.timeToLive(id);
                     return known.map(ttl ->
                                     new LeaseState(

@@ -1,5 +1,6 @@
 package io.leme.store.service;
 
+import io.leme.store.consensus.Leadership;
 import io.leme.store.consensus.ReadIndex;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
@@ -10,6 +11,7 @@ import java.nio.LongBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -21,21 +23,23 @@ import org.jspecify.annotations.Nullable;
 /// Renews leases on the leader's clock, in batches: renewals that arrive while a batch is in flight
 /// go with the next one. A batch is one call to the leader, which confirms its leadership once for
 /// all of it. The next batch waits for the reply, but no longer than [#BATCH_TIMEOUT], because the
-/// leader may have been cut off, and leases must be renewed by a new one. An expiring lease does
-/// not delay the others of its batch: a call of its own waits for its revocation.
+/// leader may have been cut off, and leases must be renewed by a new one.
+///
+/// The leader extends a lease as soon as the renewal arrives, and again when it replies. A batch
+/// never waits for the log to be applied. A lease that is expiring, or that is unknown while
+/// entries wait to be applied, has to: it gets a call of its own.
 ///
 /// While there is no leader, or the leader has lost its place, renewals are retried until the
 /// request timeout, as in etcd: leases survive an election, and so must the streams that renew
 /// them.
 ///
-/// Holds at most one renewal for each keep-alive stream, because a stream waits for a response
-/// before it reads the next request. Threads: any.
+/// Holds a bounded number of renewals for each keep-alive stream. Threads: any.
 final class LeaseRenewalBatcher {
     static final byte RENEW = 16;
-    static final byte AWAIT_EXPIRY = 21;
+    static final byte RENEW_WHEN_APPLIED = 21;
 
-    /// The TTL of a lease that is being revoked, because its time is up.
-    private static final long EXPIRING = -1;
+    /// Stands for the TTL of a lease whose fate is in entries that are not applied yet.
+    private static final long UNDECIDED = -1;
 
     private static final int LARGEST_BATCH = 4096;
     private static final Duration BATCH_TIMEOUT = Duration.ofMillis(200);
@@ -71,8 +75,8 @@ final class LeaseRenewalBatcher {
                 .serve(RENEW, ids -> renewHere(numbers(ids)).thenApply(LeaseRenewalBatcher::bytes));
         leader.peers()
                 .serve(
-                        AWAIT_EXPIRY,
-                        id -> awaitExpiryHere(numbers(id)[0]).thenApply(ttl -> bytes(ttl)));
+                        RENEW_WHEN_APPLIED,
+                        id -> renewWhenAppliedHere(numbers(id)[0]).thenApply(ttl -> bytes(ttl)));
     }
 
     /// The number of renewals by this member as the leader.
@@ -84,6 +88,9 @@ final class LeaseRenewalBatcher {
     CompletableFuture<Long> renew(long id) {
         PendingRenewal renewal =
                 new PendingRenewal(id, System.nanoTime() + leader.deadline().toNanos());
+        if (leader.leadership().isLeader()) {
+            var _ = clock.renew(id);
+        }
         add(List.of(renewal));
         return renewal;
     }
@@ -173,8 +180,8 @@ final class LeaseRenewalBatcher {
         }
         for (int i = 0; i < batch.size(); i++) {
             PendingRenewal renewal = batch.get(i);
-            if (ttls[i] == EXPIRING) {
-                awaitExpiry(renewal);
+            if (ttls[i] == UNDECIDED) {
+                renewWhenApplied(renewal);
             } else {
                 renewal.complete(ttls[i]);
             }
@@ -207,11 +214,11 @@ final class LeaseRenewalBatcher {
                 };
     }
 
-    private void awaitExpiry(PendingRenewal renewal) {
+    private void renewWhenApplied(PendingRenewal renewal) {
         CompletableFuture<Long> end =
                 leader.leadership().isLeader()
-                        ? awaitExpiryHere(renewal.id)
-                        : leader.ask(AWAIT_EXPIRY, bytes(renewal.id))
+                        ? renewWhenAppliedHere(renewal.id)
+                        : leader.ask(RENEW_WHEN_APPLIED, bytes(renewal.id))
                                 .thenApply(answer -> ttls(answer, 1)[0]);
         var _ =
                 end.whenComplete((ttl, failure) -> {
@@ -224,38 +231,39 @@ final class LeaseRenewalBatcher {
     }
 
     private CompletableFuture<long[]> renewHere(long[] ids) {
+        Arrays.stream(ids).forEach(clock::renew);
         return readIndex
                 .confirmLeadership()
                 .thenApply(confirmed -> {
-                    long[] ttls = new long[ids.length];
-                    for (int i = 0; i < ids.length; i++) {
-                        ttls[i] = ttl(clock.renew(ids[i]));
-                    }
-                    return ttls;
+                    Leadership log = leader.leadership();
+                    long unknown = log.committedIndex() <= log.appliedIndex() ? 0 : UNDECIDED;
+                    return Arrays.stream(ids).map(id -> ttl(clock.renew(id), unknown)).toArray();
                 });
     }
 
-    private long ttl(Renewal renewal) {
+    /// @param unknown the result for a lease that the clock does not know
+    private long ttl(Renewal renewal, long unknown) {
         return switch (renewal) {
             case Renewal.Renewed(long ttlSeconds) -> {
                 renewed.increment();
                 yield ttlSeconds;
             }
-            case Renewal.NoSuchLease() -> 0;
-            case Renewal.Expired(CompletableFuture<Void> ended) -> EXPIRING;
+            case Renewal.NoSuchLease _ -> unknown;
+            case Renewal.Expired _ -> UNDECIDED;
         };
     }
 
-    /// Waits for the revocation of an expired lease. Returns 0 then, and fails when the revocation
-    /// does.
-    private CompletableFuture<Long> awaitExpiryHere(long id) {
+    /// Renews a lease when all that is committed is applied. For an expired lease, returns 0 when
+    /// it is revoked.
+    private CompletableFuture<Long> renewWhenAppliedHere(long id) {
         return readIndex
-                .confirmLeadership()
+                .await()
+                .thenCompose(applied -> readIndex.confirmLeadership())
                 .thenCompose(confirmed -> {
                     Renewal renewal = clock.renew(id);
                     return renewal instanceof Renewal.Expired(CompletableFuture<Void> ended)
                             ? expired(ended)
-                            : CompletableFuture.completedFuture(ttl(renewal));
+                            : CompletableFuture.completedFuture(ttl(renewal, 0));
                 });
     }
 

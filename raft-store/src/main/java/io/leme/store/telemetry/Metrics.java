@@ -1,6 +1,7 @@
 package io.leme.store.telemetry;
 
 import io.leme.store.base.Histogram;
+import io.leme.store.base.Usage;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Tags;
@@ -129,5 +130,17 @@ public final class Metrics {
         StringBuilder page = new StringBuilder(registry.scrape());
         families.forEach(family -> family.writeTo(page));
         return page.toString();
+    }
+
+    /// Adds `name`, `name_limit` and `name_refusals_total`.
+    ///
+    /// @param help describes what is used
+    public void usage(String name, String help, Supplier<Usage> usage) {
+        gauge(name, help, () -> usage.get().used());
+        gauge(name + "_limit", "Limit of " + name + ".", () -> usage.get().limit());
+        counter(
+                name + "_refusals",
+                "Refusals at the limit of " + name + ".",
+                () -> usage.get().refusals());
     }
 }

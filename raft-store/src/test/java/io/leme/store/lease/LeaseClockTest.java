@@ -8,7 +8,6 @@ import io.leme.store.lease.LeaseClock.TimeToLive;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -18,10 +17,12 @@ class LeaseClockTest {
     private final ManualTicker ticker = new ManualTicker();
     private final List<Long> ends = new ArrayList<>();
     private CompletableFuture<Void> proposal = new CompletableFuture<>();
+    private boolean inGrace;
     private final LeaseClock clock =
             new LeaseClock(
                     ticker,
                     ELECTION,
+                    () -> this.inGrace,
                     (id, term) -> {
                         ends.add(id);
                         return proposal;
@@ -181,10 +182,73 @@ class LeaseClockTest {
     void aReplacedTableForgetsTheOldLeases() {
         clock.elected(1);
         clock.granted(5, 10);
-        clock.replaced(Map.of(6L, 20L));
+        clock.replaced(List.of(new Lease(6, 20))::forEach);
 
         assertThat(clock.timeToLive(5)).isEmpty();
         assertThat(clock.timeToLive(6)).contains(new TimeToLive(20, 20));
+    }
+
+    @Test
+    void aRenewalThatHasWaitedThroughAPauseCounts() {
+        clock.elected(1);
+        clock.granted(5, 10);
+        clock.granted(6, 10);
+        inGrace = true;
+        pass(Duration.ofSeconds(30));
+
+        assertThat(clock.renew(5)).isEqualTo(new Renewal.Renewed(10));
+        assertThat(ends).isEmpty();
+        inGrace = false;
+        pass(Duration.ofMillis(20));
+        assertThat(ends).containsExactly(6L);
+    }
+
+    @Test
+    void noGraceRenewsALeaseWhoseExpiryMayBeInTheLog() {
+        clock.elected(1);
+        clock.granted(5, 10);
+        pass(Duration.ofSeconds(10));
+        proposal.completeExceptionally(new IllegalStateException("timed out"));
+        inGrace = true;
+
+        assertThat(clock.renew(5)).isInstanceOf(Renewal.Expired.class);
+    }
+
+    @Test
+    void aRenewalStopsWaitingForAnExpiryWhenTheLeadershipEnds() {
+        clock.elected(1);
+        clock.granted(5, 10);
+        pass(Duration.ofSeconds(10));
+        var expired = (Renewal.Expired) clock.renew(5);
+
+        clock.deposed();
+
+        assertThat(expired.ended()).isCompletedExceptionally();
+    }
+
+    @Test
+    void theFirstLeaderGivesImportedLeasesTheTimeTheyHadLeft() {
+        clock.replaced(
+                List.of(new Lease(1, 600, 40), new Lease(2, 600), new Lease(3, 20, 99))::forEach);
+        clock.electedAfterImport(2);
+
+        assertThat(clock.timeToLive(1)).contains(new TimeToLive(600, 41));
+        assertThat(clock.timeToLive(2)).contains(new TimeToLive(600, 601));
+        assertThat(clock.timeToLive(3)).contains(new TimeToLive(20, 21));
+        pass(Duration.ofSeconds(41));
+        assertThat(ends).containsExactly(3L, 1L);
+    }
+
+    @Test
+    void anImportedTimeEndsWithARenewalOrAnotherLeader() {
+        clock.replaced(List.of(new Lease(1, 600, 40), new Lease(2, 600, 40))::forEach);
+        assertThat(clock.renew(1)).isEqualTo(new Renewal.Renewed(600));
+        clock.electedAfterImport(2);
+        assertThat(clock.timeToLive(1)).contains(new TimeToLive(600, 601));
+
+        clock.deposed();
+        clock.elected(3);
+        assertThat(clock.timeToLive(2)).contains(new TimeToLive(600, 601));
     }
 
     private void pass(Duration time) {

@@ -10,10 +10,16 @@ import java.util.function.LongPredicate;
 public final class AppointedLeadership implements Leadership {
     private final long self;
     private volatile long leads;
+    private volatile long committed;
 
     public AppointedLeadership(long self, long leads) {
         this.self = self;
         this.leads = leads;
+    }
+
+    /// Commits an entry that is never applied.
+    void commit() {
+        committed = 1;
     }
 
     void appoint(long member) {
@@ -42,7 +48,7 @@ public final class AppointedLeadership implements Leadership {
 
     @Override
     public long committedIndex() {
-        return 0;
+        return committed;
     }
 
     @Override

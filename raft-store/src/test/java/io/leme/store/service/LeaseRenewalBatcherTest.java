@@ -28,12 +28,12 @@ class LeaseRenewalBatcherTest {
     private final ManualTicker ticker = new ManualTicker();
     private final CompletableFuture<Void> end = new CompletableFuture<>();
     private final LeaseClock clock =
-            new LeaseClock(ticker, Duration.ofSeconds(1), (lease, term) -> end);
+            new LeaseClock(ticker, Duration.ofSeconds(1), () -> false, (lease, term) -> end);
     private final Wire wire = new Wire();
     private final Gate gate = new Gate();
     private final AppointedLeadership seenByFollower = new AppointedLeadership(FOLLOWER, LEADER);
-    private final LeaseRenewalBatcher leader =
-            renewals(new AppointedLeadership(LEADER, LEADER), gate);
+    private final AppointedLeadership seenByLeader = new AppointedLeadership(LEADER, LEADER);
+    private final LeaseRenewalBatcher leader = renewals(seenByLeader, gate);
     private final LeaseRenewalBatcher follower = renewals(seenByFollower, new Gate());
 
     @Test
@@ -147,6 +147,64 @@ class LeaseRenewalBatcherTest {
         assertThat(renewal.get(2, TimeUnit.MINUTES)).isEqualTo(10);
     }
 
+    @Test
+    void aKnownLeaseIsRenewedWhileAnEntryIsBeingApplied() {
+        grant(5, 10);
+        beginSlowApply();
+
+        assertThat(leader.renew(5)).isCompletedWithValue(10L);
+        CompletableFuture<Long> throughFollower = follower.renew(5);
+        wire.deliver();
+        assertThat(throughFollower).isCompletedWithValue(10L);
+    }
+
+    @Test
+    void anUnknownLeaseWaitsForTheApplyAndHoldsNoOther() {
+        grant(5, 10);
+        beginSlowApply();
+
+        CompletableFuture<Long> first = follower.renew(5);
+        CompletableFuture<Long> beingGranted = follower.renew(6);
+        CompletableFuture<Long> absent = follower.renew(404);
+        CompletableFuture<Long> known = follower.renew(5);
+        while (!wire.calls.isEmpty()) {
+            wire.deliver();
+        }
+        assertThat(List.of(first, known)).allMatch(renewal -> renewal.getNow(0L) == 10);
+        assertThat(List.of(beingGranted, absent)).noneMatch(CompletableFuture::isDone);
+
+        grant(6, 20);
+        gate.applied.complete(null);
+        assertThat(beingGranted).isCompletedWithValue(20L);
+        assertThat(absent).isCompletedWithValue(0L);
+    }
+
+    @Test
+    void aLeaseDoesNotExpireWhileItsRenewalWaitsForTheQuorumOrForABatch() throws Exception {
+        clock.elected(1);
+        grant(5, 10);
+        grant(6, 10);
+        grant(7, 10);
+        ticker.advance(Duration.ofSeconds(9));
+        gate.quorum = new CompletableFuture<>();
+
+        var renewals = List.of(leader.renew(5), leader.renew(6), follower.renew(7));
+        wire.deliver();
+        ticker.advance(Duration.ofSeconds(5));
+        clock.expireDue();
+        assertThat(renewals).noneMatch(CompletableFuture::isDone);
+        gate.quorum.complete(null);
+
+        for (CompletableFuture<Long> renewal : renewals) {
+            assertThat(renewal.get(2, TimeUnit.MINUTES)).isEqualTo(10);
+        }
+    }
+
+    private void beginSlowApply() {
+        seenByLeader.commit();
+        gate.applied = new CompletableFuture<>();
+    }
+
     private void grant(long id, long ttlSeconds) {
         clock.granted(id, ttlSeconds);
     }
@@ -161,10 +219,12 @@ class LeaseRenewalBatcherTest {
     private static final class Gate implements ReadIndex {
         private int confirmed;
         private boolean refuses;
+        private CompletableFuture<Void> applied = CompletableFuture.completedFuture(null);
+        private CompletableFuture<Void> quorum = CompletableFuture.completedFuture(null);
 
         @Override
         public CompletableFuture<Void> await() {
-            return CompletableFuture.completedFuture(null);
+            return applied;
         }
 
         @Override
@@ -172,7 +232,7 @@ class LeaseRenewalBatcherTest {
             confirmed++;
             return refuses
                     ? CompletableFuture.failedFuture(new StoreErrorException(StoreError.NOT_LEADER))
-                    : CompletableFuture.completedFuture(null);
+                    : quorum;
         }
     }
 

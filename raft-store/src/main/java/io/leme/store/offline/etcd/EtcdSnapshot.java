@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// Converts a database of etcd to a state of this store.
 public final class EtcdSnapshot implements DataDirectoryBuilder.Source {
     private static final int LEASE_TTL = 2;
+    private static final int LEASE_REMAINING = 3;
     private static final int ALARM_MEMBER = 1;
     private static final int ALARM_TYPE = 2;
 
@@ -93,7 +94,8 @@ public final class EtcdSnapshot implements DataDirectoryBuilder.Source {
         return row == null ? StatePosition.FRESH.compactRevision() : RevisionKey.of(row).main();
     }
 
-    /// Copies the leases. A lease is a protobuf message with id (1) and granted seconds (2).
+    /// Copies the leases. A lease is a protobuf message with id (1), granted seconds (2) and, if
+    /// etcd checkpoints leases, remaining seconds (3).
     private static void copyLeases(Bucket root, Backend state) throws IOException {
         Optional<Bucket> bucket = root.bucket(EtcdDatabase.LEASES);
         if (bucket.isEmpty()) {
@@ -104,8 +106,12 @@ public final class EtcdSnapshot implements DataDirectoryBuilder.Source {
         var leases = new LeaseTable(rows);
         bucket.get()
                 .forEach((key, row) -> {
-                    long ttl = ProtobufFields.of(row).number(LEASE_TTL);
-                    leases.grant(new Lease(new ByteInput(key).fixed64(), ttl));
+                    var fields = ProtobufFields.of(row);
+                    leases.grant(
+                            new Lease(
+                                    new ByteInput(key).fixed64(),
+                                    fields.number(LEASE_TTL),
+                                    fields.number(LEASE_REMAINING)));
                 });
         rows.seal();
         state.write(batch);

@@ -9,23 +9,41 @@ import io.leme.store.rpc.call.Responder;
 import io.leme.wire.rpc.LeaseKeepAliveRequest;
 import io.leme.wire.rpc.LeaseKeepAliveResponse;
 import io.leme.wire.rpc.ResponseHeader;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
-/// One client's stream of lease renewals. Requests are answered one after the other, and no further
-/// request is read while the client does not read the responses. An error ends the stream.
+/// One client's stream of lease renewals. An error ends the stream.
+///
+/// Further requests are read while a renewal waits, because the response for an unknown or expired
+/// lease waits for the log to be applied, and the other leases of the client must not expire
+/// meanwhile. Responses have the order of their requests, as in etcd, unless one is late. No
+/// further request is read while the client does not read the responses.
 ///
 /// Threads: requests arrive on the event loop, renewals end on other threads. gRPC's observer is
 /// not thread-safe, so the lock guards it.
 final class LeaseKeepAliveStream
         implements StreamObserver<LeaseKeepAliveRequest>, OpenStreams.Stream {
+    static final int MAX_PENDING = 256;
+
+    /// Runs a task when a response has waited long enough for those before it.
+    static final Executor AFTER_PATIENCE =
+            CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS);
+
     private final LongFunction<CompletableFuture<Long>> renewal;
     private final Supplier<ResponseHeader> header;
     private final ServerCallStreamObserver<LeaseKeepAliveResponse> observer;
+    private final Executor afterPatience;
     private final boolean requiresLeader;
-    private boolean renewing;
-    private boolean nextRequestAllowed;
+    private final Queue<CompletableFuture<LeaseKeepAliveResponse>> pending = new ArrayDeque<>(1);
+    private boolean requested = true;
+    private boolean overtakingScheduled;
     private boolean halfClosed;
     private boolean ended;
 
@@ -33,10 +51,12 @@ final class LeaseKeepAliveStream
     LeaseKeepAliveStream(
             LongFunction<CompletableFuture<Long>> renewal,
             Supplier<ResponseHeader> header,
-            ServerCallStreamObserver<LeaseKeepAliveResponse> observer) {
+            ServerCallStreamObserver<LeaseKeepAliveResponse> observer,
+            Executor afterPatience) {
         this.renewal = renewal;
         this.header = header;
         this.observer = observer;
+        this.afterPatience = afterPatience;
         this.requiresLeader = RequireLeaderInterceptor.appliesToCurrentCall();
         observer.disableAutoRequest();
         observer.setOnCancelHandler(this::cancelled);
@@ -47,24 +67,18 @@ final class LeaseKeepAliveStream
     /// The header is created before the renewal, as in etcd, so its revision may be old.
     @Override
     public void onNext(LeaseKeepAliveRequest request) {
+        var builder =
+                LeaseKeepAliveResponse.newBuilder().setHeader(header.get()).setID(request.getID());
+        CompletableFuture<LeaseKeepAliveResponse> response =
+                renewal.apply(request.getID()).thenApply(ttl -> builder.setTTL(ttl).build());
         synchronized (this) {
-            renewing = true;
+            pending.add(response);
         }
-        ResponseHeader before = header.get();
-        var _ =
-                renewal.apply(request.getID())
-                        .whenComplete((ttlSeconds, failure) -> {
-                            if (failure != null) {
-                                end(Responder.status(failure));
-                            } else {
-                                respond(
-                                        LeaseKeepAliveResponse.newBuilder()
-                                                .setHeader(before)
-                                                .setID(request.getID())
-                                                .setTTL(ttlSeconds)
-                                                .build());
-                            }
-                        });
+        var _ = response.whenComplete((_, _) -> sendInOrder());
+        synchronized (this) {
+            requested = false;
+            requestNext();
+        }
     }
 
     @Override
@@ -72,18 +86,11 @@ final class LeaseKeepAliveStream
         cancelled();
     }
 
-    /// The client sends no more requests, and still gets the response that it waits for.
+    /// The client sends no more requests, and still gets the responses that it waits for.
     @Override
     public synchronized void onCompleted() {
         halfClosed = true;
-        completeIfDone();
-    }
-
-    private void completeIfDone() {
-        if (halfClosed && !renewing && !ended) {
-            ended = true;
-            observer.onCompleted();
-        }
+        proceed();
     }
 
     @Override
@@ -104,19 +111,45 @@ final class LeaseKeepAliveStream
         }
     }
 
-    private synchronized void respond(LeaseKeepAliveResponse response) {
-        if (!ended) {
-            renewing = false;
-            observer.onNext(response);
-            nextRequestAllowed = true;
-            requestNext();
-            completeIfDone();
+    private synchronized void sendInOrder() {
+        while (!pending.isEmpty() && pending.element().isDone()) {
+            send(pending.remove());
+        }
+        if (!overtakingScheduled && pending.stream().anyMatch(CompletableFuture::isDone)) {
+            overtakingScheduled = true;
+            afterPatience.execute(this::overtake);
+        }
+        proceed();
+    }
+
+    /// Sends the responses that wait behind a late one.
+    private synchronized void overtake() {
+        overtakingScheduled = false;
+        List<CompletableFuture<LeaseKeepAliveResponse>> ready = new ArrayList<>();
+        pending.removeIf(response -> response.isDone() && ready.add(response));
+        ready.forEach(this::send);
+        proceed();
+    }
+
+    private void send(CompletableFuture<LeaseKeepAliveResponse> response) {
+        if (response.isCompletedExceptionally()) {
+            end(Responder.status(response.exceptionNow()));
+        } else if (!ended) {
+            observer.onNext(response.resultNow());
+        }
+    }
+
+    private void proceed() {
+        requestNext();
+        if (halfClosed && pending.isEmpty() && !ended) {
+            ended = true;
+            observer.onCompleted();
         }
     }
 
     private synchronized void requestNext() {
-        if (nextRequestAllowed && !ended && observer.isReady()) {
-            nextRequestAllowed = false;
+        if (!requested && !ended && pending.size() < MAX_PENDING && observer.isReady()) {
+            requested = true;
             observer.request(1);
         }
     }

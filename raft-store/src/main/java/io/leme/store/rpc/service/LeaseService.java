@@ -73,7 +73,8 @@ public final class LeaseService extends LeaseGrpc.LeaseImplBase {
                 new LeaseKeepAliveStream(
                         this::renew,
                         headers::current,
-                        (ServerCallStreamObserver<LeaseKeepAliveResponse>) observer);
+                        (ServerCallStreamObserver<LeaseKeepAliveResponse>) observer,
+                        LeaseKeepAliveStream.AFTER_PATIENCE);
         streams.add(stream);
         return stream;
     }

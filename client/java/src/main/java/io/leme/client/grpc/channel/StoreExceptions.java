@@ -85,7 +85,8 @@ public final class StoreExceptions {
     /// A store out of space may have applied the write all the same. A message above the size limit
     /// of either side was rejected before it was read.
     private static ErrorFamily exhausted(ErrorReason reason, String text, ErrorFamily ifLost) {
-        if (reason == ErrorReason.TOO_MANY_REQUESTS) {
+        // Leme also refuses leases, calls and connections in these words.
+        if (reason == ErrorReason.TOO_MANY_REQUESTS || text.startsWith("etcdserver: too many ")) {
             return ErrorFamily.NOT_NOW;
         }
         boolean tooLarge =

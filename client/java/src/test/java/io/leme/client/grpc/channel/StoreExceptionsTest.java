@@ -58,6 +58,15 @@ final class StoreExceptionsTest {
     }
 
     @Test
+    void aWriteThatIsRefusedAtALimitHadNoEffect() {
+        Status full =
+                Status.RESOURCE_EXHAUSTED.withDescription(
+                        "etcdserver: too many leases, revoke some");
+
+        assertThat(family(full, CallKind.WRITE, true)).isEqualTo(ErrorFamily.NOT_NOW);
+    }
+
+    @Test
     void theErrorTextOverridesTheStatusCode() {
         Status busy = Status.UNKNOWN.withDescription("etcdserver: too many requests");
 

@@ -1,0 +1,45 @@
+package io.leme.store.lease;
+
+import io.leme.store.base.Ticker;
+import java.time.Duration;
+
+/// Tells that this process was paused a moment ago, for example by a collection of the heap.
+/// Renewals that arrived in time may then still wait unread in their sockets, so no lease may
+/// expire yet.
+///
+/// The grace is counted in ticks, and a pause within it does not begin it again, so leases also
+/// expire on a member that pauses all the time.
+///
+/// Threads: any.
+public final class PauseGrace {
+    static final int GRACE_TICKS = 25;
+
+    private static final long PAUSE_NANOS = Duration.ofMillis(250).toNanos();
+
+    private final Ticker ticker;
+    private long lastTickNanos;
+    private int ticksLeft;
+
+    public PauseGrace(Ticker ticker) {
+        this.ticker = ticker;
+        this.lastTickNanos = ticker.nanos();
+    }
+
+    /// Has to be called every few milliseconds, before leases are expired.
+    public synchronized void tick() {
+        if (ticksLeft > 0) {
+            ticksLeft--;
+        } else if (isTickOverdue()) {
+            ticksLeft = GRACE_TICKS;
+        }
+        lastTickNanos = ticker.nanos();
+    }
+
+    public synchronized boolean isActive() {
+        return ticksLeft > 0 || isTickOverdue();
+    }
+
+    private boolean isTickOverdue() {
+        return ticker.nanos() - lastTickNanos > PAUSE_NANOS;
+    }
+}

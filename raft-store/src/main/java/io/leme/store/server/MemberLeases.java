@@ -1,0 +1,71 @@
+package io.leme.store.server;
+
+import io.leme.store.apply.Applier;
+import io.leme.store.base.Ticker;
+import io.leme.store.command.ExpireLease;
+import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.Proposer;
+import io.leme.store.lease.LeaseClock;
+import io.leme.store.lease.LeaseReader;
+import io.leme.store.lease.PauseGrace;
+import io.leme.store.mvcc.ReadView;
+import java.time.Duration;
+
+/// Connects the lease clock of a member to its state, its log and its leadership.
+public final class MemberLeases implements Leadership.Listener {
+    private static final Duration EXPIRY_CHECK = Duration.ofMillis(20);
+
+    private final Applier state;
+    private final DeferredProposer proposer = new DeferredProposer();
+    private final PauseGrace grace = new PauseGrace(Ticker.SYSTEM);
+    private final LeaseClock clock;
+
+    /// Loads the leases of `state`, whose log must not be open yet.
+    public MemberLeases(Applier state, Duration electionTimeout) {
+        this.state = state;
+        this.clock =
+                new LeaseClock(
+                        Ticker.SYSTEM,
+                        electionTimeout,
+                        grace::isActive,
+                        (id, term) -> proposer.propose(new ExpireLease(id, term)));
+        load();
+    }
+
+    public LeaseClock clock() {
+        return clock;
+    }
+
+    /// Replaces the leases of the clock by those of the state.
+    public void load() {
+        try (ReadView view = state.open()) {
+            clock.replaced(new LeaseReader(view.rows())::forEach);
+        }
+    }
+
+    /// Expires leases from now on, whenever this member leads.
+    public void start(Proposer log, Leadership leadership, PeriodicTasks tasks) {
+        proposer.join(log);
+        leadership.addListener(this);
+        tasks.schedule(
+                EXPIRY_CHECK,
+                () -> {
+                    grace.tick();
+                    clock.expireDue();
+                });
+    }
+
+    @Override
+    public void elected(long term) {
+        if (state.isFirstTermAfterRestore(term)) {
+            clock.electedAfterImport(term);
+        } else {
+            clock.elected(term);
+        }
+    }
+
+    @Override
+    public void deposed() {
+        clock.deposed();
+    }
+}
