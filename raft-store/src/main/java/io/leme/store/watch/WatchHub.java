@@ -1,6 +1,7 @@
 package io.leme.store.watch;
 
 import io.leme.store.base.StoreBudget;
+import io.leme.store.base.Usage;
 import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.error.StoreError;
 import io.leme.store.mvcc.ReadView;
@@ -41,6 +42,7 @@ public final class WatchHub implements AutoCloseable {
     private final SyncedWatcherIndex synced = new SyncedWatcherIndex();
     private final List<WatchSendQueue> unflushed = new ArrayList<>();
     private final WatchCounters counters = new WatchCounters();
+    private final WatcherMemory memory = new WatcherMemory(StoreBudget.ofHeap().watcherBytes());
     private final QueuedEvents queued = new QueuedEvents(StoreBudget.ofHeap().watchQueueBytes());
 
     /// The last revision that all synced watchers have received.
@@ -104,6 +106,11 @@ public final class WatchHub implements AutoCloseable {
         return counters.counts();
     }
 
+    /// The bytes that watchers take.
+    public Usage memory() {
+        return memory.usage();
+    }
+
     /// The number of times that clients have read while events waited for them; empty unless most
     /// watchers, and at least 100, have such a backlog. Group commit delays writes by it.
     public OptionalLong backlogReads() {
@@ -135,7 +142,7 @@ public final class WatchHub implements AutoCloseable {
 
     void create(HubWatchStream stream, WatcherSpec request) {
         skipUnwatchedRevisions(counters.watchers.getAndIncrement());
-        String refusal = refusal(stream, request);
+        String refusal = admit(stream, request);
         if (refusal != null) {
             counters.watchers.decrementAndGet();
             stream.sendQueue.add(new Refused(refusal, delivered));
@@ -154,14 +161,20 @@ public final class WatchHub implements AutoCloseable {
         }
     }
 
-    private static @Nullable String refusal(HubWatchStream stream, WatcherSpec request) {
+    /// Reserves the memory of a watcher that it does not refuse.
+    private @Nullable String admit(HubWatchStream stream, WatcherSpec request) {
         if (request.selection().range().isEmpty()) {
             return EMPTY_RANGE;
         }
         if (request.id() != 0 && stream.watchers.contains(request.id())) {
             return DUPLICATE_ID;
         }
-        return request.startRevision() < 0 ? StoreError.COMPACTED.text() : null;
+        if (request.startRevision() < 0) {
+            return StoreError.COMPACTED.text();
+        }
+        return memory.tryAdd(request.selection().range())
+                ? null
+                : StoreError.TOO_MANY_WATCHERS.text();
     }
 
     /// Revisions that were applied while there was no watcher were not queued. They count as
@@ -182,12 +195,14 @@ public final class WatchHub implements AutoCloseable {
         HubWatcher watcher = stream.watchers.remove(id);
         if (watcher != null) {
             drop(watcher);
+            memory.remove(watcher);
             stream.sendQueue.add(new Canceled(id, delivered));
         }
     }
 
     void closed(HubWatchStream stream) {
         stream.watchers.forEach(this::drop);
+        stream.watchers.forEach(memory::remove);
         stream.watchers.clear();
         counters.streams.decrementAndGet();
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
+import io.leme.store.error.StoreError;
 import io.leme.store.watch.ScriptedStore.Change;
 import io.leme.store.watch.event.EventBatch;
 import io.leme.store.watch.event.EventSelection;
@@ -328,6 +329,36 @@ class WatchHubTest {
 
             assertThat(client.take()).isEmpty();
             assertThat(under.hub.counts()).isEqualTo(new WatchHub.Counts(0, 0, 0));
+        }
+    }
+
+    @Test
+    void watchersBeyondTheBudgetAreRefusedUntilOthersEnd() {
+        try (HubUnderTest under = new HubUnderTest()) {
+            Bytes key = Bytes.wrap(new byte[(int) (under.hub.memory().limit() / 11)]);
+            var selection = new EventSelection(KeyInterval.single(key), false, false, false);
+            var large = new WatcherSpec(0, selection, 0, false, false);
+            RecordingSink client = new RecordingSink();
+            HubWatchStream stream = under.hub.open(client);
+            for (int i = 0; i < 11; i++) {
+                stream.create(large);
+            }
+            stream.cancel(0);
+            stream.create(large);
+            under.rest();
+
+            assertThat(client.take().subList(9, 13))
+                    .containsExactly(
+                            new WatchMessage.Created(9, 1),
+                            new WatchMessage.Refused(StoreError.TOO_MANY_WATCHERS.text(), 1),
+                            new WatchMessage.Canceled(0, 1),
+                            new WatchMessage.Created(10, 1));
+            assertThat(under.hub.counts().watchers()).isEqualTo(10);
+
+            stream.close(() -> {});
+            under.rest();
+            assertThat(under.hub.memory().used()).isZero();
+            assertThat(under.hub.memory().refusals()).isOne();
         }
     }
 

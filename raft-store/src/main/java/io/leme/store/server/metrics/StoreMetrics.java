@@ -163,6 +163,7 @@ public final class StoreMetrics {
                 "etcd_debugging_mvcc_watch_stream_total",
                 "Watch streams.",
                 () -> hub.counts().streams());
+        metrics.usage("leme_store_watcher_bytes", "Bytes that watchers take.", hub::memory);
     }
 
     /// Some of these metrics have two names, because etcd has renamed them.
@@ -207,6 +208,7 @@ public final class StoreMetrics {
                 "etcd_debugging_lease_renewed",
                 "Leases renewed here, as the leader.",
                 services.leases()::renewals);
+        metrics.usage("leme_store_leases", "Leases of the cluster.", services.leases()::usage);
         metrics.plainCounter(
                 "etcd_server_health_success",
                 "Times that this member was asked for its health and was well.",
