@@ -172,6 +172,7 @@ public final class StoreServer implements AutoCloseable {
         ClientPort.Services services =
                 new ServiceFactory(settings, node, state, proposals, threads, random)
                         .create(tokens, leases.clock(), hub, tasks);
+        events.join(services.upkeep().maintenance().compactions());
         resources.add(
                 "disk monitor",
                 disks.monitor(state, node.space(), services.upkeep().quota(), threads));

@@ -1,6 +1,7 @@
 package io.leme.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.protobuf.ByteString;
@@ -20,6 +21,8 @@ import io.leme.wire.rpc.AuthEnableRequest;
 import io.leme.wire.rpc.AuthGrpc;
 import io.leme.wire.rpc.AuthUserAddRequest;
 import io.leme.wire.rpc.AuthUserGrantRoleRequest;
+import io.leme.wire.rpc.CompactionRequest;
+import io.leme.wire.rpc.DeleteRangeRequest;
 import io.leme.wire.rpc.HashKVRequest;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.LeaseGrantRequest;
@@ -27,6 +30,7 @@ import io.leme.wire.rpc.LeaseGrpc;
 import io.leme.wire.rpc.MaintenanceGrpc;
 import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.RangeRequest;
+import io.leme.wire.rpc.RangeRequest.SortTarget;
 import io.leme.wire.rpc.RangeResponse;
 import io.leme.wire.rpc.RequestOp;
 import io.leme.wire.rpc.TxnRequest;
@@ -68,6 +72,8 @@ class ClientPortTest {
                 assertHttpFace(
                         http, "http://127.0.0.1:" + store.clientPort, HttpClient.Version.HTTP_1_1);
                 assertStreamedInPieces(channel);
+                assertHashOutlivesItsCompaction(channel);
+                assertStreamedBySortTarget(channel);
             } finally {
                 stop(channel);
             }
@@ -284,10 +290,56 @@ class ClientPortTest {
                             .setRangeEnd(ByteString.copyFromUtf8("piecf"))
                             .setLimit(limit)
                             .build();
-            RangeResponse.Builder whole = RangeResponse.newBuilder();
-            keys.rangeStream(range)
-                    .forEachRemaining(piece -> whole.mergeFrom(piece.getRangeResponse()));
-            assertThat(whole.build()).isEqualTo(keys.range(range));
+            assertStreamedAsRead(keys, range);
+        }
+    }
+
+    private static void assertStreamedAsRead(KVGrpc.KVBlockingStub keys, RangeRequest range) {
+        RangeResponse.Builder whole = RangeResponse.newBuilder();
+        keys.rangeStream(range)
+                .forEachRemaining(piece -> whole.mergeFrom(piece.getRangeResponse()));
+        assertThat(whole.build()).isEqualTo(keys.range(range));
+    }
+
+    private static void assertStreamedBySortTarget(ManagedChannel channel) {
+        KVGrpc.KVBlockingStub keys = KVGrpc.newBlockingStub(channel);
+        for (String key : List.of("s3", "s1", "s4", "s2", "s1")) {
+            keys.put(put(key, String.valueOf(key.hashCode() % 3).repeat(600_000)));
+        }
+        var all = get("s").toBuilder().setRangeEnd(ByteString.copyFromUtf8("t"));
+        for (SortTarget target :
+                List.of(SortTarget.CREATE, SortTarget.MOD, SortTarget.VERSION, SortTarget.VALUE)) {
+            assertStreamedAsRead(keys, all.setSortTarget(target).setLimit(0).build());
+            assertStreamedAsRead(keys, all.setLimit(2).build());
+        }
+        assertStreamedAsRead(keys, all.setKeysOnly(true).build());
+
+        assertThat(keys.rangeStream(all.setLimit(0).setKeysOnly(false).build()))
+                .toIterable()
+                .hasSize(2);
+        assertThatThrownBy(() ->
+                        keys.rangeStream(all.setSortOrder(RangeRequest.SortOrder.ASCEND).build())
+                                .next())
+                .hasMessage("UNIMPLEMENTED: RangeStream does not support custom sort orders");
+    }
+
+    private static void assertHashOutlivesItsCompaction(ManagedChannel channel) {
+        KVGrpc.KVBlockingStub keys = KVGrpc.newBlockingStub(channel);
+        var maintenance = MaintenanceGrpc.newBlockingStub(channel);
+        var delete = DeleteRangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("a")).build();
+        long revision = keys.deleteRange(delete).getHeader().getRevision();
+        var request = HashKVRequest.newBuilder().setRevision(revision).build();
+        var before = maintenance.hashKV(request).toBuilder().clearHeader().build();
+
+        for (long later = 0; later < 2; later++) {
+            keys.put(put("a", "again"));
+            keys.compact(
+                    CompactionRequest.newBuilder()
+                            .setRevision(revision + later)
+                            .setPhysical(true)
+                            .build());
+            assertThat(maintenance.hashKV(request).toBuilder().clearHeader().build())
+                    .isEqualTo(before);
         }
     }
 

@@ -8,6 +8,7 @@ import io.leme.store.consensus.groupcommit.GroupCommit;
 import io.leme.store.lease.LeaseClock;
 import io.leme.store.mvcc.revision.RevisionEvents;
 import io.leme.store.server.metrics.AppliedCounters;
+import io.leme.store.service.maintenance.CompactionHashes;
 import io.leme.store.watch.WatchHub;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ public final class ApplyEventDispatcher implements ApplyObserver {
     private volatile @Nullable WatchHub hub;
     private volatile @Nullable LeaseClock leases;
     private volatile @Nullable GroupCommit proposals;
+    private volatile @Nullable CompactionHashes hashes;
     private volatile @Nullable Runnable replaced;
     private volatile @Nullable Runnable membersChanged;
     private final SimpleTokenProvider tokens;
@@ -45,6 +47,10 @@ public final class ApplyEventDispatcher implements ApplyObserver {
 
     public void join(GroupCommit proposals) {
         this.proposals = proposals;
+    }
+
+    public void join(CompactionHashes hashes) {
+        this.hashes = hashes;
     }
 
     public AppliedCounters counts() {
@@ -118,12 +124,22 @@ public final class ApplyEventDispatcher implements ApplyObserver {
     }
 
     @Override
+    public void compacting(long revision) {
+        CompactionHashes target = hashes;
+        if (target != null) {
+            target.compacting(revision);
+        }
+    }
+
+    @Override
     public void compacted(long revision) {
         // Watchers notice compactions when they read history.
     }
 
     @Override
     public void replaced() {
+        // The entries that were skipped may have deleted users or changed their passwords.
+        tokens.revokeAll();
         WatchHub target = hub;
         Runnable refresh = replaced;
         if (target != null && refresh != null) {

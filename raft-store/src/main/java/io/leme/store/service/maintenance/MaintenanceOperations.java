@@ -22,6 +22,7 @@ public final class MaintenanceOperations {
     private final SpaceQuota quota;
     private final Duration patience;
     private final BoundedExecutor reads;
+    private final CompactionHashes compactions;
     private final MaintenanceMetrics times = new MaintenanceMetrics();
 
     /// A hash over keys up to `revision`. `currentRevision` is that of the member when it was
@@ -43,6 +44,12 @@ public final class MaintenanceOperations {
         this.quota = quota;
         this.patience = patience;
         this.reads = reads;
+        this.compactions = new CompactionHashes(state, state::diskBytes, reads);
+    }
+
+    /// Has to be told of compactions.
+    public CompactionHashes compactions() {
+        return compactions;
     }
 
     /// Hashes the whole state of this member. Reads all of it.
@@ -56,7 +63,19 @@ public final class MaintenanceOperations {
     ///
     /// @param revision 0 for the current one
     public CompletableFuture<KeyHash> keyHash(long revision) {
-        return reads.submit(() -> times.keyHash(() -> readKeyHash(revision)));
+        return compactions
+                .at(revision)
+                .thenCompose(recorded ->
+                        recorded.map(hash ->
+                                        new KeyHash(
+                                                hash.hash(),
+                                                revision,
+                                                state.revision(),
+                                                hash.compactRevision()))
+                                .map(CompletableFuture::completedFuture)
+                                .orElseGet(() ->
+                                        reads.submit(
+                                                () -> times.keyHash(() -> readKeyHash(revision)))));
     }
 
     private KeyHash readKeyHash(long revision) {
@@ -74,6 +93,7 @@ public final class MaintenanceOperations {
                 .name("defragment")
                 .start(() -> {
                     try {
+                        compactions.finished().join();
                         times.defragmenting(state::defragment);
                         quota.measureAfterDefragment();
                         done.complete(null);
