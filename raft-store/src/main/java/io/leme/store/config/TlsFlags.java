@@ -61,13 +61,17 @@ final class TlsFlags {
         this.generated = generated;
     }
 
-    /// Returns empty if none of the URLs that the member listens on has TLS.
+    /// Returns empty if none of the URLs that the member listens on has TLS. A peer certificate is
+    /// kept also then, for the peers whose URLs have changed to `https` already.
     Optional<PortTlsSettings> settings(List<URI> listen, List<URI> advertised) {
         if (listen.stream().noneMatch(url -> new SocketUrl(url).isSecure())) {
             String why = "the URL is http: " + listen;
-            ignore(why, port.certificate, port.key, port.auto, port.authority, port.required);
-            ignoreRules(why);
-            return Optional.empty();
+            if (!canDialPeers()) {
+                ignore(why, port.certificate, port.key, port.auto, port.authority, port.required);
+                ignoreRules(why);
+                return Optional.empty();
+            }
+            values.warn("peer certificates protect only connections to https peers: " + why);
         }
         Optional<Path> certificate = file(port.certificate);
         Optional<Path> key = file(port.key);
@@ -89,6 +93,14 @@ final class TlsFlags {
         return Optional.of(
                 new PortTlsSettings(
                         certificate.get(), key.get(), trust, rules(trust), parameters, outgoing()));
+    }
+
+    private boolean canDialPeers() {
+        List<Optional<Path>> pair = List.of(values.path(port.certificate), values.path(port.key));
+        boolean generates = values.isOn(port.auto) && pair.stream().allMatch(Optional::isEmpty);
+        boolean readable =
+                pair.stream().allMatch(file -> file.filter(Files::isReadable).isPresent());
+        return port.equals(PEER) && (generates || readable);
     }
 
     private PortTlsSettings selfSigned(Stream<URI> urls) {

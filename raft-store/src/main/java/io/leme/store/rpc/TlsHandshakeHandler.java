@@ -1,19 +1,23 @@
 package io.leme.store.rpc;
 
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
+import io.leme.store.base.HandshakeFailureLog;
+import io.leme.store.base.Ticker;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.ApplicationProtocolNames;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Performs the TLS handshake of a connection, and continues with the protocol that client and
 /// server have negotiated.
 final class TlsHandshakeHandler extends ChannelInboundHandlerAdapter {
-    private static final Logger LOG = LoggerFactory.getLogger(TlsHandshakeHandler.class);
+    /// One for all client ports of the process, like the log itself.
+    private static final HandshakeFailureLog FAILURES =
+            new HandshakeFailureLog(
+                    LoggerFactory.getLogger(TlsHandshakeHandler.class)::info, Ticker.SYSTEM);
 
     private final PortNegotiator negotiator;
     private final SslContext tls;
@@ -39,10 +43,7 @@ final class TlsHandshakeHandler extends ChannelInboundHandlerAdapter {
             return;
         }
         if (!handshake.isSuccess()) {
-            LOG.info(
-                    "rejected connection from {}: {}",
-                    context.channel().remoteAddress(),
-                    handshake.cause().getMessage());
+            FAILURES.rejected(context.channel().remoteAddress(), handshake.cause());
             var _ = context.close();
             return;
         }

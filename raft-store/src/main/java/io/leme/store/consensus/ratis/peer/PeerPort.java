@@ -1,5 +1,6 @@
 package io.leme.store.consensus.ratis.peer;
 
+import io.leme.store.base.HandshakeFailureLog;
 import io.leme.store.base.Ticker;
 import io.leme.store.consensus.ratis.config.RatisSettings;
 import io.leme.store.consensus.ratis.config.RatisSettings.Address;
@@ -27,6 +28,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.netty.GrpcSslContexts;
+import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiators;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelOption;
 import org.apache.ratis.thirdparty.io.netty.channel.DefaultEventLoopGroup;
@@ -41,6 +43,8 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContextBuilder;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SupportedCipherSuiteFilter;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The server of the peer port: Ratis' protocol between servers and our [PeerService], nothing
 /// else.
@@ -51,6 +55,7 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SupportedCipherSuiteFilt
 ///
 /// Test: `PeerPortTest`.
 public final class PeerPort implements GrpcServices.Customizer, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerPort.class);
     private static final String RAFT_SERVICE = "ratis.grpc.RaftServerProtocolService";
 
     /// TLS 1.3 has only these, and settings don't restrict them.
@@ -67,7 +72,7 @@ public final class PeerPort implements GrpcServices.Customizer, AutoCloseable {
     private final long cluster;
     private final PeerListeners listeners;
 
-    /// If present, callers must show a certificate.
+    /// If present, callers must show a certificate, except on the sockets that are plain text.
     private final Optional<PeerTls> tls;
 
     private final PeerTraffic traffic;
@@ -115,7 +120,7 @@ public final class PeerPort implements GrpcServices.Customizer, AutoCloseable {
         if (listeners.reusePort()) {
             builder.withOption(reusePortOption(), true);
         }
-        tls.map(PeerPort::context).ifPresent(builder::sslContext);
+        tls.ifPresent(own -> secure(builder, own));
         return builder.executor(threads)
                 .callExecutor(threads)
                 .addService(service)
@@ -124,7 +129,7 @@ public final class PeerPort implements GrpcServices.Customizer, AutoCloseable {
                 .intercept(new CallerInterceptor(traffic))
                 .intercept(new RaftCallFilter(self, cluster, former, Ticker.SYSTEM))
                 .addStreamTracerFactory(traffic)
-                .intercept(new ServiceFilter(tls.isPresent()))
+                .intercept(new ServiceFilter(tls.isPresent() && listeners.plaintext().isEmpty()))
                 .permitKeepAliveTime(1, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true);
     }
@@ -141,21 +146,35 @@ public final class PeerPort implements GrpcServices.Customizer, AutoCloseable {
                 : NioChannelOption.of(StandardSocketOptions.SO_REUSEPORT);
     }
 
-    /// With the configured versions and cipher suites, which Ratis would leave to the JDK.
+    /// Replaces the TLS that Ratis has set up for all sockets.
+    private void secure(NettyServerBuilder builder, PeerTls own) {
+        if (listeners.plaintext().containsAll(listeners.addresses())) {
+            builder.protocolNegotiator(InternalProtocolNegotiators.serverPlaintext());
+            return;
+        }
+        builder.protocolNegotiator(
+                PeerTlsNegotiator.accepting(
+                        listeners.plaintext(),
+                        context(own),
+                        new HandshakeFailureLog(LOG::warn, Ticker.SYSTEM)));
+    }
+
+    /// Sets whom to trust, and the configured versions and cipher suites.
+    static SslContextBuilder restrict(SslContextBuilder builder, PeerTls tls) {
+        if (!tls.cipherSuites().isEmpty()) {
+            List<String> all = new ArrayList<>(tls.cipherSuites());
+            all.addAll(TLS_13_CIPHER_SUITES);
+            builder.ciphers(all, SupportedCipherSuiteFilter.INSTANCE);
+        }
+        return builder.protocols(tls.protocols()).trustManager(tls.trust());
+    }
+
     private static SslContext context(PeerTls tls) {
         try {
-            SslContextBuilder builder =
-                    GrpcSslContexts.configure(
-                                    SslContextBuilder.forServer(tls.keys()), SslProvider.JDK)
-                            .protocols(tls.protocols())
-                            .trustManager(tls.trust())
-                            .clientAuth(ClientAuth.REQUIRE);
-            if (!tls.cipherSuites().isEmpty()) {
-                List<String> all = new ArrayList<>(tls.cipherSuites());
-                all.addAll(TLS_13_CIPHER_SUITES);
-                builder.ciphers(all, SupportedCipherSuiteFilter.INSTANCE);
-            }
-            return builder.build();
+            SslContextBuilder server = SslContextBuilder.forServer(tls.keys());
+            return restrict(GrpcSslContexts.configure(server, SslProvider.JDK), tls)
+                    .clientAuth(ClientAuth.REQUIRE)
+                    .build();
         } catch (SSLException unusable) {
             throw new IllegalStateException("a certificate that was usable is not", unusable);
         }
