@@ -7,6 +7,7 @@ import com.linecorp.armeria.server.ServiceRequestContext;
 import io.leme.gateway.authn.Credentials;
 import io.leme.gateway.http.Request;
 import io.leme.gateway.http.request.Query;
+import io.leme.gateway.http.request.RequestPath;
 import io.leme.gateway.memory.RequestPool;
 import io.leme.gateway.memory.Reservation;
 import io.leme.gateway.meta.status.ApiErrors;
@@ -46,7 +47,8 @@ record ArmeriaCall(
         String query = context.query();
         return new Request(
                 http.method().name(),
-                context.decodedPath(),
+                // Armeria's own path has lost doubled slashes, and all after a `;` in a segment.
+                RequestPath.decode(context.rawPath()),
                 query == null ? Query.EMPTY : Query.parse(query),
                 http.headers()::getAll,
                 () ->
