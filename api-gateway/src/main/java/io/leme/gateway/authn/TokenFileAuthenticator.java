@@ -1,12 +1,15 @@
 package io.leme.gateway.authn;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Authenticates callers by a static table of tokens, in the format of kube-apiserver's
@@ -18,6 +21,10 @@ import java.util.stream.Stream;
 public final class TokenFileAuthenticator implements Authenticator {
     private static final int MIN_FIELDS = 3;
     private static final int GROUPS_FIELD = 3;
+    private static final Pattern FIELD =
+            Pattern.compile(
+                    "(?:\\s*\"(?<quoted>(?:[^\"]++|\"\")*+)\"\\s*"
+                            + "|(?<bare>[^\",]*+))(?:(?<comma>,)|\\z)");
 
     private final Map<String, User> userByDigest;
     private final TokenScope scope;
@@ -30,10 +37,14 @@ public final class TokenFileAuthenticator implements Authenticator {
     /// Reads the file once.
     ///
     /// @param scope has the names of the gateway as an audience
-    /// @throws IllegalArgumentException naming the file and its first invalid line
+    /// @throws IllegalArgumentException naming the file and its first invalid line, of which it
+    ///   shows nothing
     public static TokenFileAuthenticator read(Path file, TokenScope scope) {
         try {
-            return parse(file.toString(), Files.readString(file), scope);
+            return parse(
+                    file.toString(),
+                    new String(Files.readAllBytes(file), StandardCharsets.UTF_8),
+                    scope);
         } catch (IOException e) {
             throw new IllegalArgumentException(file + " can't be read: " + e.getMessage(), e);
         }
@@ -42,23 +53,25 @@ public final class TokenFileAuthenticator implements Authenticator {
     static TokenFileAuthenticator parse(String source, String text, TokenScope scope) {
         Map<String, User> users = new HashMap<>();
         int number = 0;
-        for (String line : text.lines().toList()) {
+        for (String line : text.replaceFirst("^\\uFEFF", "").lines().toList()) {
             number++;
             if (line.isBlank()) {
                 continue;
             }
-            List<String> fields = fields(line);
+            String place = source + " line " + number;
+            if (line.contains("\uFFFD")) {
+                throw new IllegalArgumentException(place + " is not UTF-8");
+            }
+            List<String> fields = fields(place, line);
             boolean complete =
                     fields.size() >= MIN_FIELDS
                             && !fields.get(0).isEmpty()
                             && !fields.get(1).isEmpty();
             if (!complete) {
-                throw new IllegalArgumentException(
-                        source + " line " + number + " is not: token,user,uid,\"groups\"");
+                throw new IllegalArgumentException(place + " is not: token,user,uid,\"groups\"");
             }
             if (users.put(TokenDigest.of(fields.get(0)), user(fields)) != null) {
-                throw new IllegalArgumentException(
-                        source + " line " + number + " repeats the token of another line");
+                throw new IllegalArgumentException(place + " repeats the token of another line");
             }
         }
         return new TokenFileAuthenticator(users, scope);
@@ -87,25 +100,19 @@ public final class TokenFileAuthenticator implements Authenticator {
     }
 
     /// Splits at commas outside double quotes; a doubled quote inside quotes stands for one.
-    private static List<String> fields(String line) {
+    private static List<String> fields(String place, String line) {
         List<String> fields = new ArrayList<>();
-        var field = new StringBuilder();
-        boolean quoted = false;
-        for (int i = 0; i < line.length(); i++) {
-            char c = line.charAt(i);
-            if (c == '"' && quoted && i + 1 < line.length() && line.charAt(i + 1) == '"') {
-                field.append('"');
-                i++;
-            } else if (c == '"') {
-                quoted = !quoted;
-            } else if (c == ',' && !quoted) {
-                fields.add(field.toString().strip());
-                field.setLength(0);
-            } else {
-                field.append(c);
+        Matcher field = FIELD.matcher(line);
+        while (field.lookingAt()) {
+            String quoted = field.group("quoted");
+            fields.add(
+                    (quoted == null ? field.group("bare") : quoted.replace("\"\"", "\"")).strip());
+            if (field.group("comma") == null) {
+                return fields;
             }
+            field.region(field.end(), line.length());
         }
-        fields.add(field.toString().strip());
-        return fields;
+        throw new IllegalArgumentException(
+                place + " has a quote that is not closed, or that is not around a whole field");
     }
 }

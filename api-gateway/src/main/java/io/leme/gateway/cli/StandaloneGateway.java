@@ -4,6 +4,7 @@ import io.leme.gateway.config.GatewaySettings;
 import io.leme.gateway.server.AdvertisedAddress;
 import io.leme.gateway.server.Closer;
 import io.leme.gateway.server.GatewayServer;
+import io.leme.gateway.server.NamedFiles;
 import io.leme.gateway.server.PeriodicTask;
 import io.leme.store.cli.SystemdNotifier;
 import java.io.IOException;
@@ -29,6 +30,7 @@ public final class StandaloneGateway {
         ShutdownHook.register(closer);
         try {
             var schemas = CompletableFuture.supplyAsync(GatewayServer::schemas);
+            NamedFiles.check(settings);
             GatewayCredentials credentials = credentials(settings, closer, systemd);
             GatewayServer server =
                     GatewayServer.open(settings(settings, credentials), schemas.join());

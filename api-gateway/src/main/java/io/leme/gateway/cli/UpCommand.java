@@ -11,6 +11,7 @@ import io.leme.gateway.pki.PkiDirectory;
 import io.leme.gateway.server.AdvertisedAddress;
 import io.leme.gateway.server.Closer;
 import io.leme.gateway.server.GatewayServer;
+import io.leme.gateway.server.NamedFiles;
 import io.leme.gateway.server.PeriodicTask;
 import io.leme.gateway.server.cluster.ClusterComponents;
 import io.leme.store.StoreServer;
@@ -62,6 +63,7 @@ public final class UpCommand implements CommandRunner.Command {
         try (var progress = new StartupProgress(progressTo, systemd, "making keys")) {
             // The schemas load in parallel with key generation and the start of the store.
             var schemas = CompletableFuture.supplyAsync(GatewayServer::schemas);
+            NamedFiles.checkTokens(given.tokens());
             Optional<AdminToken> token =
                     given.inMemory() ? Optional.of(AdminToken.create()) : Optional.empty();
             UpSettings settings = token.isPresent() ? inMemory(given, token.get(), closer) : given;

@@ -6,6 +6,7 @@ import io.leme.gateway.authn.Authenticator;
 import io.leme.gateway.authn.BootstrapTokenAuthenticator;
 import io.leme.gateway.authn.CertificateAuthenticator;
 import io.leme.gateway.authn.ServiceAccountTokens;
+import io.leme.gateway.authn.SigningAlgorithm;
 import io.leme.gateway.authn.TokenFileAuthenticator;
 import io.leme.gateway.authn.TokenKeys;
 import io.leme.gateway.authn.TokenObjects;
@@ -29,6 +30,9 @@ import io.leme.gateway.pki.PemFiles;
 import io.leme.gateway.server.access.AuthenticationFile;
 import io.leme.gateway.server.access.WebhookKubeconfig;
 import io.leme.gateway.webhook.ReviewCache;
+import java.nio.file.Path;
+import java.security.PrivateKey;
+import java.security.PublicKey;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -67,9 +71,7 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
                         new CertificateAuthenticator(
                                 () -> PemFiles.certificates(file), Clock.systemUTC()))
                 .ifPresent(authenticators::add);
-        trust.tokens()
-                .map(file -> TokenFileAuthenticator.read(file, scope))
-                .ifPresent(authenticators::add);
+        trust.tokens().map(file -> tokenFile(file, scope)).ifPresent(authenticators::add);
         authenticators.add(accounts);
         if (settings.api().bootstrapTokens()) {
             authenticators.add(
@@ -131,15 +133,46 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
         return UserMapping.Attribute.ofClaim(mapping.claim(), mapping.prefix());
     }
 
-    private static TokenKeys keys(TokenKeyFiles files) {
-        return new TokenKeys(
-                PemFiles.privateKey(files.signing()),
-                files.verifying().stream()
-                        .flatMap(file -> PemFiles.publicKeys(file).stream())
-                        .toList());
+    static Authenticator tokenFile(Path file, TokenScope scope) {
+        try {
+            return TokenFileAuthenticator.read(file, scope);
+        } catch (IllegalArgumentException mistake) {
+            throw new StartupException(String.valueOf(mistake.getMessage()), mistake);
+        }
     }
 
-    private static TokenScope scope(TokenNames names) {
+    private static TokenKeys keys(TokenKeyFiles files) {
+        return new TokenKeys(
+                signingKey(files.signing()),
+                files.verifying().stream().flatMap(file -> verifyingKeys(file).stream()).toList());
+    }
+
+    static PrivateKey signingKey(Path file) {
+        PrivateKey key = PemFiles.privateKey(file);
+        if (SigningAlgorithm.find(key).isEmpty()) {
+            throw noTokenKey(file);
+        }
+        return key;
+    }
+
+    /// As in kube-apiserver, keys of other kinds are skipped.
+    static List<PublicKey> verifyingKeys(Path file) {
+        List<PublicKey> keys =
+                PemFiles.publicKeys(file).stream()
+                        .filter(key -> SigningAlgorithm.find(key).isPresent())
+                        .toList();
+        if (keys.isEmpty()) {
+            throw noTokenKey(file);
+        }
+        return keys;
+    }
+
+    private static StartupException noTokenKey(Path file) {
+        return new StartupException(
+                file + ": tokens need an RSA key, or one on the curve P-256, P-384 or P-521");
+    }
+
+    static TokenScope scope(TokenNames names) {
         List<String> issuers =
                 names.issuers().isEmpty() ? TokenScope.STANDARD.issuers() : names.issuers();
         return new TokenScope(
@@ -150,7 +183,7 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
 
     /// Decides about requests without credentials. [AuthenticationResult.Absent] lets them read
     /// what is open to all.
-    private static AuthenticationResult strangers(
+    static AuthenticationResult strangers(
             AnonymousAccess access, Optional<AuthenticationResult> ofFile) {
         if (ofFile.isPresent() && access != AnonymousAccess.HEALTH_AND_VERSION) {
             throw new StartupException(

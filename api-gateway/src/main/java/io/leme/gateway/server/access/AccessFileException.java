@@ -1,5 +1,6 @@
 package io.leme.gateway.server.access;
 
+import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
@@ -14,9 +15,11 @@ public final class AccessFileException extends RuntimeException {
     AccessFileException(Path file, Exception cause) {
         super(
                 file
-                        + (cause instanceof NoSuchFileException
-                                ? " does not exist"
-                                : ": " + cause.getMessage()),
+                        + switch (cause) {
+                            case NoSuchFileException _ -> " does not exist";
+                            case AccessDeniedException _ -> " can't be read: permission denied";
+                            default -> ": " + cause.getMessage();
+                        },
                 cause);
     }
 }

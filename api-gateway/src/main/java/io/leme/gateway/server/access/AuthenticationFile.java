@@ -33,10 +33,8 @@ public final class AuthenticationFile implements Authenticator {
                     .map(Enum::name)
                     .collect(Collectors.toUnmodifiableSet());
 
-    private final Path file;
     private final TokenScope scope;
     private final InstantSource clock;
-    private final JwtRulesReader rules = new JwtRulesReader();
     private final ReloadedFile<Issuers> current;
 
     /// @param all tries each of them
@@ -45,14 +43,27 @@ public final class AuthenticationFile implements Authenticator {
             Authenticator all,
             Optional<AuthenticationResult> anonymous) {}
 
+    /// What a file says.
+    private record Content(
+            Map<OpenIdIssuer, OpenIdClaims> issuers, Optional<AuthenticationResult> anonymous) {}
+
     /// Reads the file, and begins to fetch the keys of its issuers.
     ///
     /// @throws AccessFileException if it can't be used
     public AuthenticationFile(Path file, TokenScope scope, InstantSource clock) {
-        this.file = file;
         this.scope = scope;
         this.clock = clock;
         this.current = new ReloadedFile<>(file, this::read);
+    }
+
+    /// Validates a file without asking its issuers, and returns what [#anonymous] would.
+    ///
+    /// @throws AccessFileException if it can't be used
+    public static Optional<AuthenticationResult> check(Path file, TokenScope scope) {
+        ConfigField top = ConfigField.parse(file, ReloadedFile.read(file));
+        Content content = content(top, scope);
+        top.requireValid();
+        return content.anonymous();
     }
 
     @Override
@@ -71,7 +82,8 @@ public final class AuthenticationFile implements Authenticator {
         current.reload();
     }
 
-    private Issuers read(ConfigField top, Optional<Issuers> before) {
+    private static Content content(ConfigField top, TokenScope scope) {
+        var rules = new JwtRulesReader();
         top.only("apiVersion", "kind", "jwt", "anonymous")
                 .requireKind("AuthenticationConfiguration");
         Map<OpenIdIssuer, OpenIdClaims> configured = new LinkedHashMap<>();
@@ -79,31 +91,39 @@ public final class AuthenticationFile implements Authenticator {
         Set<String> discoveryUrls = new HashSet<>();
         for (ConfigField jwt : top.at("jwt").elements(MAX_ISSUERS)) {
             jwt.only("issuer", "claimValidationRules", "claimMappings", "userValidationRules");
-            configured.put(issuer(jwt.at("issuer"), urls, discoveryUrls), rules.read(jwt));
+            configured.put(issuer(jwt.at("issuer"), scope, urls, discoveryUrls), rules.read(jwt));
         }
         Optional<AuthenticationResult> anonymous =
                 Optional.of(top.at("anonymous"))
                         .filter(ConfigField::isPresent)
                         .map(AuthenticationFile::readAnonymous);
+        return new Content(configured, anonymous);
+    }
+
+    private Issuers read(ConfigField top, Optional<Issuers> before) {
+        Content content = content(top, scope);
+        Optional<AuthenticationResult> anonymous = content.anonymous();
         if (before.isPresent() && !before.get().anonymous().equals(anonymous)) {
             top.at("anonymous").forbidden("changed from initial configuration file");
         }
-        top.requireValid(file);
+        top.requireValid();
         Map<OpenIdIssuer, OpenIdAuthenticator> known = before.map(Issuers::each).orElse(Map.of());
         Map<OpenIdIssuer, OpenIdAuthenticator> started = new LinkedHashMap<>();
-        configured.forEach((issuer, claims) -> {
-            OpenIdAuthenticator old = known.get(issuer);
-            started.put(
-                    issuer,
-                    old == null
-                            ? OpenIdAuthenticator.start(issuer, claims, scope, clock)
-                            : old.with(claims));
-        });
+        content.issuers()
+                .forEach((issuer, claims) -> {
+                    OpenIdAuthenticator old = known.get(issuer);
+                    started.put(
+                            issuer,
+                            old == null
+                                    ? OpenIdAuthenticator.start(issuer, claims, scope, clock)
+                                    : old.with(claims));
+                });
         return new Issuers(
                 started, Authenticator.firstOf(List.copyOf(started.values())), anonymous);
     }
 
-    private OpenIdIssuer issuer(ConfigField issuer, Set<String> urls, Set<String> discoveryUrls) {
+    private static OpenIdIssuer issuer(
+            ConfigField issuer, TokenScope scope, Set<String> urls, Set<String> discoveryUrls) {
         issuer.only(
                 "url",
                 "discoveryURL",
@@ -135,15 +155,16 @@ public final class AuthenticationFile implements Authenticator {
         try {
             var url = new URI(text);
             if (field.hasText() && (!"https".equals(url.getScheme()) || url.getHost() == null)) {
-                field.invalid("URL scheme must be https");
+                field.invalidWithoutValue("URL scheme must be https");
             }
             if (url.getRawUserInfo() != null
                     || url.getRawQuery() != null
                     || url.getRawFragment() != null) {
-                field.invalid("URL must not contain a username, password, query or fragment");
+                field.invalidWithoutValue(
+                        "URL must not contain a username, password, query or fragment");
             }
         } catch (URISyntaxException wrong) {
-            field.invalid(wrong.getReason());
+            field.invalidWithoutValue(wrong.getReason());
         }
         return text;
     }

@@ -14,6 +14,7 @@ import io.leme.gateway.meta.format.NameRules;
 import io.leme.gateway.registry.cel.AccessExpressions;
 import io.leme.gateway.webhook.ReviewCache;
 import io.leme.gateway.webhook.ReviewWebhook;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -30,7 +31,6 @@ public final class AuthorizationFile implements Authorizer {
     private static final Duration AUTHORIZED_TTL = Duration.ofMinutes(5);
     private static final Duration UNAUTHORIZED_TTL = Duration.ofSeconds(30);
 
-    private final Path file;
     private final AuthorizerChain.Watching watching;
     private final InstantSource clock;
     private final AccessExpressions language = AccessExpressions.ofAccessReview(System::nanoTime);
@@ -38,7 +38,6 @@ public final class AuthorizationFile implements Authorizer {
 
     /// @throws AccessFileException if the file can't be used
     public AuthorizationFile(Path file, AuthorizerChain.Watching watching, InstantSource clock) {
-        this.file = file;
         this.watching = watching;
         this.clock = clock;
         this.current = new ReloadedFile<>(file, this::read);
@@ -97,7 +96,7 @@ public final class AuthorizationFile implements Authorizer {
         if (before.isPresent() && !fixed(before.get().modes()).equals(fixed(modes))) {
             list.forbidden("non-webhook authorizer types must not change");
         }
-        top.requireValid(file);
+        top.requireValid();
         return AuthorizerChain.of(modes, webhooks.stream().map(Supplier::get).toList(), watching);
     }
 
@@ -167,9 +166,13 @@ public final class AuthorizationFile implements Authorizer {
     private static Path kubeconfig(ConfigField connection) {
         connection.only("type", "kubeConfigFile").at("type").oneOf(List.of("KubeConfigFile"));
         ConfigField field = connection.at("kubeConfigFile");
-        Path path = Path.of(field.text());
-        if (!path.isAbsolute()) {
+        if (field.text().contains("\0") || !Path.of(field.text()).isAbsolute()) {
             field.invalid("must be an absolute path");
+            return Path.of("");
+        }
+        Path path = Path.of(field.text());
+        if (!Files.isRegularFile(path)) {
+            field.invalid(Files.exists(path) ? "must be a regular file" : "does not exist");
         }
         return path;
     }

@@ -12,28 +12,40 @@ import io.leme.gateway.registry.cel.AccessExpressions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/// A field of a configuration file, which may be absent. Reading it checks its type. Errors are
-/// collected, so that the operator sees all at once.
+/// A field of a configuration file, which may be absent. Reading it checks its type.
 ///
-/// @param errors of the whole file
-record ConfigField(String path, JsonNode value, Set<FieldError> errors) {
+/// @param source receives the errors
+record ConfigField(String path, JsonNode value, ConfigSource source) {
     private static final String GROUP = "apiserver.config.k8s.io/";
+    private static final Pattern UNKNOWN_ALIAS =
+            Pattern.compile("unknown anchor '(.*)' referenced");
 
     /// The top of a file in YAML or JSON.
     static ConfigField parse(Path file, String text) {
         try {
-            return new ConfigField("", YamlDocument.strict(text), new LinkedHashSet<>());
+            return new ConfigField("", YamlDocument.strict(text), new ConfigSource(file, text));
         } catch (IOException e) {
-            throw new AccessFileException(file, e);
+            throw new AccessFileException(file, syntaxError(text, String.valueOf(e.getMessage())));
         }
+    }
+
+    /// Gives the line of an unknown alias in place of its name, which may be a password that begins
+    /// with an asterisk.
+    private static String syntaxError(String text, String message) {
+        Matcher alias = UNKNOWN_ALIAS.matcher(message);
+        if (!alias.find()) {
+            return message;
+        }
+        long line = text.substring(0, text.indexOf("*" + alias.group(1)) + 1).lines().count();
+        return "yaml: line " + line + ": unknown anchor referenced";
     }
 
     void requireKind(String kind) {
@@ -42,26 +54,28 @@ record ConfigField(String path, JsonNode value, Set<FieldError> errors) {
     }
 
     /// @throws AccessFileException with all errors so far
-    void requireValid(Path file) {
-        if (!errors.isEmpty()) {
-            throw new AccessFileException(
-                    file,
-                    errors.stream().map(FieldError::toString).collect(Collectors.joining("; ")));
-        }
+    void requireValid() {
+        source.requireValid();
     }
 
     ConfigField at(String name) {
-        return new ConfigField(path.isEmpty() ? name : path + "." + name, value.path(name), errors);
+        return new ConfigField(path.isEmpty() ? name : path + "." + name, value.path(name), source);
     }
 
     boolean isPresent() {
         return !value.isMissingNode() && !value.isNull();
     }
 
+    /// Requires an object.
+    ConfigField object() {
+        requireType(value.isObject(), "an object");
+        return this;
+    }
+
     /// Requires an object without other fields.
     ConfigField only(String... names) {
-        requireType(value.isObject(), "an object");
-        value.propertyStream()
+        object().value
+                .propertyStream()
                 .map(Map.Entry::getKey)
                 .filter(name -> !List.of(names).contains(name))
                 .forEach(name -> at(name).forbidden("unknown field"));
@@ -71,13 +85,13 @@ record ConfigField(String path, JsonNode value, Set<FieldError> errors) {
     List<ConfigField> elements() {
         requireType(value.isArray(), "a list");
         return IntStream.range(0, value.isArray() ? value.size() : 0)
-                .mapToObj(i -> new ConfigField(path + "[" + i + "]", value.path(i), errors))
+                .mapToObj(i -> new ConfigField(path + "[" + i + "]", value.path(i), source))
                 .toList();
     }
 
     List<ConfigField> elements(int most) {
         if (value.size() > most) {
-            errors.add(FieldError.tooMany(path, value.size(), most));
+            source.add(FieldError.tooMany(path, value.size(), most));
         }
         return elements();
     }
@@ -102,14 +116,14 @@ record ConfigField(String path, JsonNode value, Set<FieldError> errors) {
     /// Requires a text that is not among those seen, and adds it to them.
     String uniqueText(Set<String> seen) {
         if (hasText() && !seen.add(text())) {
-            errors.add(FieldError.duplicate(path, text()));
+            source.add(FieldError.duplicate(path, text()));
         }
         return requiredText();
     }
 
     String oneOf(List<String> supported) {
         if (hasText() && !supported.contains(text())) {
-            errors.add(FieldError.notSupported(path, text(), supported));
+            source.add(FieldError.notSupported(path, text(), supported));
         }
         return requiredText();
     }
@@ -141,20 +155,25 @@ record ConfigField(String path, JsonNode value, Set<FieldError> errors) {
     }
 
     void required(String why) {
-        errors.add(FieldError.required(path, why));
+        source.add(FieldError.required(path, why));
     }
 
     void invalid(String why) {
-        errors.add(FieldError.invalid(path, value.asText(""), why));
+        source.add(FieldError.invalid(path, value.asText(""), why));
+    }
+
+    /// Like [#invalid], for a value that may hold a secret.
+    void invalidWithoutValue(String why) {
+        source.add(new FieldError(FieldError.Type.INVALID, path, ": " + why));
     }
 
     void forbidden(String why) {
-        errors.add(FieldError.forbidden(path, why));
+        source.add(FieldError.forbidden(path, why));
     }
 
     private void requireType(boolean fits, String type) {
         if (isPresent() && !fits) {
-            invalid("must be " + type);
+            invalidWithoutValue("must be " + type);
         }
     }
 }

@@ -24,9 +24,11 @@ final class JwtRulesReader {
     private static final String MESSAGE = "message";
     private static final String PREFIX = "prefix";
     private static final String ONE_NEEDED = "claim or expression is required";
-    private static final Pattern EMAIL = Pattern.compile("\\bclaims\\s*\\.\\??\\s*email\\b");
+    private static final Pattern EMAIL = Pattern.compile("\\bclaims[\\s)]*\\.\\??\\s*email\\b");
     private static final Pattern EMAIL_VERIFIED =
-            Pattern.compile("\\bclaims\\s*\\.\\??\\s*email_verified\\b");
+            Pattern.compile("\\bclaims[\\s)]*\\.\\??\\s*email_verified\\b");
+    private static final Pattern LITERAL_OR_COMMENT =
+            Pattern.compile("\"(?:\\\\.|[^\"\\\\])*+\"|'(?:\\\\.|[^'\\\\])*+'|//.*");
     private static final Pattern KEY_PATH = Pattern.compile("[a-z0-9/\\-._~%!$&'()*+,;=:]+");
     private static final Pattern RESERVED = Pattern.compile("(.*\\.)?(k8s|kubernetes)\\.io");
 
@@ -159,12 +161,16 @@ final class JwtRulesReader {
         List<String> texts = new ArrayList<>(List.of(name.text()));
         texts.addAll(mappings.value().findValuesAsText("valueExpression"));
         texts.addAll(jwt.at("claimValidationRules").value().findValuesAsText(EXPRESSION));
-        if (EMAIL.matcher(name.text()).find()
-                && texts.stream().noneMatch(EMAIL_VERIFIED.asPredicate())) {
+        if (selects(name.text(), EMAIL)
+                && texts.stream().noneMatch(each -> selects(each, EMAIL_VERIFIED))) {
             name.invalid(
                     "claims.email_verified must be used in this expression, an extra mapping"
                             + " or a claim validation rule when claims.email is used");
         }
+    }
+
+    private static boolean selects(String expression, Pattern claim) {
+        return claim.matcher(LITERAL_OR_COMMENT.matcher(expression).replaceAll(" ")).find();
     }
 
     private static void exclude(ConfigField field, String other) {

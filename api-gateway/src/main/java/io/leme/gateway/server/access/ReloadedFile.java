@@ -1,6 +1,7 @@
 package io.leme.gateway.server.access;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -29,12 +30,22 @@ final class ReloadedFile<T> {
         this.value = reader.apply(ConfigField.parse(file, text), Optional.empty());
     }
 
+    /// Reads UTF-8, or UTF-16 after a byte order mark, as kube-apiserver does.
     static String read(Path file) {
+        byte[] bytes;
         try {
-            return Files.readString(file);
+            bytes = Files.readAllBytes(file);
         } catch (IOException e) {
             throw new AccessFileException(file, e);
         }
+        boolean wide = bytes.length > 1 && (bytes[0] & 0xFE) == 0xFE && (bytes[1] & 0xFE) == 0xFE;
+        String text = new String(bytes, wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+        int undecoded = text.indexOf('\uFFFD');
+        if (undecoded >= 0) {
+            long line = text.substring(0, undecoded + 1).lines().count();
+            throw new AccessFileException(file, "line " + line + ": is not UTF-8");
+        }
+        return text;
     }
 
     T get() {

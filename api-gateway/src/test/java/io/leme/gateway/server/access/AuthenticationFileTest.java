@@ -104,19 +104,21 @@ class AuthenticationFileTest {
             quoteCharacter = '`',
             textBlock =
                     """
-                    k8s.io/v1 | k8s.io/v2 | apiVersion: Unsupported value
-                    userValidationRules | userRules | jwt[0].userRules: Forbidden: unknown
+                    k8s.io/v1 | k8s.io/v2 | line 1: apiVersion: Unsupported value
+                    userValidationRules | userRules | line 18: jwt[0].userRules: Forbidden
                     userValidationRules | claimValidationRules | already set
-                    $URL/b | $URL/a | jwt[1].issuer.url: Duplicate
+                    $URL/b | $URL/a | line 21: jwt[1].issuer.url: Duplicate
                     $URL/b | http://127.0.0.1 | must be https
                     $URL/about/b | $URL/b/ | must be different
                     *ca | text | certificates in PEM
-                    [kube] | kube | must be a list
+                    [kube] | kube | line 24: jwt[1].issuer.audiences: Invalid value: must be a list
                     MatchAny | '' | must be MatchAny
                     claims.name | claims.email | claims.email_verified must be used
+                    claims.name | (claims).email + "claims.email_verified" | email_verified must be
+                    *ca | *gone | line 23: unknown anchor
                     claims.name | 1 + 1 | must evaluate to string
                     user.groups | user.roles | compilation failed
-                    , prefix: b- | `` | prefix is required
+                    , prefix: b- | `` | line 26: jwt[1].claimMappings.username.prefix: Required
                     acme.io/team | a.k8s.io/team | reserved for Kubernetes
                     acme.io/team | team | domain-prefixed
                     enabled: true | enabled: false | enabled should be set

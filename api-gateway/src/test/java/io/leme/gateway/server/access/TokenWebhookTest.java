@@ -12,6 +12,7 @@ import io.leme.gateway.authn.WebhookTokenAuthenticator;
 import io.leme.gateway.config.access.WebhookSettings;
 import io.leme.gateway.webhook.ReviewCache;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -120,6 +121,24 @@ class TokenWebhookTest {
     }
 
     @Test
+    void theLastTokenIsSentUntilItsFileHasOneAgain() throws IOException {
+        server.answer(_ -> JO);
+        Path token = server.write("token", "first");
+        Authenticator webhook = open(server.kubeconfig("tokenFile: token"));
+
+        Files.delete(token);
+        ask(webhook, "a");
+        server.write("token", "");
+        ask(webhook, "b");
+        server.write("token", "second");
+        ask(webhook, "c");
+
+        assertThat(server.calls())
+                .map(call -> call.authorization())
+                .containsExactly("Bearer first", "Bearer first", "Bearer second");
+    }
+
+    @Test
     void anUnverifiedServerGetsTokensOnRequestOnly() throws IOException {
         server.answer(_ -> JO);
         ask(open(server.kubeconfig("", "")), "t");
@@ -138,7 +157,7 @@ class TokenWebhookTest {
                     exec: {command: login} | users[0].user.exec: Forbidden
                     client-certificate: provider/peer.crt | client-key: Required
                     client-certificate-data: bm8= | does not hold
-                    tokenFile: gone | can't be read
+                    tokenFile: gone | gone does not exist
                     """)
     void mistakesAreNamed(String user, String error) {
         assertThatThrownBy(() -> open(server.kubeconfig(user)))
