@@ -11,12 +11,17 @@ public record AdmissionChain(List<AdmissionPlugin> plugins) {
         plugins = List.copyOf(plugins);
     }
 
-    public void mutate(AdmissionRequest request) {
+    /// Lets the plugins change the object. The caller has to check its metadata again, because
+    /// webhooks and policies can change all of it.
+    ///
+    /// @return whether one of those may have changed the object
+    public boolean mutate(AdmissionRequest request) {
         var rounds = new MutationRounds();
         plugins.forEach(plugin -> plugin.mutate(request, rounds));
         if (rounds.beginSecond()) {
             plugins.forEach(plugin -> plugin.mutate(request, rounds));
         }
+        return rounds.isSecond();
     }
 
     public void validate(AdmissionRequest request) {

@@ -2,8 +2,10 @@ package io.leme.gateway.admission;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.meta.GroupResource;
 import io.leme.gateway.meta.GroupVersionKind;
 import io.leme.gateway.meta.GroupVersionResource;
+import io.leme.gateway.meta.option.WriteOptions;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -36,12 +38,24 @@ public record AdmissionRequest(
         boolean dryRun,
         Consumer<String> warnings,
         Supplier<ObjectNode> options) {
+    private static final GroupResource NAMESPACES = new GroupResource("", "namespaces");
+    private static final String RULES_GROUP = "admissionregistration.k8s.io";
+
     /// The verbs that admission sees.
     public enum Operation {
         CREATE,
         UPDATE,
         DELETE,
         CONNECT
+    }
+
+    /// The options of an update or an apply that creates its object. Webhooks and policies see them
+    /// as those of any creation.
+    public record UpsertOptions(WriteOptions options) implements Supplier<ObjectNode> {
+        @Override
+        public ObjectNode get() {
+            return options.toObject("CreateOptions");
+        }
     }
 
     /// A request whose warnings are dropped, and that has no options.
@@ -73,8 +87,38 @@ public record AdmissionRequest(
 
     /// The namespace that selectors and webhooks see. For a namespace it is its own name.
     public String scope() {
-        boolean ofNamespace =
-                resource.resource().equals("namespaces") && resource.group().isEmpty();
-        return ofNamespace ? name : namespace;
+        return isOfNamespace() ? name : namespace;
+    }
+
+    /// Whether an update or an apply creates the object, whose name is then in the URL.
+    public boolean isUpsert() {
+        return options instanceof UpsertOptions;
+    }
+
+    /// Whether the object is a namespace.
+    public boolean isOfNamespace() {
+        return resource.groupResource().equals(NAMESPACES);
+    }
+
+    /// Whether the object is an admission policy or the binding of one.
+    public boolean isOfPolicy() {
+        return resource.group().equals(RULES_GROUP)
+                && switch (resource.resource()) {
+                    case "validatingadmissionpolicies",
+                            "validatingadmissionpolicybindings",
+                            "mutatingadmissionpolicies",
+                            "mutatingadmissionpolicybindings" ->
+                            true;
+                    default -> false;
+                };
+    }
+
+    /// Whether the object configures admission webhooks.
+    public boolean isOfWebhookConfiguration() {
+        return resource.group().equals(RULES_GROUP)
+                && switch (resource.resource()) {
+                    case "validatingwebhookconfigurations", "mutatingwebhookconfigurations" -> true;
+                    default -> false;
+                };
     }
 }

@@ -1,8 +1,10 @@
 package io.leme.gateway.registry.generic;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.codec.ApiObject;
+import io.leme.gateway.codec.fields.ManagedFields;
 import io.leme.gateway.meta.KubernetesTime;
 import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.ObjectMeta;
@@ -15,12 +17,14 @@ import io.leme.gateway.meta.status.StatusReason;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.storage.ReadVersion;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /// Creates objects.
 final class CreateOperation {
     private static final int MAX_GENERATED_PREFIX = 58;
     private static final int MAX_GENERATED_NAMES = 8;
+    private static final String MANAGED_FIELDS = "managedFields";
 
     private static final List<String> SYSTEM_FIELDS =
             List.of(
@@ -39,22 +43,57 @@ final class CreateOperation {
     ApiObject create(
             RequestContext context, String namespace, ObjectNode served, WriteOptions options) {
         ObjectMeta asked = ObjectMeta.of(served);
-        String version = asked.resourceVersion();
+        String askedVersion = asked.resourceVersion();
         asked.writable().remove("resourceVersion");
         placeInNamespace(asked, namespace);
         asked.writable().remove(SYSTEM_FIELDS);
         OwnerReferences.deduplicate(served, context);
-        boolean generates = asked.name().isEmpty() && !asked.generateName().isEmpty();
         ObjectNode object = resource.conversion().toStored(served);
         resource.strategy().defaults(object);
         // What admission changes belongs to no field manager, as in kube-apiserver.
         resource.track(null, object, options, "");
-        resource.dependencies().admission().mutate(admission(context, object, options));
+        mutate(context, admission(context, object, options, false));
+
+        ObjectMeta meta = ObjectMeta.of(object);
+        String version = meta.resourceVersion().isEmpty() ? askedVersion : meta.resourceVersion();
+        meta.set("resourceVersion", "");
         fillSystemFields(object);
+        boolean generates = meta.name().isEmpty() && !meta.generateName().isEmpty();
         return resource.served(
                 generates
                         ? storeUnderNewName(context, object, version, options)
                         : store(context, object, version, options));
+    }
+
+    /// Runs mutating admission, which may not move the object out of the namespace for which the
+    /// request was authorized.
+    void mutate(RequestContext context, AdmissionRequest request) {
+        ObjectNode object = Objects.requireNonNull(request.object());
+        JsonNode managers = object.path("metadata").path(MANAGED_FIELDS);
+        if (resource.dependencies().admission().mutate(request)) {
+            keepValidManagers(object, managers, context);
+            OwnerReferences.deduplicate(object, context);
+        }
+        placeInNamespace(ObjectMeta.of(object), request.namespace());
+    }
+
+    /// Entries that can't be parsed would fail every later write of the object.
+    private static void keepValidManagers(
+            ObjectNode object, JsonNode before, RequestContext context) {
+        ObjectNode metadata = ObjectMeta.of(object).writable();
+        JsonNode after = metadata.path(MANAGED_FIELDS);
+        if (after.equals(before) || ManagedFields.areValid(after)) {
+            return;
+        }
+        metadata.remove(MANAGED_FIELDS);
+        if (!before.isMissingNode()) {
+            metadata.set(MANAGED_FIELDS, before);
+        }
+        context.warnings()
+                .accept(
+                        ".metadata.managedFields was in an invalid state after admission; this"
+                                + " could be caused by an outdated mutating admission controller;"
+                                + " please fix your requests: an entry can't be parsed");
     }
 
     /// Prepares an object that an update or an apply is about to create.
@@ -71,13 +110,16 @@ final class CreateOperation {
         if (!applied) {
             resource.track(null, object, options, "");
         }
-        resource.dependencies().admission().mutate(admission(context, object, options));
+        AdmissionRequest request = admission(context, object, options, true);
+        mutate(context, request);
+        requireName(meta, request.name());
+        meta.set("resourceVersion", "");
         fillSystemFields(object);
         resource.strategy().prepareForCreate(object);
         resource.strategy().requireReservable(object, options.dryRun());
         resource.requireValid(object, null);
         context.creation().run();
-        resource.admit(admission(context, object, options), object, null);
+        resource.admit(request, object, null);
         return object;
     }
 
@@ -106,7 +148,7 @@ final class CreateOperation {
         resource.strategy().prepareForCreate(object);
         resource.strategy().requireReservable(object, options.dryRun());
         resource.requireValid(object, null);
-        AdmissionRequest request = admission(context, object, options);
+        AdmissionRequest request = admission(context, object, options, false);
         resource.admit(request, object, null);
         NamespacedName name = NamespacedName.of(ObjectMeta.of(object));
         if (options.dryRun()) {
@@ -141,7 +183,7 @@ final class CreateOperation {
     }
 
     private AdmissionRequest admission(
-            RequestContext context, ObjectNode object, WriteOptions options) {
+            RequestContext context, ObjectNode object, WriteOptions options, boolean upsert) {
         ObjectMeta meta = ObjectMeta.of(object);
         return new AdmissionRequest(
                 AdmissionRequest.Operation.CREATE,
@@ -155,7 +197,9 @@ final class CreateOperation {
                 context.requester(),
                 options.dryRun(),
                 context.warnings(),
-                () -> options.toObject("CreateOptions"));
+                upsert
+                        ? new AdmissionRequest.UpsertOptions(options)
+                        : () -> options.toObject("CreateOptions"));
     }
 
     private void fillSystemFields(ObjectNode object) {
@@ -193,6 +237,21 @@ final class CreateOperation {
         }
     }
 
+    /// @throws ApiException BadRequest unless the object has the name of the URL
+    static void requireName(ObjectMeta meta, String name) {
+        if (meta.name().isEmpty()) {
+            throw ApiErrors.badRequest(
+                    "the name of the object ("
+                            + name
+                            + " based on URL) was undeterminable: name must be provided");
+        }
+        if (!meta.name().equals(name)) {
+            throw ApiErrors.badRequest(
+                    "the name of the object (%s) does not match the name on the URL (%s)"
+                            .formatted(meta.name(), name));
+        }
+    }
+
     /// Admits the body of an action, such as an `Eviction`, as the creation of an object.
     void admitAction(
             RequestContext context,
@@ -214,7 +273,7 @@ final class CreateOperation {
                         options.dryRun(),
                         context.warnings(),
                         () -> options.toObject("CreateOptions"));
-        resource.dependencies().admission().mutate(request);
+        mutate(context, request);
         resource.dependencies().admission().validate(request);
     }
 }

@@ -28,13 +28,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Updates, patches and applies, which differ only in how they compute the desired state.
 final class UpdateOperation {
+    private static final String DELETION = "deletionTimestamp";
+    private static final String GRACE_PERIOD = "deletionGracePeriodSeconds";
     private static final List<String> RESTORED =
-            List.of(
-                    "creationTimestamp",
-                    "deletionTimestamp",
-                    "deletionGracePeriodSeconds",
-                    "generation",
-                    "selfLink");
+            List.of("creationTimestamp", DELETION, GRACE_PERIOD, "generation", "selfLink");
 
     /// As in Kubernetes, a pod keeps its generation when it gets its node.
     private static final String BINDING = "binding";
@@ -201,20 +198,7 @@ final class UpdateOperation {
     /// @throws ApiException BadRequest
     void requireMatchingUrl(NamespacedName name, ObjectMeta meta) {
         creation.placeInNamespace(meta, name.namespace());
-        if (meta.name().isEmpty()) {
-            throw ApiErrors.badRequest(
-                    "the name of the object ("
-                            + name.name()
-                            + " based on URL) was undeterminable: name must be provided");
-        }
-        if (!meta.name().equals(name.name())) {
-            throw ApiErrors.badRequest(
-                    "the name of the object ("
-                            + meta.name()
-                            + ") does not match the name on the URL ("
-                            + name.name()
-                            + ")");
-        }
+        CreateOperation.requireName(meta, name.name());
     }
 
     /// The resourceVersion of the body is a precondition, and so is its uid, except in a patch,
@@ -226,7 +210,10 @@ final class UpdateOperation {
         if (!patches && !uid.isEmpty() && !uid.equals(current.meta().uid())) {
             throw uidMismatch(name, uid, current.meta().uid());
         }
+        requireVersion(name, meta, current);
+    }
 
+    private void requireVersion(NamespacedName name, ObjectMeta meta, ApiObject current) {
         String version = meta.resourceVersion();
         boolean unconditional = version.isEmpty() || version.equals("0");
         if (unconditional && !resource.strategy().allowsUnconditionalUpdate()) {
@@ -290,12 +277,46 @@ final class UpdateOperation {
         return content;
     }
 
+    /// Runs mutating admission, which may change no more than the client. Name and uid are left to
+    /// validation, as in kube-apiserver.
     private void mutate(UpdateRequest request, ObjectNode object, ApiObject current) {
         AdmissionRequest admitted = admission(request, object, current);
-        resource.dependencies().admission().mutate(admitted);
+        ObjectNode shown = Objects.requireNonNull(admitted.object());
+        String version = ObjectMeta.of(shown).resourceVersion();
+        creation.mutate(request.context(), admitted);
+        if (!ObjectMeta.of(shown).resourceVersion().equals(version)) {
+            requireVersion(request.name(), ObjectMeta.of(shown), current);
+        }
         resource.strategy()
                 .view(request.subresource())
-                .ifPresent(view -> view.write(Objects.requireNonNull(admitted.object()), object));
+                .ifPresent(view -> view.write(shown, object));
+        requireSameDeletion(object, current.tree());
+        restore(object, current.tree());
+    }
+
+    /// Only a delete begins the deletion of an object, or changes its grace period.
+    private void requireSameDeletion(ObjectNode object, ObjectNode current) {
+        JsonNode before = current.path("metadata");
+        JsonNode after = object.path("metadata");
+        if (after.hasNonNull(DELETION) && !before.hasNonNull(DELETION)) {
+            throw immutable(object, DELETION);
+        }
+        if (after.hasNonNull(GRACE_PERIOD)
+                && !after.path(GRACE_PERIOD).asText().equals(before.path(GRACE_PERIOD).asText())) {
+            throw immutable(object, GRACE_PERIOD);
+        }
+    }
+
+    private ApiException immutable(ObjectNode object, String field) {
+        ObjectMeta meta = ObjectMeta.of(object);
+        return ApiErrors.invalid(
+                resource.strategy().definition().kind().groupKind(),
+                meta.name(),
+                List.of(
+                        FieldError.invalid(
+                                "metadata." + field,
+                                meta.metadata().path(field),
+                                "field is immutable")));
     }
 
     /// Admission sees a write through a view, such as `scale`, in the kind of the view.
