@@ -8,6 +8,8 @@ public interface AdmissionExpressions {
     enum ResultType {
         BOOLEAN,
         TEXT,
+        /// The value of an audit annotation. The result is a text, which is empty for `null`.
+        TEXT_OR_NULL,
         /// A part of an object, such as `Object{spec: Object.spec{replicas: 3}}`. The result is a
         /// JSON tree.
         CONFIGURATION,
@@ -22,8 +24,10 @@ public interface AdmissionExpressions {
         ///
         /// @param variables JSON trees, and results of other expressions, by their names; the trees
         ///   are replaced by converted ones, for further expressions
+        /// @param budget is charged the steps that it has taken
         /// @throws EvaluationException if it fails, or takes too long
-        Object evaluate(Map<String, Object> variables) throws EvaluationException;
+        Object evaluate(Map<String, Object> variables, ExpressionBudget budget)
+                throws EvaluationException;
     }
 
     /// Checks the expressions of a policy or webhook that is written: they may use only what it
@@ -47,6 +51,18 @@ public interface AdmissionExpressions {
 
     /// @throws EvaluationException if it does not compile, or has another type
     Expression compile(String text, ResultType type) throws EvaluationException;
+
+    /// Compiles an expression of a stored object. One that does not compile fails at each
+    /// evaluation: only a writer that bypassed validation can have stored it.
+    default Expression compileStored(String text, ResultType type) {
+        try {
+            return compile(text, type);
+        } catch (EvaluationException invalid) {
+            return (_, _) -> {
+                throw invalid;
+            };
+        }
+    }
 
     Scope scope(boolean hasParameters);
 }

@@ -36,12 +36,17 @@ public final class Reinvocations<T> {
     /// @param ifNeeded whether it wants to see later changes
     public void called(MutationRounds rounds, T each, boolean changed, boolean ifNeeded) {
         if (changed) {
-            outdateCalled();
-            rounds.requestSecond();
+            changed(rounds);
         }
         if (ifNeeded) {
             called.add(each);
         }
+    }
+
+    /// Notes that the object has changed after all that were called so far.
+    public void changed(MutationRounds rounds) {
+        outdateCalled();
+        rounds.requestSecond();
     }
 
     private void outdateCalled() {

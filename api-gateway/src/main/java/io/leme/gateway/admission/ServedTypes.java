@@ -3,6 +3,7 @@ package io.leme.gateway.admission;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.meta.GroupVersionKind;
 import io.leme.gateway.meta.GroupVersionResource;
+import io.leme.gateway.meta.status.ApiErrors;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,6 +36,12 @@ public interface ServedTypes {
     ///   fields, or parts of an atomic one
     ObjectNode merge(ObjectNode object, ObjectNode configuration);
 
+    /// Refuses unknown fields in an object of a built-in kind. Those of custom objects are pruned.
+    ///
+    /// @param object not changed
+    /// @throws io.leme.gateway.meta.status.ApiException BadRequest
+    void requireKnownFields(ObjectNode object);
+
     /// Checks the fields of an object that a webhook or a policy has changed, drops unknown ones,
     /// and sets the default values of absent ones.
     ///
@@ -48,8 +55,14 @@ public interface ServedTypes {
     /// had.
     ///
     /// @param object of the request; changed in place
-    /// @param changed in the version of one of the equivalents of the resource
-    default void replace(AdmissionRequest request, ObjectNode object, ObjectNode changed) {
+    /// @param shown the object as a webhook or a policy has seen it, in the version of one of the
+    ///   equivalents of the resource
+    /// @param changed what that has made of it; owned by this method from now on
+    /// @throws io.leme.gateway.meta.status.ApiException BadRequest if it has another kind, or a
+    ///   field has a wrong type
+    default void replace(
+            AdmissionRequest request, ObjectNode object, ObjectNode shown, ObjectNode changed) {
+        keepType(shown, changed);
         String version = object.path("apiVersion").asText("");
         ObjectNode converted =
                 equivalents(request.resource()).stream()
@@ -60,5 +73,18 @@ public interface ServedTypes {
         ObjectNode complete = complete(request.resource(), converted);
         object.removeAll();
         object.setAll(complete);
+    }
+
+    private static void keepType(ObjectNode shown, ObjectNode changed) {
+        for (String field : List.of("apiVersion", "kind")) {
+            String before = shown.path(field).asText("");
+            String after = changed.path(field).asText("");
+            if (!after.isEmpty() && !after.equals(before)) {
+                throw ApiErrors.badRequest(
+                        "admission may not change the %s of an object from %s to %s"
+                                .formatted(field, before, after));
+            }
+            changed.put(field, before);
+        }
     }
 }

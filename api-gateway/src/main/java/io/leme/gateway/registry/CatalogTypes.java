@@ -106,6 +106,13 @@ public final class CatalogTypes implements ServedTypes {
     }
 
     @Override
+    public void requireKnownFields(ObjectNode object) {
+        if (schemas.builtIn().find(GroupVersionKind.of(object)).isPresent()) {
+            var _ = checked(object.deepCopy(), FieldValidation.STRICT);
+        }
+    }
+
+    @Override
     public ObjectNode complete(GroupVersionResource resource, ObjectNode object) {
         ObjectNode checked = checked(object, FieldValidation.IGNORE);
         GroupVersionKind kind = GroupVersionKind.of(checked);

@@ -2,6 +2,7 @@ package io.leme.gateway.server;
 
 import io.leme.gateway.admission.RuleSink;
 import io.leme.gateway.admission.policy.MutatingPolicies;
+import io.leme.gateway.admission.policy.ParameterPermissions;
 import io.leme.gateway.admission.policy.PolicyContext;
 import io.leme.gateway.admission.policy.PolicyExpressionCheck;
 import io.leme.gateway.admission.policy.ValidatingPolicies;
@@ -31,6 +32,7 @@ final class AdmissionRules implements AutoCloseable {
             new GroupVersionResource("", "v1", "services");
 
     private final PolicyExpressionCheck expressions;
+    private final ParameterPermissions parameters;
     private final MutatingPolicies mutatingPolicies;
     private final MutatingWebhooks mutatingWebhooks;
     private final ValidatingPolicies validatingPolicies;
@@ -51,6 +53,7 @@ final class AdmissionRules implements AutoCloseable {
                         lookup, types, language, permissions, new WebhookConnections(), random);
         var ofPolicies = new PolicyContext(lookup, types, language, permissions);
         this.expressions = new PolicyExpressionCheck(language);
+        this.parameters = new ParameterPermissions(ofPolicies);
         this.mutatingPolicies = new MutatingPolicies(ofPolicies);
         this.mutatingWebhooks = new MutatingWebhooks(ofWebhooks);
         this.validatingPolicies = new ValidatingPolicies(ofPolicies);
@@ -71,6 +74,11 @@ final class AdmissionRules implements AutoCloseable {
         return expressions;
     }
 
+    /// Checks that the writers of the rules may read their parameters.
+    ParameterPermissions parameters() {
+        return parameters;
+    }
+
     MutatingPolicies mutatingPolicies() {
         return mutatingPolicies;
     }
@@ -87,15 +95,17 @@ final class AdmissionRules implements AutoCloseable {
         return validatingWebhooks;
     }
 
-    /// Puts the stored rules into effect, and their changes from then on. The gateway's own objects
-    /// exist by then, so that no rule can keep it from starting.
-    void follow(ResourceCatalog catalog) {
+    /// Starts to read the stored rules, and their changes from then on.
+    ///
+    /// @return the informers; the rules are in effect when all have synced
+    List<ResourceInformer> follow(ResourceCatalog catalog) {
         follow(catalog, "mutatingwebhookconfigurations", mutatingWebhooks.configurations());
         follow(catalog, "validatingwebhookconfigurations", validatingWebhooks.configurations());
         follow(catalog, "mutatingadmissionpolicies", mutatingPolicies.policies());
         follow(catalog, "mutatingadmissionpolicybindings", mutatingPolicies.bindings());
         follow(catalog, "validatingadmissionpolicies", validatingPolicies.policies());
         follow(catalog, "validatingadmissionpolicybindings", validatingPolicies.bindings());
+        return List.copyOf(informers);
     }
 
     private void follow(ResourceCatalog catalog, String plural, RuleSink sink) {

@@ -5,6 +5,7 @@ import io.leme.gateway.admission.AdmissionExpressions;
 import io.leme.gateway.admission.AdmissionExpressions.EvaluationException;
 import io.leme.gateway.admission.AdmissionExpressions.Expression;
 import io.leme.gateway.admission.AdmissionExpressions.ResultType;
+import io.leme.gateway.admission.ExpressionBudget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,25 +27,14 @@ public record MatchConditions(List<Condition> conditions) {
         record Failed(String why) implements Result {}
     }
 
-    /// @param list the `matchConditions`; one that does not compile fails each evaluation, because
-    ///   only a writer that bypassed validation can have stored it
+    /// @param list the `matchConditions`
     public static MatchConditions compile(JsonNode list, AdmissionExpressions language) {
         List<Condition> conditions = new ArrayList<>();
         for (JsonNode each : list) {
             String text = each.path("expression").asText("");
-            conditions.add(new Condition(text, compile(text, language)));
+            conditions.add(new Condition(text, language.compileStored(text, ResultType.BOOLEAN)));
         }
         return new MatchConditions(conditions);
-    }
-
-    private static Expression compile(String text, AdmissionExpressions language) {
-        try {
-            return language.compile(text, ResultType.BOOLEAN);
-        } catch (EvaluationException invalid) {
-            return _ -> {
-                throw invalid;
-            };
-        }
     }
 
     public boolean isEmpty() {
@@ -54,9 +44,10 @@ public record MatchConditions(List<Condition> conditions) {
     /// @param variables of the request
     public Result evaluate(Map<String, Object> variables) {
         List<String> failures = new ArrayList<>();
+        var budget = ExpressionBudget.ofMatchConditions();
         for (Condition each : conditions) {
             try {
-                if (Boolean.FALSE.equals(each.expression().evaluate(variables))) {
+                if (Boolean.FALSE.equals(each.expression().evaluate(variables, budget))) {
                     return new Result.Excludes();
                 }
             } catch (EvaluationException failure) {
@@ -65,6 +56,9 @@ public record MatchConditions(List<Condition> conditions) {
                                 + each.text()
                                 + "' resulted in error: "
                                 + failure.getMessage());
+            }
+            if (budget.isExhausted()) {
+                return new Result.Failed(ExpressionBudget.EXHAUSTED);
             }
         }
         return failures.isEmpty()

@@ -42,7 +42,7 @@ public record RequestRule(
                 && resources.stream()
                         .anyMatch(each -> matches(each, resource.resource(), request.subresource()))
                 && (names.isEmpty() || names.contains(request.name()))
-                && matchesScope(request, resource);
+                && matchesScope(request);
     }
 
     private static boolean has(List<String> allowed, String value) {
@@ -57,9 +57,8 @@ public record RequestRule(
                 && (sub.equals(ANY) || sub.equals(subresource));
     }
 
-    private boolean matchesScope(AdmissionRequest request, GroupVersionResource resource) {
-        boolean inNamespace =
-                !request.namespace().isEmpty() && !resource.resource().equals("namespaces");
+    private boolean matchesScope(AdmissionRequest request) {
+        boolean inNamespace = !request.namespace().isEmpty() && !request.isOfNamespace();
         return switch (scope) {
             case "Namespaced" -> inNamespace;
             case "Cluster" -> !inNamespace;

@@ -12,8 +12,8 @@ import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.selector.LabelSelector;
 import io.leme.gateway.meta.status.ApiErrors;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Selects the requests that a webhook or a policy is about, by rules and labels.
@@ -105,24 +105,28 @@ public record RequestSelector(
     }
 
     private boolean matchesNamespace(AdmissionRequest request, ObjectLookup lookup) {
-        if (namespaces.isEverything() || request.scope().isEmpty()) {
+        if (namespaces.isEverything()) {
             return true;
         }
-        return namespaces.matches(namespace(request, lookup));
+        if (request.isOfNamespace()) {
+            return namespaces.matches(selectedState(request));
+        }
+        return request.namespace().isEmpty() || namespaces.matches(namespace(request, lookup));
     }
 
-    /// The namespace of a request, or the namespace that the request is about.
+    /// Of a namespace that is written through a subresource, the stored labels count, so that its
+    /// writer can't evade a rule by sending others.
+    private static ObjectNode selectedState(AdmissionRequest request) {
+        ObjectNode object = request.object();
+        return object != null && request.subresource().isEmpty()
+                ? object
+                : Objects.requireNonNull(request.oldObject());
+    }
+
+    /// The namespace of a request for a namespaced object.
     ///
     /// @throws io.leme.gateway.meta.status.ApiException NotFound if it does not exist
     public static ObjectNode namespace(AdmissionRequest request, ObjectLookup lookup) {
-        if (request.resource().groupResource().equals(NAMESPACES)) {
-            return Stream.of(
-                            Optional.ofNullable(request.object()),
-                            Optional.ofNullable(request.oldObject()))
-                    .flatMap(Optional::stream)
-                    .findFirst()
-                    .orElseThrow();
-        }
         return lookup.find(
                         new GroupVersionResource("", "v1", NAMESPACES.resource()),
                         new NamespacedName("", request.namespace()))

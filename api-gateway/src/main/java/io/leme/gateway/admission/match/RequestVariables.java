@@ -72,12 +72,13 @@ public record RequestVariables(
         return attributes.path("dryRun").asBoolean();
     }
 
-    /// The variables of expressions: `request`, `object` and `oldObject`.
+    /// The variables of match conditions. As in Kubernetes, `namespaceObject` is null for them.
     public Map<String, Object> forExpressions() {
         Map<String, Object> variables = new HashMap<>();
         variables.put("request", attributes);
         variables.put("object", object == null ? NullNode.getInstance() : object);
         variables.put("oldObject", oldObject == null ? NullNode.getInstance() : oldObject);
+        variables.put("namespaceObject", NullNode.getInstance());
         return variables;
     }
 }

@@ -3,7 +3,6 @@ package io.leme.gateway.admission.policy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionExpressions;
-import io.leme.gateway.admission.AdmissionExpressions.EvaluationException;
 import io.leme.gateway.admission.AdmissionExpressions.Expression;
 import io.leme.gateway.admission.AdmissionExpressions.ResultType;
 import io.leme.gateway.admission.match.MatchConditions;
@@ -46,7 +45,7 @@ record AdmissionPolicy<R>(
         for (JsonNode each : spec.path("variables")) {
             variables.put(
                     each.path("name").asText(""),
-                    compile(each.path("expression").asText(""), ResultType.ANY, language));
+                    language.compileStored(each.path("expression").asText(""), ResultType.ANY));
         }
         return new AdmissionPolicy<>(
                 name,
@@ -59,23 +58,12 @@ record AdmissionPolicy<R>(
                 compiler.compile(spec, language));
     }
 
-    private static Optional<GroupVersionKind> parameterKind(JsonNode kind) {
+    /// @param kind the `paramKind`
+    static Optional<GroupVersionKind> parameterKind(JsonNode kind) {
         return kind.isObject()
                 ? Optional.of(
                         GroupVersion.parse(kind.path("apiVersion").asText(""))
                                 .kind(kind.path("kind").asText("")))
                 : Optional.empty();
-    }
-
-    /// An expression that does not compile fails at each evaluation: only a writer that bypassed
-    /// validation can have stored it.
-    static Expression compile(String text, ResultType type, AdmissionExpressions language) {
-        try {
-            return language.compile(text, type);
-        } catch (EvaluationException invalid) {
-            return _ -> {
-                throw invalid;
-            };
-        }
     }
 }

@@ -1,14 +1,10 @@
 package io.leme.gateway.admission.policy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.admission.AdmissionExpressions.EvaluationException;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.MutationRounds;
-import io.leme.gateway.admission.Reinvocations;
 import io.leme.gateway.admission.RuleSink;
-import io.leme.gateway.admission.ServedTypes.ServedType;
 import io.leme.gateway.admission.policy.PolicyIndex.BoundPolicy;
 import io.leme.gateway.admission.policy.PolicyMutation.Mutations;
 import io.leme.gateway.meta.status.ApiException;
@@ -16,19 +12,17 @@ import io.leme.gateway.meta.status.ApiStatus;
 import io.leme.gateway.meta.status.StatusCause;
 import io.leme.gateway.meta.status.StatusDetails;
 import io.leme.gateway.meta.status.StatusReason;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /// Changes objects by the `MutatingAdmissionPolicy` objects: the plugin of the same name of
 /// kube-apiserver.
 public final class MutatingPolicies implements AdmissionPlugin {
     private final PolicyContext context;
-    private final PolicyParameters parameters;
     private final PolicyIndex<Mutations> index;
 
     public MutatingPolicies(PolicyContext context) {
         this.context = context;
-        this.parameters = new PolicyParameters(context.lookup(), context.types());
         this.index =
                 new PolicyIndex<>((name, object) ->
                         AdmissionPolicy.of(name, object, context.language(), PolicyMutation::all));
@@ -56,92 +50,40 @@ public final class MutatingPolicies implements AdmissionPlugin {
         if (policies.isEmpty() || object == null) {
             return;
         }
-        PolicyEvaluation evaluation = new PolicyEvaluation(context, request);
-        Reinvocations<String> reinvocations = rounds.reinvocations(this);
-        reinvocations.begin(rounds, object);
-        for (BoundPolicy<Mutations> each : policies) {
-            AdmissionPolicy<Mutations> policy = each.policy();
-            if (reinvocations.skips(rounds, policy.name())) {
-                continue;
-            }
-            Optional<ServedType> type = evaluation.match(policy);
-            if (type.isPresent()) {
-                boolean changed = false;
-                for (PolicyBinding binding : each.bindings()) {
-                    changed |=
-                            evaluation.matches(binding)
-                                    && apply(evaluation, policy, binding, type.get(), object);
-                }
-                reinvocations.called(rounds, policy.name(), changed, policy.rules().reinvoked());
-            }
+        var evaluation = new PolicyEvaluation(context, request, StatusReason.FORBIDDEN);
+        List<PolicyFailure> failures = new ArrayList<>();
+        // As in kube-apiserver, selectors see the object before any policy has changed it.
+        List<PolicyInvocation<Mutations>> invocations = new ArrayList<>();
+        policies.forEach(each -> invocations.addAll(evaluation.invocations(each, failures)));
+        if (!invocations.isEmpty()) {
+            new PolicyMutator(evaluation, object, failures)
+                    .run(invocations, rounds, rounds.reinvocations(this));
         }
-        reinvocations.end(object);
+        if (!failures.isEmpty()) {
+            throw denied(request, failures);
+        }
     }
 
-    /// Returns whether the object has changed.
-    private boolean apply(
-            PolicyEvaluation evaluation,
-            AdmissionPolicy<Mutations> policy,
-            PolicyBinding binding,
-            ServedType type,
-            ObjectNode object) {
-        AdmissionRequest request = evaluation.request();
-        boolean changed = false;
-        try {
-            for (JsonNode parameter : parameters.of(policy.parameterKind(), binding, request)) {
-                for (PolicyMutation mutation : policy.rules().all()) {
-                    changed |= apply(evaluation, policy, type, parameter, mutation, object);
-                }
-            }
-        } catch (EvaluationException failure) {
-            if (!policy.failsOpen()) {
-                throw denied(request, policy.name(), binding.name(), failure);
-            }
-        }
-        return changed;
-    }
-
-    private static ApiException denied(
-            AdmissionRequest request, String policy, String binding, EvaluationException failure) {
-        String text =
-                "policy '%s' with binding '%s' denied request: %s"
-                        .formatted(policy, binding, failure.getMessage());
-        StatusDetails details =
-                StatusDetails.of(request.resource().groupResource(), request.name())
-                        .withCauses(List.of(new StatusCause("", text, "")));
+    private static ApiException denied(AdmissionRequest request, List<PolicyFailure> failures) {
+        List<StatusCause> causes =
+                failures.stream().map(each -> new StatusCause("", text(each), "")).toList();
         return new ApiException(
                 new ApiStatus(
                         false,
                         StatusReason.FORBIDDEN.code(),
-                        StatusReason.INVALID.text(),
-                        text,
-                        details,
+                        failures.getFirst().reason().text(),
+                        text(failures.getFirst()),
+                        StatusDetails.of(request.resource().groupResource(), request.name())
+                                .withCauses(causes),
                         ""));
     }
 
-    /// Each mutation sees the changes of those before it.
-    private boolean apply(
-            PolicyEvaluation evaluation,
-            AdmissionPolicy<Mutations> policy,
-            ServedType type,
-            JsonNode parameter,
-            PolicyMutation mutation,
-            ObjectNode object)
-            throws EvaluationException {
-        Optional<PolicyInput> input = evaluation.input(policy, type, parameter);
-        if (input.isEmpty()) {
-            return false;
-        }
-        ObjectNode before = context.types().convert(object, type);
-        ObjectNode after = mutation.apply(before, input.get(), context.types());
-        if (after.equals(before)) {
-            return false;
-        }
-        try {
-            context.types().replace(evaluation.request(), object, after);
-            return true;
-        } catch (ApiException invalid) {
-            throw new EvaluationException("error applying patch: " + invalid.status().message());
-        }
+    private static String text(PolicyFailure failure) {
+        String rule =
+                failure.binding()
+                        .map(binding ->
+                                "'%s' with binding '%s'".formatted(failure.policy(), binding))
+                        .orElse("\"" + failure.policy() + "\"");
+        return "policy " + rule + " denied request: " + failure.message();
     }
 }

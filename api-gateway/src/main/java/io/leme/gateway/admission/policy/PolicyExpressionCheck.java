@@ -55,7 +55,9 @@ public final class PolicyExpressionCheck implements AdmissionPlugin {
                 return;
             }
             try {
-                if (type == ResultType.CONFIGURATION
+                if (type == ResultType.TEXT_OR_NULL && stored.contains(text)) {
+                    var _ = language.compile(text, ResultType.ANY);
+                } else if (type == ResultType.CONFIGURATION
                         || type == ResultType.PATCH
                         || stored.contains(text)) {
                     var _ = language.compile(text, type);
@@ -111,7 +113,7 @@ public final class PolicyExpressionCheck implements AdmissionPlugin {
                 "spec.auditAnnotations",
                 spec.path("auditAnnotations"),
                 "valueExpression",
-                ResultType.ANY);
+                ResultType.TEXT_OR_NULL);
         JsonNode mutations = spec.path("mutations");
         check.each(
                 "spec.mutations",

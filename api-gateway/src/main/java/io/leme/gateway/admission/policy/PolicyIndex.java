@@ -4,18 +4,16 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.Requester;
 import io.leme.gateway.admission.RuleSink;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 
 /// The policies of one kind with their bindings, in the order of their names.
 ///
 /// Thread-safe: one thread for each kind of object writes, all requests read.
 final class PolicyIndex<R> {
-    private static final String EXEMPT = "admissionregistration.k8s.io";
-
     private final BiFunction<String, ObjectNode, AdmissionPolicy<R>> compiler;
     private final TreeMap<String, AdmissionPolicy<R>> policies = new TreeMap<>();
     private final TreeMap<String, PolicyBinding> bindings = new TreeMap<>();
@@ -65,26 +63,24 @@ final class PolicyIndex<R> {
     }
 
     private void publish() {
-        List<BoundPolicy<R>> all = new ArrayList<>();
-        for (AdmissionPolicy<R> policy : policies.values()) {
-            List<PolicyBinding> own =
-                    bindings.values().stream()
-                            .filter(each -> each.policy().equals(policy.name()))
-                            .toList();
-            if (!own.isEmpty()) {
-                all.add(new BoundPolicy<>(policy, own));
-            }
-        }
-        bound = List.copyOf(all);
+        Map<String, List<PolicyBinding>> byPolicy =
+                bindings.values().stream().collect(Collectors.groupingBy(PolicyBinding::policy));
+        bound =
+                policies.values().stream()
+                        .filter(policy -> byPolicy.containsKey(policy.name()))
+                        .map(policy ->
+                                new BoundPolicy<>(
+                                        policy, byPolicy.getOrDefault(policy.name(), List.of())))
+                        .toList();
     }
 
-    /// The policies that may be about a request. None is about the rules of admission, so that
+    /// The policies that may be about a request. None is about policies and their bindings, so that
     /// nobody can lock everyone out, nor about the gateway's own objects.
     List<BoundPolicy<R>> of(AdmissionRequest request) {
         List<BoundPolicy<R>> all = bound;
         boolean exempt =
                 all.isEmpty()
-                        || request.resource().group().equals(EXEMPT)
+                        || request.isOfPolicy()
                         || request.requester().equals(Requester.GATEWAY);
         return exempt ? List.of() : all;
     }

@@ -2,36 +2,38 @@ package io.leme.gateway.admission.policy;
 
 import io.leme.gateway.admission.AdmissionExpressions.EvaluationException;
 import io.leme.gateway.admission.AdmissionExpressions.Expression;
+import io.leme.gateway.admission.ExpressionBudget;
 import java.util.Map;
 
-/// What the expressions of a policy see of a request.
+/// What the expressions of a policy see of a request, and what they may cost together.
 ///
-/// @param variables by their names
-/// @param failures why variables of the policy have no value, by their names
-record PolicyInput(Map<String, Object> variables, Map<String, String> failures) {
-    private static final String MISSING = "no such key: ";
+/// Confined to the thread of the request.
+final class PolicyInput {
+    private final Map<String, Object> variables;
+    private final ExpressionBudget budget = ExpressionBudget.ofRules();
 
-    /// Evaluates an expression. One that uses a variable without a value fails for the reason that
-    /// the variable has.
-    ///
+    /// @param request the variables that every policy has; owned by this input from now on
+    /// @param defined the expressions of the policy's own variables, by their names
+    PolicyInput(Map<String, Object> request, Map<String, Expression> defined) {
+        this.variables = request;
+        request.put("variables", new PolicyVariables(defined, request, budget));
+    }
+
     /// @param text the expression as written
     Object evaluate(Expression expression, String text) throws EvaluationException {
+        requireWithinBudget();
         try {
-            return expression.evaluate(variables);
+            return expression.evaluate(variables, budget);
         } catch (EvaluationException failure) {
-            String why = String.valueOf(failure.getMessage());
-            String variable = why.startsWith(MISSING) ? why.substring(MISSING.length()) : "";
-            String cause = failures.get(variable);
             throw new EvaluationException(
-                    "expression '"
-                            + text
-                            + "' resulted in error: "
-                            + (cause == null
-                                    ? why
-                                    : "composited variable \""
-                                            + variable
-                                            + "\" fails to evaluate: "
-                                            + cause));
+                    "expression '" + text + "' resulted in error: " + failure.getMessage());
+        }
+    }
+
+    /// @throws EvaluationException if the expressions have cost too much together
+    void requireWithinBudget() throws EvaluationException {
+        if (budget.isExhausted()) {
+            throw new EvaluationException(ExpressionBudget.EXHAUSTED);
         }
     }
 }

@@ -35,20 +35,24 @@ record PolicyMutation(String text, Expression expression, boolean merges) {
                         .path("expression")
                         .asText("");
         ResultType type = merges ? ResultType.CONFIGURATION : ResultType.PATCH;
-        return new PolicyMutation(text, AdmissionPolicy.compile(text, type, language), merges);
+        return new PolicyMutation(text, language.compileStored(text, type), merges);
     }
 
-    /// Returns the changed object.
+    /// Returns the changed object. A patch whose `test` fails changes nothing.
     ///
     /// @param object not changed
     ObjectNode apply(ObjectNode object, PolicyInput input, ServedTypes types)
             throws EvaluationException {
         JsonNode result = (JsonNode) input.evaluate(expression, text);
+        input.requireWithinBudget();
         try {
             return merges
                     ? types.merge(object, (ObjectNode) result)
                     : PatchReader.readJsonPatch(JsonText.compact(result)).apply(object);
         } catch (PatchConflictException unfit) {
+            if (unfit.isFailedTest()) {
+                return object;
+            }
             throw new EvaluationException("JSON Patch: " + unfit.text());
         } catch (ApiException invalid) {
             throw new EvaluationException("error applying patch: " + invalid.status().message());

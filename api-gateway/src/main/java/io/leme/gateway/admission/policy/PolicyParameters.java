@@ -16,10 +16,12 @@ import java.util.Optional;
 
 /// Finds the parameters of a policy: the objects that its binding names.
 record PolicyParameters(ObjectLookup lookup, ServedTypes types) {
-    /// Says what is wrong with the kind of a policy's parameters, if anything is.
-    Optional<String> problem(Optional<GroupVersionKind> kind) {
-        return kind.filter(each -> types.find(each).isEmpty())
-                .map(each -> "failed to find resource referenced by paramKind: '" + each + "'");
+    /// @throws EvaluationException if the kind is not served
+    ServedType type(GroupVersionKind kind) throws EvaluationException {
+        return types.find(kind)
+                .orElseThrow(() ->
+                        new EvaluationException(
+                                "failed to find resource referenced by paramKind: '" + kind + "'"));
     }
 
     /// Returns the objects for each of which the policy is evaluated; a null node where it has no
@@ -33,11 +35,7 @@ record PolicyParameters(ObjectLookup lookup, ServedTypes types) {
         if (kind.isEmpty() || !reference.isObject()) {
             return List.of(NullNode.getInstance());
         }
-        Optional<String> unknown = problem(kind);
-        if (unknown.isPresent()) {
-            throw new EvaluationException(unknown.get());
-        }
-        ServedType type = types.find(kind.get()).orElseThrow();
+        ServedType type = type(kind.get());
         List<ObjectNode> found = find(type, reference, namespace(type, reference, request));
         if (found.isEmpty()
                 && reference.path("parameterNotFoundAction").asText("").equals("Deny")) {

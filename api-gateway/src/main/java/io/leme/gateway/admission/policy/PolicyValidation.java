@@ -5,9 +5,9 @@ import io.leme.gateway.admission.AdmissionExpressions;
 import io.leme.gateway.admission.AdmissionExpressions.EvaluationException;
 import io.leme.gateway.admission.AdmissionExpressions.Expression;
 import io.leme.gateway.admission.AdmissionExpressions.ResultType;
+import io.leme.gateway.meta.status.StatusReason;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.Map;
+import java.util.Arrays;
 import java.util.Optional;
 
 /// One validation of a policy: an expression that has to be true.
@@ -21,60 +21,45 @@ record PolicyValidation(
         Expression condition,
         String message,
         Optional<Expression> messageExpression,
-        String reason) {
+        StatusReason reason) {
     private static final int MAX_MESSAGE_BYTES = 5 * 1024;
 
-    /// A violation, and the reason of the `Status`.
-    record Violation(String message, String reason) {}
-
-    static List<PolicyValidation> all(JsonNode spec, AdmissionExpressions language) {
-        return spec.path("validations").valueStream().map(each -> of(each, language)).toList();
-    }
-
-    private static PolicyValidation of(JsonNode validation, AdmissionExpressions language) {
+    static PolicyValidation of(JsonNode validation, AdmissionExpressions language) {
         String text = validation.path("expression").asText("");
         String message = validation.path("messageExpression").asText("");
+        String reason = validation.path("reason").asText("");
         return new PolicyValidation(
                 text.strip(),
-                AdmissionPolicy.compile(text, ResultType.BOOLEAN, language),
+                language.compileStored(text, ResultType.BOOLEAN),
                 validation.path("message").asText("").strip(),
                 message.isEmpty()
                         ? Optional.empty()
-                        : Optional.of(AdmissionPolicy.compile(message, ResultType.TEXT, language)),
-                validation.path("reason").asText("Invalid"));
+                        : Optional.of(language.compileStored(message, ResultType.TEXT)),
+                Arrays.stream(StatusReason.values())
+                        .filter(each -> !reason.isEmpty() && each.text().equals(reason))
+                        .findFirst()
+                        .orElse(StatusReason.INVALID));
     }
 
-    /// @param failsOpen whether an expression that fails counts as true
-    Optional<Violation> check(PolicyInput input, boolean failsOpen) {
-        try {
-            return Boolean.TRUE.equals(input.evaluate(condition, text))
-                    ? Optional.empty()
-                    : Optional.of(new Violation(messageFor(input.variables()), reason));
-        } catch (EvaluationException failure) {
-            return failsOpen
-                    ? Optional.empty()
-                    : Optional.of(new Violation(String.valueOf(failure.getMessage()), "Invalid"));
+    /// The message of the violation; empty if there is none.
+    Optional<String> check(PolicyInput input) throws EvaluationException {
+        if (Boolean.TRUE.equals(input.evaluate(condition, text))) {
+            return Optional.empty();
         }
+        return messageExpression
+                .flatMap(each -> computedMessage(each, input))
+                .or(() -> Optional.of(message.isEmpty() ? "failed expression: " + text : message));
     }
 
-    private String messageFor(Map<String, Object> variables) {
-        String computed = messageExpression.map(each -> text(each, variables)).orElse("");
-        if (!computed.isEmpty()) {
-            return computed;
-        }
-        return message.isEmpty() ? "failed expression: " + text : message;
-    }
-
-    /// The result of an expression; empty if it fails or is not a single line.
-    private static String text(Expression expression, Map<String, Object> variables) {
+    /// Empty if the expression fails, or its result is not a single line.
+    private static Optional<String> computedMessage(Expression expression, PolicyInput input) {
         try {
-            String text = String.valueOf(expression.evaluate(variables)).strip();
-            boolean proper =
-                    text.indexOf('\n') < 0
-                            && text.getBytes(StandardCharsets.UTF_8).length <= MAX_MESSAGE_BYTES;
-            return proper ? text : "";
-        } catch (EvaluationException failure) {
-            return "";
+            return Optional.of(String.valueOf(input.evaluate(expression, "")).strip())
+                    .filter(each -> !each.isEmpty() && each.indexOf('\n') < 0)
+                    .filter(each ->
+                            each.getBytes(StandardCharsets.UTF_8).length <= MAX_MESSAGE_BYTES);
+        } catch (EvaluationException _) {
+            return Optional.empty();
         }
     }
 }

@@ -1,42 +1,39 @@
 package io.leme.gateway.admission.policy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.gateway.admission.AdmissionExpressions.EvaluationException;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.RuleSink;
-import io.leme.gateway.admission.ServedTypes.ServedType;
 import io.leme.gateway.admission.policy.PolicyIndex.BoundPolicy;
-import io.leme.gateway.admission.policy.PolicyValidation.Violation;
 import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.meta.status.ApiException;
 import io.leme.gateway.meta.status.ApiStatus;
 import io.leme.gateway.meta.status.StatusCause;
 import io.leme.gateway.meta.status.StatusReason;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Validates requests by the `ValidatingAdmissionPolicy` objects: the plugin of the same name of
 /// kube-apiserver.
+///
+/// The actions of a binding decide about violations, and about errors of match conditions and
+/// validations. Errors of parameters and of audit annotations deny whatever the actions are. The
+/// failure policy `Ignore` drops all errors.
 public final class ValidatingPolicies implements AdmissionPlugin {
     private static final Logger LOG = LoggerFactory.getLogger(ValidatingPolicies.class);
-    private static final String POLICY = "ValidatingAdmissionPolicy '";
 
     private final PolicyContext context;
-    private final PolicyParameters parameters;
-    private final PolicyIndex<List<PolicyValidation>> index;
+    private final PolicyIndex<ValidatingRules> index;
 
     public ValidatingPolicies(PolicyContext context) {
         this.context = context;
-        this.parameters = new PolicyParameters(context.lookup(), context.types());
         this.index =
                 new PolicyIndex<>((name, object) ->
-                        AdmissionPolicy.of(
-                                name, object, context.language(), PolicyValidation::all));
+                        AdmissionPolicy.of(name, object, context.language(), ValidatingRules::of));
     }
 
     /// Receives the `ValidatingAdmissionPolicy` objects.
@@ -56,145 +53,133 @@ public final class ValidatingPolicies implements AdmissionPlugin {
 
     @Override
     public void validate(AdmissionRequest request) {
-        List<BoundPolicy<List<PolicyValidation>>> policies = index.of(request);
+        List<BoundPolicy<ValidatingRules>> policies = index.of(request);
         if (policies.isEmpty()) {
             return;
         }
-        PolicyEvaluation evaluation = new PolicyEvaluation(context, request);
-        List<Denial> denials = new ArrayList<>();
-        for (BoundPolicy<List<PolicyValidation>> each : policies) {
-            evaluation
-                    .match(each.policy())
-                    .ifPresent(type -> check(evaluation, each, type, denials));
+        var evaluation = new PolicyEvaluation(context, request, StatusReason.INVALID);
+        List<PolicyFailure> denials = new ArrayList<>();
+        for (BoundPolicy<ValidatingRules> policy : policies) {
+            for (PolicyInvocation<ValidatingRules> each : evaluation.invocations(policy, denials)) {
+                for (PolicyFailure violation : check(evaluation, each, denials)) {
+                    act(request, each.binding(), violation, denials);
+                }
+            }
         }
         if (!denials.isEmpty()) {
-            throw denials.getFirst().error(request);
+            throw denied(request, denials.getFirst());
         }
     }
 
-    /// A violation that is denied.
+    /// Returns the failures about which the actions of the binding decide.
     ///
-    /// @param rule the policy and its binding
-    private record Denial(String rule, Violation violation) {
-        ApiException error(AdmissionRequest request) {
-            String text = rule + " denied request: " + violation.message();
-            ApiStatus forbidden =
-                    ApiErrors.forbidden(
-                                    request.resource().groupResource(),
-                                    request.name(),
-                                    text,
-                                    List.of(new StatusCause("", text, "")))
-                            .status();
-            StatusReason reason =
-                    Arrays.stream(StatusReason.values())
-                            .filter(each -> each.text().equals(violation.reason()))
-                            .findFirst()
-                            .orElse(StatusReason.INVALID);
-            return new ApiException(
-                    ApiStatus.failure(reason, forbidden.message(), forbidden.details()));
-        }
-    }
-
-    private void check(
+    /// @param denials receives the others
+    private static List<PolicyFailure> check(
             PolicyEvaluation evaluation,
-            BoundPolicy<List<PolicyValidation>> bound,
-            ServedType type,
-            List<Denial> denials) {
-        AdmissionPolicy<List<PolicyValidation>> policy = bound.policy();
-        Optional<String> unknown = parameters.problem(policy.parameterKind());
-        if (unknown.isPresent()) {
-            deny(
-                    policy,
-                    POLICY + policy.name() + "'",
-                    "failed to configure policy: " + unknown.get(),
-                    denials);
-            return;
-        }
-        for (PolicyBinding binding : bound.bindings()) {
-            if (evaluation.matches(binding)) {
-                check(evaluation, policy, binding, type, denials);
-            }
-        }
-    }
-
-    private void check(
-            PolicyEvaluation evaluation,
-            AdmissionPolicy<List<PolicyValidation>> policy,
-            PolicyBinding binding,
-            ServedType type,
-            List<Denial> denials) {
-        List<? extends JsonNode> found;
+            PolicyInvocation<ValidatingRules> invocation,
+            List<PolicyFailure> denials) {
+        AdmissionPolicy<ValidatingRules> policy = invocation.policy();
+        Optional<Map<String, Object>> variables = evaluation.variables(invocation, denials);
         try {
-            found = parameters.of(policy.parameterKind(), binding, evaluation.request());
-        } catch (EvaluationException unusable) {
-            deny(
-                    policy,
-                    rule(policy, binding),
-                    "failed to configure binding: " + unusable.getMessage(),
-                    denials);
-            return;
-        }
-        for (JsonNode parameter : found) {
-            try {
-                evaluation
-                        .input(policy, type, parameter)
-                        .ifPresent(input -> check(evaluation, policy, binding, input, denials));
-            } catch (EvaluationException failure) {
-                String why = String.valueOf(failure.getMessage());
-                deny(policy, rule(policy, binding), why, denials);
+            if (variables.isEmpty() || !PolicyEvaluation.meetsConditions(policy, variables.get())) {
+                return List.of();
             }
+            List<PolicyFailure> violations =
+                    violations(invocation, evaluation.input(policy, variables.get()));
+            if (!policy.rules().annotations().isEmpty()) {
+                List<PolicyFailure> errors =
+                        annotate(invocation, evaluation.input(policy, variables.get()));
+                // A violation explains a denial better than an annotation that has failed.
+                if (violations.isEmpty() || !invocation.binding().actions().contains("Deny")) {
+                    denials.addAll(errors);
+                }
+            }
+            return violations;
+        } catch (EvaluationException failure) {
+            return error(invocation, failure);
         }
     }
 
-    private static void check(
-            PolicyEvaluation evaluation,
-            AdmissionPolicy<List<PolicyValidation>> policy,
-            PolicyBinding binding,
-            PolicyInput input,
-            List<Denial> denials) {
-        for (PolicyValidation each : policy.rules()) {
-            each.check(input, policy.failsOpen())
-                    .ifPresent(violation -> act(evaluation, policy, binding, violation, denials));
+    private static List<PolicyFailure> violations(
+            PolicyInvocation<ValidatingRules> invocation, PolicyInput input)
+            throws EvaluationException {
+        List<PolicyFailure> violations = new ArrayList<>();
+        for (PolicyValidation each : invocation.policy().rules().validations()) {
+            try {
+                each.check(input)
+                        .ifPresent(why -> violations.add(invocation.failure(why, each.reason())));
+            } catch (EvaluationException failure) {
+                violations.addAll(error(invocation, failure));
+            }
+            input.requireWithinBudget();
         }
+        return violations;
     }
 
-    private static void deny(
-            AdmissionPolicy<?> policy, String rule, String why, List<Denial> denials) {
-        if (!policy.failsOpen()) {
-            denials.add(new Denial(rule, new Violation(why, "Invalid")));
+    /// Logs the audit annotations, and returns their errors.
+    private static List<PolicyFailure> annotate(
+            PolicyInvocation<ValidatingRules> invocation, PolicyInput input)
+            throws EvaluationException {
+        List<PolicyFailure> errors = new ArrayList<>();
+        for (ValidatingRules.AuditAnnotation each : invocation.policy().rules().annotations()) {
+            try {
+                String value = String.valueOf(input.evaluate(each.value(), each.text())).strip();
+                if (!value.isEmpty()) {
+                    LOG.debug(
+                            "Audit annotation {}/{}: {}",
+                            invocation.policy().name(),
+                            each.key(),
+                            value);
+                }
+            } catch (EvaluationException failure) {
+                errors.addAll(error(invocation, failure));
+            }
+            input.requireWithinBudget();
         }
+        return errors;
     }
 
-    private static String rule(AdmissionPolicy<?> policy, PolicyBinding binding) {
-        return POLICY + policy.name() + "' with binding '" + binding.name() + "'";
+    /// Nothing if the policy fails open.
+    private static List<PolicyFailure> error(
+            PolicyInvocation<?> invocation, EvaluationException failure) {
+        return invocation.policy().failsOpen()
+                ? List.of()
+                : List.of(
+                        invocation.failure(
+                                String.valueOf(failure.getMessage()), StatusReason.INVALID));
     }
 
     /// Does what the binding wants for a violation.
     private static void act(
-            PolicyEvaluation evaluation,
-            AdmissionPolicy<?> policy,
+            AdmissionRequest request,
             PolicyBinding binding,
-            Violation violation,
-            List<Denial> denials) {
+            PolicyFailure violation,
+            List<PolicyFailure> denials) {
+        String text = "Validation failed for " + rule(violation) + ": " + violation.message();
         for (String action : binding.actions()) {
             switch (action) {
-                case "Deny" -> denials.add(new Denial(rule(policy, binding), violation));
-                case "Warn" ->
-                        evaluation
-                                .request()
-                                .warnings()
-                                .accept(
-                                        "Validation failed for "
-                                                + rule(policy, binding)
-                                                + ": "
-                                                + violation.message());
-                default ->
-                        LOG.debug(
-                                "Policy {} with binding {}: {}",
-                                policy.name(),
-                                binding.name(),
-                                violation.message());
+                case "Deny" -> denials.add(violation);
+                case "Warn" -> request.warnings().accept(text);
+                default -> LOG.debug("{}", text);
             }
         }
+    }
+
+    private static String rule(PolicyFailure failure) {
+        return "ValidatingAdmissionPolicy '%s'".formatted(failure.policy())
+                + failure.binding().map(" with binding '%s'"::formatted).orElse("");
+    }
+
+    private static ApiException denied(AdmissionRequest request, PolicyFailure denial) {
+        String text = rule(denial) + " denied request: " + denial.message();
+        ApiStatus forbidden =
+                ApiErrors.forbidden(
+                                request.resource().groupResource(),
+                                request.name(),
+                                text,
+                                List.of(new StatusCause("", text, "")))
+                        .status();
+        return new ApiException(
+                ApiStatus.failure(denial.reason(), forbidden.message(), forbidden.details()));
     }
 }

@@ -3,7 +3,8 @@
 ///
 /// [ValidatingPolicies] and [MutatingPolicies] are the plugins. [PolicyIndex] keeps the policies
 /// with their bindings, and [PolicyEvaluation] decides which of them are about a request and gives
-/// them their variables.
+/// them their variables. [PolicyExpressionCheck] and [ParameterPermissions] admit the policies and
+/// bindings themselves.
 @NullMarked
 package io.leme.gateway.admission.policy;
 

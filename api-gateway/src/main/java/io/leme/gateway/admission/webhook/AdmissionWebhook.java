@@ -23,7 +23,7 @@ import java.util.Optional;
 /// @param failsOpen whether requests pass if the webhook can't be called
 /// @param supportsDryRun whether it may be called for requests that write nothing
 /// @param reinvoked whether it is called again if others have changed the object after it
-/// @param reviewVersion `v1` or `v1beta1`
+/// @param reviewVersion `v1` or `v1beta1`, whichever the webhook names first
 record AdmissionWebhook(
         String configuration,
         String name,
@@ -44,10 +44,13 @@ record AdmissionWebhook(
             WebhookConnections connections,
             AdmissionExpressions language) {
         String sideEffects = webhook.path("sideEffects").asText("");
-        boolean knowsV1 =
+        String reviewVersion =
                 webhook.path("admissionReviewVersions")
                         .valueStream()
-                        .anyMatch(each -> each.asText("").equals("v1"));
+                        .map(each -> each.asText(""))
+                        .filter(each -> each.equals("v1") || each.equals("v1beta1"))
+                        .findFirst()
+                        .orElse("v1beta1");
         return new AdmissionWebhook(
                 configuration,
                 webhook.path("name").asText(""),
@@ -57,7 +60,7 @@ record AdmissionWebhook(
                 webhook.path("failurePolicy").asText("Fail").equals("Ignore"),
                 sideEffects.equals("None") || sideEffects.equals("NoneOnDryRun"),
                 webhook.path("reinvocationPolicy").asText("").equals("IfNeeded"),
-                knowsV1 ? "v1" : "v1beta1",
+                reviewVersion,
                 Duration.ofSeconds(webhook.path("timeoutSeconds").asInt(DEFAULT_TIMEOUT_SECONDS)));
     }
 

@@ -7,8 +7,8 @@ import io.leme.gateway.admission.MutationRounds;
 import io.leme.gateway.admission.Reinvocations;
 import io.leme.gateway.admission.RuleSink;
 import io.leme.gateway.admission.match.RequestVariables;
+import io.leme.gateway.codec.patch.ObjectPatch;
 import io.leme.gateway.codec.patch.PatchConflictException;
-import io.leme.gateway.codec.patch.PatchReader;
 import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.meta.status.ApiException;
 import java.util.List;
@@ -58,11 +58,11 @@ public final class MutatingWebhooks implements AdmissionPlugin {
     /// Returns whether the webhook has changed the object.
     private boolean call(
             AdmissionWebhook webhook, RequestVariables variables, AdmissionRequest request) {
-        byte[] patch =
+        Optional<ObjectPatch> patch =
                 new WebhookCall(webhook, context.random()).run(variables, true, request.warnings());
         ObjectNode before = variables.object();
         ObjectNode object = request.object();
-        if (patch.length == 0) {
+        if (patch.isEmpty()) {
             return false;
         }
         if (before == null || object == null) {
@@ -72,21 +72,21 @@ public final class MutatingWebhooks implements AdmissionPlugin {
                             + "\" attempted to modify the object, which is not supported for this"
                             + " operation");
         }
-        ObjectNode patched = apply(patch, before);
+        ObjectNode patched = apply(patch.get(), before);
         if (patched.equals(before)) {
             return false;
         }
         try {
-            context.types().replace(request, object, patched);
+            context.types().replace(request, object, before, patched);
         } catch (ApiException invalid) {
             throw ApiErrors.internal(invalid.status().message());
         }
         return true;
     }
 
-    private static ObjectNode apply(byte[] patch, ObjectNode object) {
+    private static ObjectNode apply(ObjectPatch patch, ObjectNode object) {
         try {
-            return PatchReader.readJsonPatch(patch).apply(object);
+            return patch.apply(object);
         } catch (PatchConflictException unfit) {
             throw ApiErrors.internal(unfit.text());
         } catch (ApiException unreadable) {

@@ -8,6 +8,7 @@ import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.meta.status.ApiException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
@@ -31,6 +32,9 @@ public final class ValidatingWebhooks implements AdmissionPlugin {
     /// A webhook and the request as it gets it.
     private record Question(AdmissionWebhook webhook, RequestVariables variables) {}
 
+    /// The warnings of a webhook count also if it refuses the request.
+    private record Answer(List<String> warnings, Optional<ApiException> refusal) {}
+
     @Override
     public boolean handlesConnect() {
         return true;
@@ -43,44 +47,55 @@ public final class ValidatingWebhooks implements AdmissionPlugin {
             webhook.match(request, context)
                     .ifPresent(variables -> questions.add(new Question(webhook, variables)));
         }
-        List<FutureTask<List<String>>> others = new ArrayList<>();
-        for (Question question :
-                questions.subList(Math.min(1, questions.size()), questions.size())) {
-            FutureTask<List<String>> call = new FutureTask<>(() -> ask(question));
+        if (questions.isEmpty()) {
+            return;
+        }
+
+        List<Answer> answers = askAll(questions);
+        answers.forEach(answer -> answer.warnings().forEach(request.warnings()));
+        for (Answer answer : answers) {
+            if (answer.refusal().isPresent()) {
+                throw answer.refusal().get();
+            }
+        }
+    }
+
+    /// The first webhook is asked on the thread of the request.
+    private List<Answer> askAll(List<Question> questions) {
+        List<FutureTask<Answer>> others = new ArrayList<>();
+        for (Question question : questions.subList(1, questions.size())) {
+            FutureTask<Answer> call = new FutureTask<>(() -> ask(question));
             Thread.ofVirtual().name("webhook-" + question.webhook().name()).start(call);
             others.add(call);
         }
         try {
-            if (!questions.isEmpty()) {
-                ask(questions.getFirst()).forEach(request.warnings());
-            }
-            for (FutureTask<List<String>> each : others) {
-                result(each).forEach(request.warnings());
-            }
+            List<Answer> answers = new ArrayList<>(List.of(ask(questions.getFirst())));
+            others.forEach(each -> answers.add(result(each)));
+            return answers;
         } finally {
             others.forEach(each -> each.cancel(true));
         }
     }
 
-    /// Returns the warnings of a webhook that lets the request pass.
-    private List<String> ask(Question question) {
+    private Answer ask(Question question) {
         List<String> warnings = new ArrayList<>();
-        var _ =
-                new WebhookCall(question.webhook(), context.random())
-                        .run(question.variables(), false, warnings::add);
-        return warnings;
+        try {
+            var _ =
+                    new WebhookCall(question.webhook(), context.random())
+                            .run(question.variables(), false, warnings::add);
+            return new Answer(warnings, Optional.empty());
+        } catch (ApiException refusal) {
+            return new Answer(warnings, Optional.of(refusal));
+        }
     }
 
-    private static List<String> result(FutureTask<List<String>> call) {
+    private static Answer result(FutureTask<Answer> call) {
         try {
             return call.get();
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw ApiErrors.timeout("request did not complete within requested timeout");
         } catch (ExecutionException failed) {
-            if (failed.getCause() instanceof ApiException refused) {
-                throw refused;
-            }
             throw new IllegalStateException("a webhook call failed", failed.getCause());
         }
     }

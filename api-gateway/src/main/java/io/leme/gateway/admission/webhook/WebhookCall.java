@@ -4,12 +4,22 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.match.RequestVariables;
+import io.leme.gateway.codec.patch.ObjectPatch;
+import io.leme.gateway.codec.patch.PatchReader;
+import io.leme.gateway.codec.syntax.GoBase64;
 import io.leme.gateway.meta.RandomUuid;
 import io.leme.gateway.meta.status.ApiErrors;
+import io.leme.gateway.meta.status.ApiException;
+import io.leme.gateway.meta.status.StatusReason;
 import io.leme.gateway.webhook.WebhookCallException;
+import java.nio.charset.StandardCharsets;
+import java.text.ParseException;
 import java.util.Base64;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,13 +30,17 @@ record WebhookCall(AdmissionWebhook webhook, RandomGenerator random) {
     private static final Logger LOG = LoggerFactory.getLogger(WebhookCall.class);
     private static final String REVIEW = "AdmissionReview";
 
+    /// Go writes an empty list as `null`.
+    private static final Pattern NO_OPERATIONS = Pattern.compile("\\s*(\\[\\s*]|null)\\s*");
+
     /// Asks the webhook whether the request may go on.
     ///
     /// @param mutating whether it may answer with a patch
     /// @return the JSON patch that it wants; empty if it wants none
     /// @throws io.leme.gateway.meta.status.ApiException if it refuses the request, or if it can't
     ///   be called and fails closed
-    byte[] run(RequestVariables variables, boolean mutating, Consumer<String> warnings) {
+    Optional<ObjectPatch> run(
+            RequestVariables variables, boolean mutating, Consumer<String> warnings) {
         if (variables.isDryRun() && !webhook.supportsDryRun()) {
             throw ApiErrors.badRequest(
                     "admission webhook \"" + webhook.name() + "\" does not support dry run");
@@ -35,10 +49,10 @@ record WebhookCall(AdmissionWebhook webhook, RandomGenerator random) {
         try {
             JsonNode response = response(post(variables, uid), uid, mutating);
             response.path("warnings").forEach(each -> warnings.accept(each.asText("")));
-            if (!response.path("allowed").asBoolean(false)) {
+            if (!response.path("allowed").booleanValue()) {
                 throw WebhookRefusal.of(webhook.name(), response.path("status"));
             }
-            return patch(response);
+            return mutating ? patch(response) : Optional.empty();
         } catch (WebhookCallException failure) {
             String text =
                     "failed calling webhook \"" + webhook.name() + "\": " + failure.getMessage();
@@ -46,7 +60,7 @@ record WebhookCall(AdmissionWebhook webhook, RandomGenerator random) {
                 throw ApiErrors.internal(text);
             }
             LOG.warn("The request goes on, because failurePolicy is Ignore: {}", text);
-            return new byte[0];
+            return Optional.empty();
         }
     }
 
@@ -80,6 +94,9 @@ record WebhookCall(AdmissionWebhook webhook, RandomGenerator random) {
         if (!response.isObject()) {
             throw invalid("webhook response was absent");
         }
+        if (response.hasNonNull("allowed") && !response.get("allowed").isBoolean()) {
+            throw invalid("response.allowed is no boolean");
+        }
         if (webhook.reviewVersion().equals("v1")) {
             String type =
                     review.path("apiVersion").asText("")
@@ -101,30 +118,58 @@ record WebhookCall(AdmissionWebhook webhook, RandomGenerator random) {
     private static void checkPatch(JsonNode response, boolean mutating)
             throws WebhookCallException {
         boolean patched = !response.path("patch").asText("").isEmpty();
-        String type = response.path("patchType").asText("");
-        if (!mutating && (patched || !type.isEmpty())) {
-            throw invalid("validating webhook may not return response.patch or response.patchType");
+        boolean typed = response.hasNonNull("patchType");
+        if (!mutating && (patched || typed)) {
+            throw invalid(
+                    "validating webhook may not return response."
+                            + (patched ? "patch" : "patchType"));
         }
-        if (patched && type.isEmpty()) {
+        if (patched && !typed) {
             throw invalid("webhook returned response.patch but not response.patchType");
         }
-        if (!patched && !type.isEmpty()) {
+        if (!patched && typed) {
             throw invalid("webhook returned response.patchType but not response.patch");
         }
-        if (!type.isEmpty() && !type.equals("JSONPatch")) {
-            throw invalid("webhook returned invalid response.patchType of \"" + type + "\"");
+        if (typed && response.path("patchType").asText("").isEmpty()) {
+            throw invalid("webhook returned invalid response.patchType of \"\"");
         }
     }
 
-    private static byte[] patch(JsonNode response) throws WebhookCallException {
-        try {
-            return Base64.getDecoder().decode(response.path("patch").asText(""));
-        } catch (IllegalArgumentException broken) {
-            throw invalid("response.patch is no base64: " + broken.getMessage());
+    /// Read only after the request is allowed, so that a refusal with a wrong patch stays one where
+    /// the webhook fails open.
+    private Optional<ObjectPatch> patch(JsonNode response) throws WebhookCallException {
+        String encoded = response.path("patch").asText("");
+        if (encoded.isEmpty()) {
+            return Optional.empty();
         }
+        ObjectPatch patch;
+        try {
+            byte[] text = Base64.getDecoder().decode(GoBase64.canonical(encoded));
+            if (NO_OPERATIONS.matcher(new String(text, StandardCharsets.UTF_8)).matches()) {
+                return Optional.empty();
+            }
+            patch = PatchReader.readJsonPatch(text);
+        } catch (ParseException broken) {
+            throw undecodable(broken.getMessage());
+        } catch (ApiException wrong) {
+            // Go decodes any list of objects, and fails only when it applies them.
+            if (!wrong.is(StatusReason.BAD_REQUEST)) {
+                throw ApiErrors.internal(wrong.status().message());
+            }
+            throw undecodable(wrong.status().message());
+        }
+        String type = response.path("patchType").asText("");
+        if (webhook.reviewVersion().equals("v1") && !type.equals("JSONPatch")) {
+            throw new WebhookCallException("unsupported patch type \"" + type + "\"");
+        }
+        return Optional.of(patch);
     }
 
     private static WebhookCallException invalid(String why) {
         return new WebhookCallException("received invalid webhook response: " + why);
+    }
+
+    private static WebhookCallException undecodable(@Nullable String why) {
+        return new WebhookCallException("received undecodable patch in webhook response: " + why);
     }
 }

@@ -11,8 +11,6 @@ import java.util.TreeMap;
 ///
 /// Thread-safe: one thread writes, all requests read.
 final class WebhookConfigurations implements RuleSink {
-    private static final String EXEMPT = "admissionregistration.k8s.io";
-
     private final WebhookContext context;
     private final TreeMap<String, List<AdmissionWebhook>> byConfiguration = new TreeMap<>();
     private volatile List<AdmissionWebhook> all = List.of();
@@ -52,7 +50,8 @@ final class WebhookConfigurations implements RuleSink {
         List<AdmissionWebhook> webhooks = all;
         boolean exempt =
                 webhooks.isEmpty()
-                        || request.resource().group().equals(EXEMPT)
+                        || request.isOfPolicy()
+                        || request.isOfWebhookConfiguration()
                         || request.requester().equals(Requester.GATEWAY);
         return exempt ? List.of() : webhooks;
     }

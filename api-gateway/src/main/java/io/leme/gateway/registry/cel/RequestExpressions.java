@@ -12,6 +12,7 @@ import dev.cel.common.types.SimpleType;
 import dev.cel.runtime.CelEvaluationException;
 import dev.cel.runtime.CelRuntime;
 import io.leme.gateway.admission.AdmissionExpressions;
+import io.leme.gateway.admission.ExpressionBudget;
 import io.leme.gateway.admission.PermissionCheck;
 import io.leme.gateway.registry.cel.RuntimeCostBudget.CostExceededException;
 import io.leme.gateway.registry.cel.library.AuthorizerFunctions;
@@ -68,6 +69,7 @@ public final class RequestExpressions implements AdmissionExpressions {
         try {
             return switch (type) {
                 case CONFIGURATION, PATCH -> compileToJson(text, type);
+                case TEXT_OR_NULL -> asText(compile(language, text, type));
                 case BOOLEAN, TEXT, ANY -> compile(language, text, type);
             };
         } catch (CelValidationException wrong) {
@@ -92,13 +94,18 @@ public final class RequestExpressions implements AdmissionExpressions {
         ConfigurationTypes types = ConfigurationTypes.of(language.parse(text).getAst());
         Cel cel = language.toCelBuilder().setTypeProvider(types).setValueProvider(types).build();
         Compiled compiled = compile(cel, text, type);
-        return variables -> {
+        return (variables, budget) -> {
             try {
-                return CelValueToJson.of(compiled.evaluate(variables));
+                return CelValueToJson.of(compiled.evaluate(variables, budget));
             } catch (IllegalArgumentException unfit) {
                 throw new EvaluationException(String.valueOf(unfit.getMessage()));
             }
         };
+    }
+
+    private static Expression asText(Compiled compiled) {
+        return (variables, budget) ->
+                compiled.evaluate(variables, budget) instanceof String text ? text : "";
     }
 
     static void requireType(CelType actual, ResultType required) throws EvaluationException {
@@ -106,6 +113,8 @@ public final class RequestExpressions implements AdmissionExpressions {
                 switch (required) {
                     case BOOLEAN -> actual.equals(SimpleType.BOOL);
                     case TEXT -> actual.equals(SimpleType.STRING);
+                    case TEXT_OR_NULL ->
+                            actual.equals(SimpleType.STRING) || actual.equals(SimpleType.NULL_TYPE);
                     case CONFIGURATION -> actual.name().equals(ConfigurationTypes.OBJECT);
                     case PATCH -> actual.kind() == CelKind.LIST;
                     case ANY -> true;
@@ -120,6 +129,7 @@ public final class RequestExpressions implements AdmissionExpressions {
         return switch (type) {
             case BOOLEAN -> "bool";
             case TEXT -> "string";
+            case TEXT_OR_NULL -> "one of [string null_type]";
             case CONFIGURATION -> ConfigurationTypes.OBJECT;
             case PATCH -> "list(JSONPatch)";
             case ANY -> "any type";
@@ -129,17 +139,21 @@ public final class RequestExpressions implements AdmissionExpressions {
     private record Compiled(CelRuntime.Program program, LongSupplier nanoClock)
             implements Expression {
         @Override
-        public Object evaluate(Map<String, Object> variables) throws EvaluationException {
+        public Object evaluate(Map<String, Object> variables, ExpressionBudget budget)
+                throws EvaluationException {
             addRequestResource(variables);
             // Each tree is converted once for all expressions about a request.
             variables.replaceAll((name, value) ->
                     value instanceof JsonNode tree ? RequestTypes.value(name, tree) : value);
+            var cost = new RuntimeCostBudget(nanoClock);
             try {
-                return program.trace(variables, new RuntimeCostBudget(nanoClock));
+                return program.trace(variables, cost);
             } catch (CelEvaluationException failure) {
                 throw new EvaluationException(EvaluationErrorText.of(failure));
             } catch (CostExceededException exceeded) {
                 throw new EvaluationException(String.valueOf(exceeded.getMessage()));
+            } finally {
+                budget.charge(cost.steps());
             }
         }
 

@@ -42,6 +42,11 @@ final class RuntimeCostBudget implements CelEvaluationListener {
         stepsOfRule = 0;
     }
 
+    /// The steps of all rules so far.
+    long steps() {
+        return stepsOfObject;
+    }
+
     boolean isRuleLimitExceeded() {
         return stepsOfRule > MAX_STEPS_OF_RULE || isExceeded();
     }

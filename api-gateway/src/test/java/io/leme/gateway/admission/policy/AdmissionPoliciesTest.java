@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.leme.gateway.admission.AdmissionExpressions.EvaluationException;
 import io.leme.gateway.admission.AdmissionExpressions.ResultType;
 import io.leme.gateway.admission.AdmissionFixture;
+import io.leme.gateway.admission.ExpressionBudget;
 import io.leme.gateway.admission.OnlyPods;
 import io.leme.gateway.codec.ApiObject;
 import io.leme.gateway.registry.cel.RequestExpressions;
@@ -206,7 +207,9 @@ class AdmissionPoliciesTest extends AdmissionFixture {
                 "lists.range(4).slice(1, 3) == [1, 2]"
             })
     void expressionsHaveTheExtensionForLists(String text) throws EvaluationException {
-        assertThat(language.compile(text, ResultType.BOOLEAN).evaluate(new HashMap<>()))
+        assertThat(
+                        language.compile(text, ResultType.BOOLEAN)
+                                .evaluate(new HashMap<>(), ExpressionBudget.ofRules()))
                 .isEqualTo(true);
     }
 
@@ -214,7 +217,7 @@ class AdmissionPoliciesTest extends AdmissionFixture {
     void aRangeIsBounded() throws EvaluationException {
         var range = language.compile("lists.range(2000000000)", ResultType.ANY);
 
-        assertThatThrownBy(() -> range.evaluate(new HashMap<>()))
+        assertThatThrownBy(() -> range.evaluate(new HashMap<>(), ExpressionBudget.ofRules()))
                 .hasMessageContaining("cost limit");
     }
 

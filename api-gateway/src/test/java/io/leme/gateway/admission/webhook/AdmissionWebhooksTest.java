@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -328,7 +329,8 @@ class AdmissionWebhooksTest extends AdmissionFixture {
             value = {
                 "[{'op':'remove','path':'/spec/none'}]|remove operation does not apply",
                 "[{'op':'add','path':'/data','value':5}]|json: cannot unmarshal number into",
-                "{'op':'add'}|error decoding patch"
+                "[{'op':'add','path':'/kind','value':'Secret'}]|admission may not change the kind",
+                "{'op':'add'}|failed calling webhook \"/.example.com\": received undecodable patch"
             })
     void aPatchThatDoesNotFitRefusesTheRequest(String patch, String why) {
         server.serve("/", (_, response) -> ReviewServer.patch(response, patch));
@@ -349,6 +351,84 @@ class AdmissionWebhooksTest extends AdmissionFixture {
         create("configmaps", "{'metadata':{'name':'a'}}");
 
         assertThat(warnings).containsExactly("old", "old");
+    }
+
+    @Test
+    void aWebhookCannotMoveAnObject() {
+        String move = "[{'op':'add','path':'/metadata/namespace','value':'kube-system'}]";
+        server.serve("/", (_, response) -> ReviewServer.patch(response, move));
+        mutating.configurations().put("c", webhooks(webhook("/", CONFIG_MAPS)));
+
+        assertThatThrownBy(() -> create("configmaps", "{'metadata':{'name':'a'}}"))
+                .hasMessageStartingWith("the namespace of the provided object does not match");
+    }
+
+    /// `e30=` is `{}`, and `W3t9XQ==` is `[{}]`.
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "Ignore|{'allowed':false,'patch':'e30=','patchType':'Merge'}|denied the request",
+                "Ignore|{'allowed':true,'patch':'W3t9XQ==','patchType':'JSONPatch'}|Internal error",
+                "Ignore|{'allowed':true,'patch':'e30=','patchType':'JSONPatch'}|",
+                "Fail|{'allowed':'true'}|response.allowed is no boolean",
+                "Fail|{'allowed':1}|response.allowed is no boolean",
+                "Fail|{'allowed':true,'uid':'other'}|expected response.uid",
+                "Fail|{'allowed':true,'patchType':''}|response.patchType but not response.patch"
+            })
+    void theFailurePolicyDecidesOnlyAboutAnswersThatCannotBeRead(
+            String policy, String answer, @Nullable String why) {
+        server.serve("/", (_, response) -> response.setAll(tree(answer)));
+        mutating.configurations()
+                .put(
+                        "c",
+                        webhooks(webhook("/", CONFIG_MAPS + ",'failurePolicy':'" + policy + "'")));
+        Runnable create = () -> create("configmaps", "{'metadata':{'name':'a'}}");
+
+        if (why == null) {
+            create.run();
+        } else {
+            assertThatThrownBy(create::run).hasMessageContaining(why);
+        }
+    }
+
+    @Test
+    void aPatchWithoutOperationsDoesNotChangeADeletion() {
+        create("configmaps", "{'metadata':{'name':'a'}}");
+        server.serve("/", (_, response) -> ReviewServer.patch(response, "[]"));
+        mutating.configurations().put("c", webhooks(webhook("/", CONFIG_MAPS)));
+
+        delete("configmaps", "a");
+
+        assertThat(server.requests()).hasSize(1);
+    }
+
+    /// Only an answer of `v1beta1` needs no uid.
+    @Test
+    void theFirstKnownVersionOfTheReviewIsUsed() {
+        server.serve("/", (_, response) -> response.put("allowed", true).remove("uid"));
+        String webhook =
+                webhook("/", CONFIG_MAPS).replaceFirst("\\['v1']", "['v9','v1beta1','v1']");
+        validating.configurations().put("c", webhooks(webhook));
+
+        create("configmaps", "{'metadata':{'name':'a'}}");
+    }
+
+    @Test
+    void theWarningsOfAllWebhooksAccompanyARefusal() {
+        for (String path : List.of("/a", "/b")) {
+            server.serve(
+                    path,
+                    (_, response) -> response.put("allowed", false).putArray("warnings").add(path));
+        }
+        validating
+                .configurations()
+                .put("c", webhooks(webhook("/a", CONFIG_MAPS), webhook("/b", CONFIG_MAPS)));
+
+        assertThatThrownBy(() -> create("configmaps", "{'metadata':{'name':'a'}}"))
+                .hasMessageContaining("denied");
+        assertThat(warnings).containsExactly("/a", "/b");
     }
 
     /// Test suites of operators write such addresses.
