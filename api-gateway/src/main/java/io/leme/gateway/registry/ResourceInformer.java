@@ -85,11 +85,16 @@ public final class ResourceInformer implements AutoCloseable {
         return informer;
     }
 
+    /// Whether the listener has received the complete state once.
+    public boolean isSynced() {
+        return synced.getCount() == 0;
+    }
+
     /// Waits until the listener has received the complete state once.
     ///
     /// @return whether that happened before the timeout
     public boolean awaitSynced(Duration timeout) throws InterruptedException {
-        return synced.getCount() == 0 || synced.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        return isSynced() || synced.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /// Waits until the listener has processed all stored objects, including those that it wrote

@@ -1,6 +1,7 @@
 package io.leme.gateway.server;
 
 import io.leme.gateway.admission.AdmissionChain;
+import io.leme.gateway.admission.AdmissionGate;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.ClientRequests;
 import io.leme.gateway.admission.certificate.CertificateSubjects;
@@ -73,16 +74,18 @@ final class AdmissionWiring {
         var wiring = new AdmissionWiring(api, lookup, authorizer);
         wiring.addForPods(random);
         wiring.addForOtherObjects();
-        wiring.plugins.add(new CertificateSigningRequests());
         wiring.plugins.add(new EscalationCheck(authorizer, lookup));
 
         if (!api.privilegedPods()) {
             wiring.plugins.add(new PrivilegedContainers());
         }
         wiring.plugins.add(rules.expressions());
+        wiring.plugins.add(rules.parameters());
         wiring.plugins.add(new ObjectWarnings());
         wiring.add(BuiltInPlugin.MUTATING_POLICY, rules.mutatingPolicies());
         wiring.add(BuiltInPlugin.MUTATING_WEBHOOK, rules.mutatingWebhooks());
+        // After the rules of users, which must not choose the requester whom an approver trusts.
+        wiring.plugins.add(new CertificateSigningRequests());
         wiring.add(BuiltInPlugin.VALIDATING_POLICY, rules.validatingPolicies());
         wiring.add(BuiltInPlugin.VALIDATING_WEBHOOK, rules.validatingWebhooks());
         wiring.add(
@@ -90,6 +93,19 @@ final class AdmissionWiring {
                 new ResourceQuotaAdmission(lookup, lookup, quotas::recount));
         wiring.addForClients(BuiltInPlugin.ALWAYS_DENY, new AlwaysDeny());
         return new AdmissionChain(wiring.plugins);
+    }
+
+    /// The chain of token and access reviews. As in kube-apiserver, webhooks see them, and policies
+    /// don't.
+    static AdmissionChain forReviews(ApiSettings api, AdmissionGate gate, AdmissionRules rules) {
+        List<AdmissionPlugin> plugins = new ArrayList<>(List.of(gate));
+        if (api.admission().contains(BuiltInPlugin.MUTATING_WEBHOOK)) {
+            plugins.add(rules.mutatingWebhooks());
+        }
+        if (api.admission().contains(BuiltInPlugin.VALIDATING_WEBHOOK)) {
+            plugins.add(rules.validatingWebhooks());
+        }
+        return new AdmissionChain(plugins);
     }
 
     private void addForPods(RandomGenerator random) {
@@ -101,7 +117,9 @@ final class AdmissionWiring {
         addForClients(BuiltInPlugin.HARD_ANTI_AFFINITY, new LimitPodHardAntiAffinityTopology());
         add(BuiltInPlugin.LIMIT_RANGER, new LimitRanger(lookup));
         add(BuiltInPlugin.SERVICE_ACCOUNT, new ServiceAccountAdmission(lookup, pause, random));
-        addForClients(BuiltInPlugin.NODE_RESTRICTION, new NodeRestriction(lookup));
+        addForClients(
+                BuiltInPlugin.NODE_RESTRICTION,
+                new NodeRestriction(lookup, new AuthorizerCheck(catalog.authorizer())));
         add(BuiltInPlugin.TAINT_NODES, new NewNodeTaint());
         add(BuiltInPlugin.ALWAYS_PULL_IMAGES, new AlwaysPullImages());
         addForClients(

@@ -2,6 +2,7 @@ package io.leme.gateway.server;
 
 import io.leme.client.error.StoreException;
 import io.leme.gateway.admission.AdmissionChain;
+import io.leme.gateway.admission.AdmissionGate;
 import io.leme.gateway.aggregation.RemoteServers;
 import io.leme.gateway.authn.Authenticator;
 import io.leme.gateway.authn.ServiceAccountTokens;
@@ -10,25 +11,14 @@ import io.leme.gateway.authz.rbac.BootstrapRoles;
 import io.leme.gateway.cache.CacheSettings;
 import io.leme.gateway.cache.CachedObjectStores;
 import io.leme.gateway.codec.schema.KindSchemas;
-import io.leme.gateway.config.BuiltInController;
 import io.leme.gateway.config.FrontProxySettings;
-import io.leme.gateway.controller.AuthenticationConfigMaps;
-import io.leme.gateway.controller.EventTtlController;
-import io.leme.gateway.controller.KubernetesServiceController;
 import io.leme.gateway.controller.LocalApiServices;
-import io.leme.gateway.controller.NamespaceController;
-import io.leme.gateway.controller.NamespaceControllerSettings;
-import io.leme.gateway.controller.PolicyStatusController;
-import io.leme.gateway.controller.ReadyNodeController;
 import io.leme.gateway.controller.ResourceQuotaController;
-import io.leme.gateway.controller.StorageProtectionController;
 import io.leme.gateway.controller.SystemObjectsBootstrap;
-import io.leme.gateway.controller.garbage.GarbageCollector;
 import io.leme.gateway.memory.MemoryBudget;
 import io.leme.gateway.meta.GroupVersion;
 import io.leme.gateway.meta.status.ApiException;
 import io.leme.gateway.pki.IdentityFiles;
-import io.leme.gateway.pki.PemFiles;
 import io.leme.gateway.registry.CatalogLookup;
 import io.leme.gateway.registry.CatalogTypes;
 import io.leme.gateway.registry.Resource;
@@ -37,7 +27,6 @@ import io.leme.gateway.registry.ResourceInformer;
 import io.leme.gateway.registry.RuleListener;
 import io.leme.gateway.registry.SubresourceAction;
 import io.leme.gateway.registry.computed.ComponentStatuses;
-import io.leme.gateway.registry.custom.CustomResourceDefinitionController;
 import io.leme.gateway.registry.generic.ResourceDependencies;
 import io.leme.gateway.registry.kind.BuiltInKinds;
 import io.leme.gateway.registry.kind.core.TokenRequests;
@@ -55,10 +44,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /// Builds everything behind the HTTP handlers: the store connection, the schemas, the resources,
 /// admission and the controllers.
@@ -74,6 +59,7 @@ final class ApiWiring implements AutoCloseable {
     private final StoreConnection store;
     private final CachedObjectStores stores;
     private final BootstrapRoles roles;
+    private final AdmissionGate gate;
     private final ResourceDependencies dependencies;
 
     private ApiWiring(
@@ -85,6 +71,7 @@ final class ApiWiring implements AutoCloseable {
             StoreConnection store,
             CachedObjectStores stores,
             BootstrapRoles roles,
+            AdmissionGate gate,
             ResourceDependencies dependencies) {
         this.dependencies = dependencies;
         this.closer = closer;
@@ -95,6 +82,7 @@ final class ApiWiring implements AutoCloseable {
         this.store = store;
         this.stores = stores;
         this.roles = roles;
+        this.gate = gate;
     }
 
     /// Waits for the store, then starts to serve its objects.
@@ -154,7 +142,7 @@ final class ApiWiring implements AutoCloseable {
         AuthenticationWiring callers = AuthenticationWiring.of(settings, lookup, closer);
         var quotas = new ResourceQuotaController(catalog);
         closer.add(quotas);
-        var authorization = new AuthorizationWiring(settings.api().authorization(), closer);
+        var authorization = new AuthorizationWiring(settings.api(), closer);
         Authorizer authorizer = authorization.authorizer();
         var services = new ServiceNetwork(settings.api().serviceNetwork());
         var random = new SecureRandom();
@@ -163,36 +151,39 @@ final class ApiWiring implements AutoCloseable {
         closer.add(rules);
         AdmissionChain admission =
                 AdmissionWiring.chain(settings.api(), lookup, quotas, authorizer, rules, random);
+        var gate = new AdmissionGate(AdmissionGate.STANDARD_WAIT);
         BuiltInKinds.Served stored =
                 BuiltInKinds.serve(
-                        new ResourceDependencies(schemas, admission, clock, random),
+                        new ResourceDependencies(schemas, admission, clock, random)
+                                .withFirstPlugin(gate),
                         stores,
                         services,
                         accountActions(lookup, callers));
-        authorization.follow(stored.catalog());
+        List<ResourceInformer> deciding = new ArrayList<>(authorization.follow(stored.catalog()));
         new StoreRetry(String.join(",", settings.store().endpoints()))
                 .untilDone(new SystemObjectsBootstrap(stored.catalog())::run);
-        var reviews = new Reviews(authorizer, callers.authenticator());
+        var reviews =
+                new Reviews(
+                        authorizer,
+                        callers.authenticator(),
+                        AdmissionWiring.forReviews(settings.api(), gate, rules));
         catalog.addComputed(computed(reviews, store));
         catalog.setStored(stored.catalog());
-        publishKubernetesService(settings, stored.catalog(), services);
-        new AuthenticationConfigMaps(stored.catalog(), Clock.systemUTC())
-                .publish(authorities(settings.trust()));
-        rules.follow(stored.catalog());
-        if (settings.controllers().contains(BuiltInController.QUOTAS)) {
-            quotas.start();
-        }
-        var local = LocalApiServices.start(catalog.local());
-        closer.add(local);
-        Consumer<ResourceCatalog> published =
-                all -> {
-                    catalog.setStored(all);
-                    quotas.follow(all);
-                    local.follow(catalog.local());
-                };
+        var controllers = new ControllerWiring(settings, stored, catalog, closer);
+        controllers.publishGateway(services);
+        deciding.addAll(rules.follow(stored.catalog()));
+        RemoteServers remote = remoteServers(settings, lookup, catalog, closer);
+        var apiServices =
+                ResourceInformer.start(
+                        catalog.local().find(LocalApiServices.RESOURCE).orElseThrow(),
+                        new RuleListener(remote));
+        closer.add(apiServices);
+        deciding.add(apiServices);
         BootstrapRoles roles = authorization.startRoles(settings.controllers(), stored.catalog());
-        startControllers(settings, stored, stores, catalog, published, closer);
-        RemoteServers remote = followRemote(settings, lookup, catalog, closer);
+        controllers.start(stores, quotas);
+        // The custom kinds, which may be those of parameters, are served by now. Namespaces, quotas
+        // and all else that plugins look up are refused by their caches until these are filled.
+        gate.openWhen(() -> deciding.stream().allMatch(ResourceInformer::isSynced));
         return new ApiWiring(
                 closer,
                 catalog,
@@ -202,19 +193,11 @@ final class ApiWiring implements AutoCloseable {
                 store,
                 stores,
                 roles,
+                gate,
                 stored.dependencies());
     }
 
-    private static AuthenticationConfigMaps.Authorities authorities(GatewayServer.Trust trust) {
-        Optional<FrontProxySettings> proxy = trust.frontProxy();
-        return new AuthenticationConfigMaps.Authorities(
-                trust.clientAuthority().map(PemFiles::certificates).orElse(List.of()),
-                proxy.map(each -> PemFiles.certificates(each.authority())).orElse(List.of()),
-                proxy.map(FrontProxySettings::names).orElse(List.of()));
-    }
-
-    /// Begins to look for aggregated API servers.
-    private static RemoteServers followRemote(
+    private static RemoteServers remoteServers(
             GatewayServer.Settings settings,
             CatalogLookup lookup,
             ServedCatalog catalog,
@@ -232,10 +215,6 @@ final class ApiWiring implements AutoCloseable {
                         Clock.systemUTC(),
                         catalog::setRemote);
         closer.add(remote);
-        closer.add(
-                ResourceInformer.start(
-                        catalog.local().find(LocalApiServices.RESOURCE).orElseThrow(),
-                        new RuleListener(remote)));
         return remote;
     }
 
@@ -243,60 +222,6 @@ final class ApiWiring implements AutoCloseable {
             CatalogLookup lookup, AuthenticationWiring callers) {
         var requests = new TokenRequests(lookup, callers.accounts(), Clock.systemUTC());
         return Map.of("token", requests);
-    }
-
-    private static void publishKubernetesService(
-            GatewayServer.Settings settings, ResourceCatalog catalog, ServiceNetwork services) {
-        Optional<String> address =
-                AdvertisedAddress.address(
-                        settings.api().advertisedAddress(), settings.listen().getAddress());
-        new KubernetesServiceController(catalog, services, address, settings.listen().getPort())
-                .publish();
-    }
-
-    /// Starts the built-in controllers and the background tasks.
-    private static void startControllers(
-            GatewayServer.Settings settings,
-            BuiltInKinds.Served stored,
-            CachedObjectStores stores,
-            Supplier<ResourceCatalog> catalog,
-            Consumer<ResourceCatalog> published,
-            Closer closer) {
-        Set<BuiltInController> enabled = settings.controllers();
-        closer.add(EventTtlController.start(stored.catalog(), stored.dependencies().clock()));
-        closer.add(StorageProtectionController.start(stored.catalog()));
-        closer.add(ReadyNodeController.start(stored.catalog()));
-        closer.add(
-                NamespaceController.start(
-                        catalog,
-                        namespaceChores(settings),
-                        NamespaceController.DELETION_DELAY,
-                        stored.dependencies().clock()));
-        if (enabled.contains(BuiltInController.POLICY_STATUS)) {
-            closer.add(PolicyStatusController.start(catalog, stored.dependencies().schemas()));
-        }
-        Consumer<ResourceCatalog> follower = published;
-        if (enabled.contains(BuiltInController.GARBAGE)) {
-            GarbageCollector collector = GarbageCollector.start(stored.catalog());
-            closer.add(collector);
-            follower = published.andThen(collector::follow);
-        }
-        closer.add(
-                CustomResourceDefinitionController.start(
-                        stored.catalog(), stored.dependencies(), stores, follower));
-    }
-
-    private static NamespaceControllerSettings namespaceChores(GatewayServer.Settings settings) {
-        Set<BuiltInController> enabled = settings.controllers();
-        return new NamespaceControllerSettings(
-                enabled.contains(BuiltInController.NAMESPACE),
-                enabled.contains(BuiltInController.SERVICE_ACCOUNT),
-                settings.trust()
-                        .rootAuthority()
-                        .filter(_ -> enabled.contains(BuiltInController.ROOT_AUTHORITY))
-                        .map(PemFiles::certificates)
-                        .map(chain ->
-                                chain.stream().map(PemFiles::text).collect(Collectors.joining())));
     }
 
     /// The resources that are not stored.
@@ -355,10 +280,11 @@ final class ApiWiring implements AutoCloseable {
         return authorizer;
     }
 
-    /// Waits until the bootstrap roles exist and every kind has been read into the cache.
+    /// Waits until the bootstrap roles exist, every kind has been read into the cache, and writes
+    /// are admitted.
     void awaitReady() throws InterruptedException {
         roles.awaitDone();
-        while (!stores.isReady()) {
+        while (!stores.isReady() || !gate.isOpen()) {
             Thread.sleep(CACHE_WAIT);
         }
     }
@@ -371,6 +297,12 @@ final class ApiWiring implements AutoCloseable {
         return stores.isReady()
                 ? Optional.empty()
                 : Optional.of("not every kind has been read from the store yet");
+    }
+
+    Optional<String> admissionFault() {
+        return gate.isOpen()
+                ? Optional.empty()
+                : Optional.of("policies, webhooks, roles and API services are being read");
     }
 
     Optional<String> rolesFault() {

@@ -35,7 +35,7 @@ final class ReadinessChecks {
         return List.of(
                 HealthCheck.PING,
                 check("etcd", ApiWiring::storeFault),
-                check("informer-sync", ApiWiring::cacheFault),
+                check("informer-sync", opened -> opened.cacheFault().or(opened::admissionFault)),
                 check(HOOK + "start-system-namespaces-controller", _ -> Optional.empty()),
                 check(HOOK + "scheduling/bootstrap-system-priority-classes", _ -> Optional.empty()),
                 check(HOOK + "rbac/bootstrap-roles", ApiWiring::rolesFault));
