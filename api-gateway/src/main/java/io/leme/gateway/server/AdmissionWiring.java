@@ -23,7 +23,9 @@ import io.leme.gateway.admission.optional.PodTolerationRestriction;
 import io.leme.gateway.admission.plugin.CertificateSigningRequests;
 import io.leme.gateway.admission.plugin.DefaultClasses;
 import io.leme.gateway.admission.plugin.DefaultTolerationSeconds;
+import io.leme.gateway.admission.plugin.DeviceClaimPermissions;
 import io.leme.gateway.admission.plugin.LimitRanger;
+import io.leme.gateway.admission.plugin.NodeResizeSupport;
 import io.leme.gateway.admission.plugin.PodPriority;
 import io.leme.gateway.admission.plugin.PrivilegedContainers;
 import io.leme.gateway.admission.plugin.ResourceQuotaAdmission;
@@ -75,6 +77,9 @@ final class AdmissionWiring {
         wiring.addForPods(random);
         wiring.addForOtherObjects();
         wiring.plugins.add(new EscalationCheck(authorizer, lookup));
+        wiring.plugins.add(
+                new ClientRequests(
+                        new DeviceClaimPermissions(lookup, new AuthorizerCheck(authorizer))));
 
         if (!api.privilegedPods()) {
             wiring.plugins.add(new PrivilegedContainers());
@@ -146,6 +151,8 @@ final class AdmissionWiring {
         add(BuiltInPlugin.DEFAULT_INGRESS_CLASS, DefaultClasses.ofIngresses(lookup));
         addForClients(BuiltInPlugin.DENY_EXTERNAL_IPS, new DenyServiceExternalIps());
         add(BuiltInPlugin.POD_TOPOLOGY_LABELS, new PodTopologyLabels(lookup));
+        addForClients(BuiltInPlugin.DECLARED_FEATURES, NodeResizeSupport.ofFeatures(lookup));
+        addForClients(BuiltInPlugin.POD_RESIZE, NodeResizeSupport.ofCapacity(lookup));
     }
 
     private void add(BuiltInPlugin name, AdmissionPlugin plugin) {

@@ -140,7 +140,7 @@ final class ApiWiring implements AutoCloseable {
         var catalog = new ServedCatalog();
         var lookup = new CatalogLookup(catalog);
         AuthenticationWiring callers = AuthenticationWiring.of(settings, lookup, closer);
-        var quotas = new ResourceQuotaController(catalog);
+        var quotas = new ResourceQuotaController(catalog, clock);
         closer.add(quotas);
         var authorization = new AuthorizationWiring(settings.api(), closer);
         Authorizer authorizer = authorization.authorizer();
@@ -162,23 +162,15 @@ final class ApiWiring implements AutoCloseable {
         List<ResourceInformer> deciding = new ArrayList<>(authorization.follow(stored.catalog()));
         new StoreRetry(String.join(",", settings.store().endpoints()))
                 .untilDone(new SystemObjectsBootstrap(stored.catalog())::run);
-        var reviews =
-                new Reviews(
-                        authorizer,
-                        callers.authenticator(),
-                        AdmissionWiring.forReviews(settings.api(), gate, rules));
+        AdmissionChain ofReviews = AdmissionWiring.forReviews(settings.api(), gate, rules);
+        var reviews = new Reviews(authorizer, callers.authenticator(), ofReviews);
         catalog.addComputed(computed(reviews, store));
         catalog.setStored(stored.catalog());
         var controllers = new ControllerWiring(settings, stored, catalog, closer);
         controllers.publishGateway(services);
         deciding.addAll(rules.follow(stored.catalog()));
         RemoteServers remote = remoteServers(settings, lookup, catalog, closer);
-        var apiServices =
-                ResourceInformer.start(
-                        catalog.local().find(LocalApiServices.RESOURCE).orElseThrow(),
-                        new RuleListener(remote));
-        closer.add(apiServices);
-        deciding.add(apiServices);
+        deciding.add(followApiServices(catalog, remote, closer));
         BootstrapRoles roles = authorization.startRoles(settings.controllers(), stored.catalog());
         controllers.start(stores, quotas);
         // The custom kinds, which may be those of parameters, are served by now. Namespaces, quotas
@@ -195,6 +187,14 @@ final class ApiWiring implements AutoCloseable {
                 roles,
                 gate,
                 stored.dependencies());
+    }
+
+    private static ResourceInformer followApiServices(
+            ServedCatalog catalog, RemoteServers remote, Closer closer) {
+        Resource services = catalog.local().find(LocalApiServices.RESOURCE).orElseThrow();
+        var informer = ResourceInformer.start(services, new RuleListener(remote));
+        closer.add(informer);
+        return informer;
     }
 
     private static RemoteServers remoteServers(

@@ -73,7 +73,8 @@ class AdmissionWiringTest extends EngineFixture {
 
     private final AtomicReference<ResourceCatalog> current = new AtomicReference<>(catalog);
     private final CatalogLookup lookup = new CatalogLookup(current::get);
-    private final ResourceQuotaController quotas = new ResourceQuotaController(current::get);
+    private final ResourceQuotaController quotas =
+            new ResourceQuotaController(current::get, InstantSource.fixed(NOW));
     private final AdmissionRules rules =
             new AdmissionRules(
                     lookup,
