@@ -176,8 +176,7 @@ public final class NodeRestriction implements AdmissionPlugin {
         }
         String user = "system:node:" + request.node();
         try {
-            List<String> names = RequestedSubject.of(object).commonNames();
-            if (names.isEmpty() || !names.getLast().equals(user)) {
+            if (!RequestedSubject.of(object).commonName().equals(user)) {
                 throw request.refusal("can only create a node CSR with CN=" + user);
             }
         } catch (RequestedSubject.UnreadableRequestException unreadable) {
