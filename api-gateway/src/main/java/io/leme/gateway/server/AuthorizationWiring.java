@@ -18,7 +18,6 @@ import io.leme.gateway.server.access.AuthorizationFile;
 import io.leme.gateway.server.access.AuthorizerChain;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -78,17 +77,21 @@ final class AuthorizationWiring {
         return chain.authorizer();
     }
 
-    /// Starts to watch the objects on which decisions depend.
+    /// Starts to watch roles and bindings. The node graph is read when a decision needs it.
     ///
     /// @return the informers that count for readiness; until they are synced, less is allowed
     List<ResourceInformer> follow(ResourceCatalog catalog) {
-        List<ResourceInformer> informers = new ArrayList<>(roles.follow(catalog));
-        if (simulates) {
-            nodes.followOnDemand(catalog);
-        } else if (limitsNodes()) {
-            informers.addAll(nodes.followIfNeeded(catalog));
-        }
-        return informers;
+        nodes.followOnDemand(catalog);
+        return roles.follow(catalog);
+    }
+
+    /// Starts to read the node graph if real kubelets are to be expected. Called after the other
+    /// work of the start has begun, because it waits for the cache of nodes.
+    ///
+    /// @return more informers that count for readiness
+    List<ResourceInformer> followNodes(ResourceCatalog catalog) {
+        boolean limitsNodes = chain.modes().contains(AuthorizationMode.NODE);
+        return limitsNodes && !simulates ? nodes.followIfNodesExist(catalog) : List.of();
     }
 
     /// Starts to make the roles that Kubernetes has, and to gather the rules of aggregated ones.
@@ -109,9 +112,5 @@ final class AuthorizationWiring {
     private boolean hasStandardRoles() {
         BootstrapRoles started = standardRoles;
         return started != null && started.isDone();
-    }
-
-    private boolean limitsNodes() {
-        return chain.modes().contains(AuthorizationMode.NODE);
     }
 }

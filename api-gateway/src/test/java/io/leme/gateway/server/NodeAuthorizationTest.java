@@ -82,10 +82,12 @@ class NodeAuthorizationTest extends EngineFixture {
 
     @Test
     void onlyWithStoredNodesIsTheGraphReadAtTheStart() {
-        assertThat(new AuthorizationWiring(api(UP), closer).follow(catalog)).hasSize(4);
+        var wiring = new AuthorizationWiring(api(UP), closer);
+        wiring.follow(catalog);
+        assertThat(wiring.followNodes(catalog)).isEmpty();
 
         createIn(resource("", "nodes"), "", "{'metadata':{'name':'n1'}}");
-        assertThat(new AuthorizationWiring(api(UP), closer).follow(catalog)).hasSize(8);
+        assertThat(wiring.followNodes(catalog)).hasSize(4);
     }
 
     /// The catalog is empty, so an attempt to watch pods would fail.

@@ -52,24 +52,22 @@ public final class NodeAuthorizer implements Authorizer, AutoCloseable {
         deferred = catalog;
     }
 
-    /// Like [#follow] if the cluster has nodes, whose kubelets are about to ask, and else like
-    /// [#followOnDemand].
+    /// After [#followOnDemand], starts to watch at once if the cluster has nodes, whose kubelets
+    /// are about to ask. Waits until the nodes have been read.
     ///
-    /// @return the informers that were started. Those of a later demand don't count for readiness,
-    ///   so that no request can make a ready gateway unready.
-    public List<ResourceInformer> followIfNeeded(ResourceCatalog catalog) {
-        if (!mayHaveNodes(catalog)) {
-            followOnDemand(catalog);
-            return List.of();
+    /// @return the informers that run. Those of a later demand don't count for readiness, so that
+    ///   no request can make a ready gateway unready.
+    public List<ResourceInformer> followIfNodesExist(ResourceCatalog catalog) {
+        if (mayHaveNodes(catalog)) {
+            followDeferred();
         }
-        follow(catalog);
         return List.copyOf(informers);
     }
 
     private static boolean mayHaveNodes(ResourceCatalog catalog) {
         try {
             return !resource(catalog, "", NodeGraph.NODES)
-                    .list("", ListOptions.ALL)
+                    .list("", ListOptions.ALL_FROM_MEMORY)
                     .items()
                     .isEmpty();
         } catch (ApiException _) {
