@@ -65,7 +65,7 @@ public final class EscalationCheck implements AdmissionPlugin {
 
     /// An aggregated role may receive any rule, so its author needs all permissions.
     private void checkRole(AdmissionRequest request, ObjectNode role) {
-        if (mayBypass(request, "escalate", request.resource(), request.name())) {
+        if (mayBypass(request, "escalate", request.resource(), nameInUrl(request))) {
             return;
         }
         RuleCoverage held = heldRules(request);
@@ -74,6 +74,13 @@ public final class EscalationCheck implements AdmissionPlugin {
         if (aggregated && !held.uncovered(Rule.EVERYTHING).isEmpty()) {
             throw refusal(request, "must have cluster-admin privileges to use the aggregationRule");
         }
+    }
+
+    /// A POST is authorized without a name, so a rule with names doesn't apply to it.
+    private static String nameInUrl(AdmissionRequest request) {
+        boolean posted =
+                request.operation() == AdmissionRequest.Operation.CREATE && !request.isUpsert();
+        return posted ? "" : request.name();
     }
 
     private static boolean isAggregated(@Nullable ObjectNode role) {

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.gateway.admission.Requester;
 import io.leme.gateway.authn.User;
+import io.leme.gateway.meta.NamespacedName;
+import io.leme.gateway.meta.option.WriteOptions;
+import io.leme.gateway.registry.RequestContext;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -180,6 +183,28 @@ class EscalationCheckTest {
 
         grant(rule.formatted(words(2001)));
         cluster.create(BY_JANE, clusterRole("r", rule.formatted(words(2000))));
+    }
+
+    @Test
+    void escalateOnANameCountsWhereTheUrlHasThatName() {
+        grant("{'apiGroups':['*'],'resources':['*'],'verbs':['escalate'],'resourceNames':['r']}");
+        String rule = "{'nonResourceURLs':['/x'],'verbs':['put']}";
+
+        assertThatThrownBy(() -> cluster.create(BY_JANE, clusterRole("r", rule)))
+                .hasMessageContaining("not currently held");
+        assertThatThrownBy(() -> put("other", rule)).hasMessageContaining("not currently held");
+        put("r", rule);
+        put("r", rule.replace("put", "get"));
+    }
+
+    private void put(String name, String rules) {
+        cluster.resource("ClusterRole")
+                .update(
+                        new RequestContext(BY_JANE, _ -> {}),
+                        new NamespacedName("", name),
+                        "",
+                        Cluster.tree(clusterRole(name, rules)),
+                        WriteOptions.DEFAULT);
     }
 
     private static String words(int count) {
