@@ -34,20 +34,11 @@ final class AuthorizationWiring {
 
     /// @param closer receives all that is started
     AuthorizationWiring(ApiSettings api, Closer closer) {
-        this(api.authorization(), api.anonymous(), closer);
-    }
-
-    AuthorizationWiring(AuthorizationSettings settings, Closer closer) {
-        this(settings, AnonymousAccess.HEALTH_AND_VERSION, closer);
-    }
-
-    private AuthorizationWiring(
-            AuthorizationSettings settings, AnonymousAccess anonymous, Closer closer) {
+        AuthorizationSettings settings = api.authorization();
+        boolean opensHealth = api.anonymous() == AnonymousAccess.HEALTH_AND_VERSION;
         closer.add(roles);
         closer.add(nodes);
-        var health =
-                new OpenHealth(() ->
-                        anonymous == AnonymousAccess.HEALTH_AND_VERSION || !hasStandardRoles());
+        var health = new OpenHealth(() -> opensHealth || !hasStandardRoles());
         var watching =
                 new AuthorizerChain.Watching(Authorizer.anyOf(List.of(health, roles)), nodes);
         this.closer = closer;

@@ -7,7 +7,6 @@ import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.AdmissionRequest.Operation;
 import io.leme.gateway.admission.ObjectLookup;
 import io.leme.gateway.admission.PermissionCheck;
-import io.leme.gateway.admission.Requester;
 import io.leme.gateway.admission.certificate.RequestedSubject;
 import io.leme.gateway.meta.ObjectMeta;
 import io.leme.gateway.meta.status.GoText;
@@ -25,22 +24,7 @@ public final class NodeRestriction implements AdmissionPlugin {
 
     private final KubeletPods pods;
 
-    public NodeRestriction(ObjectLookup objects) {
-        this(
-                objects,
-                new PermissionCheck() {
-                    @Override
-                    public Answer onResource(Requester user, ResourceAccess access) {
-                        return new Answer(false, "");
-                    }
-
-                    @Override
-                    public Answer onPath(Requester user, String verb, String path) {
-                        return new Answer(false, "");
-                    }
-                });
-    }
-
+    /// @param permissions of kubelets, for audiences that their pods don't name
     public NodeRestriction(ObjectLookup objects, PermissionCheck permissions) {
         this.pods = new KubeletPods(objects, new TokenAudiences(objects, permissions));
     }
