@@ -194,7 +194,7 @@ class HttpFaceTest {
     void listsAreNeverNullAndItemsDontRepeatTheirKind() throws Exception {
         assertThat(send(admin, "/api/v1/namespaces/empty/configmaps").body())
                 .startsWith("{\"kind\":\"ConfigMapList\",\"apiVersion\":\"v1\",\"metadata\":{")
-                .endsWith(",\"items\":[]}");
+                .endsWith(",\"items\":[]}\n");
         assertThat(send(admin, "/api/v1/namespaces").body()).contains("\"items\":[{\"metadata\":{");
     }
 
