@@ -7,9 +7,15 @@ import io.leme.gateway.meta.GroupResource;
 import io.leme.gateway.meta.ObjectMeta;
 import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.meta.status.StatusCause;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /// Rejects new objects in a namespace that does not exist or is terminating, and the deletion of
@@ -19,18 +25,39 @@ public final class NamespaceLifecycle implements AdmissionPlugin {
     private static final Set<String> SYSTEM_NAMESPACES =
             Set.of("default", "kube-system", "kube-public");
 
-    private final Function<String, Optional<ObjectNode>> namespaces;
+    /// How long the cache may take to show a deletion.
+    private static final Duration CACHE_DELAY = Duration.ofSeconds(30);
 
-    /// @param namespaces finds a namespace by its name
-    public NamespaceLifecycle(Function<String, Optional<ObjectNode>> namespaces) {
-        this.namespaces = namespaces;
+    private static final int MAX_DELETIONS = 100;
+
+    private final Function<String, Optional<ObjectNode>> cached;
+    private final Function<String, Optional<ObjectNode>> stored;
+    private final InstantSource clock;
+
+    /// The namespaces whose deletion was requested last, each with the time until which it is read
+    /// from the store.
+    private final Map<String, Instant> deletions = new ConcurrentHashMap<>();
+
+    /// @param cached finds a namespace by its name, in a state that may be outdated
+    /// @param stored finds its newest state
+    public NamespaceLifecycle(
+            Function<String, Optional<ObjectNode>> cached,
+            Function<String, Optional<ObjectNode>> stored,
+            InstantSource clock) {
+        this.cached = cached;
+        this.stored = stored;
+        this.clock = clock;
     }
 
     @Override
     public void validate(AdmissionRequest request) {
         switch (request.operation()) {
-            case CREATE -> requireActive(request, namespaces);
-            case DELETE -> rejectSystemNamespace(request);
+            case CREATE -> requireActive(request, this::find);
+            case DELETE -> {
+                if (request.resource().groupResource().equals(NAMESPACES)) {
+                    admitDeletion(request);
+                }
+            }
             case UPDATE, CONNECT -> {
                 // Objects in a terminating namespace may still be updated: their finalizers have to
                 // be removed.
@@ -64,11 +91,31 @@ public final class NamespaceLifecycle implements AdmissionPlugin {
         }
     }
 
-    private static void rejectSystemNamespace(AdmissionRequest request) {
-        boolean namespace = request.resource().groupResource().equals(NAMESPACES);
-        if (namespace && SYSTEM_NAMESPACES.contains(request.name())) {
+    /// The cache lacks a namespace that was created a moment ago, and shows one as active that was
+    /// deleted a moment ago.
+    private Optional<ObjectNode> find(String name) {
+        Instant until = deletions.get(name);
+        boolean deleted = until != null && clock.instant().isBefore(until);
+        return cached.apply(name)
+                .filter(found -> !deleted || ObjectMeta.of(found).isTerminating())
+                .or(() -> stored.apply(name));
+    }
+
+    private void admitDeletion(AdmissionRequest request) {
+        if (SYSTEM_NAMESPACES.contains(request.name())) {
             throw ApiErrors.forbidden(
                     NAMESPACES, request.name(), "this namespace may not be deleted");
         }
+        if (!request.dryRun()) {
+            remember(request.name());
+        }
+    }
+
+    private synchronized void remember(String deleted) {
+        if (deletions.size() >= MAX_DELETIONS) {
+            deletions.remove(
+                    Collections.min(deletions.entrySet(), Map.Entry.comparingByValue()).getKey());
+        }
+        deletions.put(deleted, clock.instant().plus(CACHE_DELAY));
     }
 }

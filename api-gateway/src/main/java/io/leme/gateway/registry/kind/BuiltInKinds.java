@@ -104,7 +104,10 @@ public final class BuiltInKinds {
         ObjectStore namespaceStore = withoutLifecycle.open(namespaces, List.of());
         ResourceDependencies guarded =
                 dependencies.withFirstPlugin(
-                        new NamespaceLifecycle(name -> find(namespaceStore, name)));
+                        new NamespaceLifecycle(
+                                name -> find(namespaceStore, name, new ReadVersion.Any()),
+                                name -> find(namespaceStore, name, new ReadVersion.MostRecent()),
+                                dependencies.clock()));
         BuiltInKinds kinds = new BuiltInKinds(guarded, stores, services, accountActions);
         kinds.resources.add(new StoredResource(namespaces, namespaceStore, guarded));
         kinds.addStrategies();
@@ -231,13 +234,8 @@ public final class BuiltInKinds {
         return store;
     }
 
-    /// Finds a namespace in the cache, else in the store, because it may have been created a moment
-    /// ago.
-    private static Optional<ObjectNode> find(ObjectStore namespaces, String name) {
-        NamespacedName key = new NamespacedName("", name);
-        return namespaces
-                .get(key, new ReadVersion.Any())
-                .or(() -> namespaces.get(key, new ReadVersion.MostRecent()))
-                .map(ApiObject::tree);
+    private static Optional<ObjectNode> find(
+            ObjectStore namespaces, String name, ReadVersion version) {
+        return namespaces.get(new NamespacedName("", name), version).map(ApiObject::tree);
     }
 }

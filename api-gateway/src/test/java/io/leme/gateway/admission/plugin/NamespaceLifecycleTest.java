@@ -5,8 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.admission.AdmissionRequest;
+import io.leme.gateway.admission.Requester;
+import io.leme.gateway.meta.GroupVersionKind;
+import io.leme.gateway.meta.GroupVersionResource;
 import io.leme.gateway.meta.status.ApiException;
 import io.leme.gateway.meta.status.StatusCause;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -14,8 +19,42 @@ import org.junit.jupiter.api.Test;
 
 class NamespaceLifecycleTest {
     private final Map<String, ObjectNode> namespaces = new HashMap<>();
+    private final Map<String, ObjectNode> cache = new HashMap<>();
+    private Instant now = Instant.EPOCH;
     private final NamespaceLifecycle plugin =
-            new NamespaceLifecycle(name -> Optional.ofNullable(namespaces.get(name)));
+            new NamespaceLifecycle(
+                    name -> Optional.ofNullable(cache.get(name)),
+                    name -> Optional.ofNullable(namespaces.get(name)),
+                    () -> now);
+
+    @Test
+    void theCacheIsNotBelievedForAWhileAfterADeletion() {
+        cache.put("n", AdmissionRequests.tree("{}"));
+        namespaces.put(
+                "n",
+                AdmissionRequests.tree(
+                        "{'metadata':{'deletionTimestamp':'2026-01-01T00:00:00Z'}}"));
+        AdmissionRequest creation = AdmissionRequests.create("pods", "{}");
+        plugin.validate(creation);
+
+        plugin.validate(
+                new AdmissionRequest(
+                        AdmissionRequest.Operation.DELETE,
+                        new GroupVersionResource("", "v1", "namespaces"),
+                        new GroupVersionKind("", "v1", "Namespace"),
+                        "",
+                        "n",
+                        "",
+                        null,
+                        cache.get("n"),
+                        Requester.GATEWAY,
+                        false));
+
+        assertThatThrownBy(() -> plugin.validate(creation))
+                .hasMessageEndingWith("being terminated");
+        now = now.plusSeconds(30);
+        plugin.validate(creation);
+    }
 
     @Test
     void nothingIsCreatedInANamespaceThatDoesNotExist() {
