@@ -58,10 +58,6 @@ public final class ResourceQuotaController implements AutoCloseable {
     private boolean closed;
 
     /// @param catalogs supplies the current catalog
-    public ResourceQuotaController(Supplier<ResourceCatalog> catalogs) {
-        this(catalogs, InstantSource.system());
-    }
-
     /// @param clock for the grace periods of deleted pods
     public ResourceQuotaController(Supplier<ResourceCatalog> catalogs, InstantSource clock) {
         this.catalogs = catalogs;

@@ -80,7 +80,11 @@ public final class PodUsage {
             overhead.keySet()
                     .removeIf(name -> most.getOrDefault(name, BigDecimal.ZERO).signum() == 0);
         }
-        return ResourceAmounts.merged(most, overhead, BigDecimal::add);
+        Map<String, BigDecimal> total = ResourceAmounts.merged(most, overhead, BigDecimal::add);
+        // Nothing validates the amounts in a status, and a negative one would make room for other
+        // pods.
+        total.replaceAll((_, amount) -> amount.max(BigDecimal.ZERO));
+        return total;
     }
 
     /// As [#ofContainers], but a container that is being resized counts with the larger of its old

@@ -167,6 +167,13 @@ class QuotaEvasionTest extends PluginFixture {
     }
 
     @Test
+    void aPodNeverUsesLessThanNothing() {
+        ObjectNode pod = tree("{'spec':{'overhead':{'cpu':'-9'}," + container("1") + "}}");
+
+        assertThat(counted("requests.cpu", "pods", pod, NOW)).isEqualTo("0");
+    }
+
+    @Test
     void aDeletedPodCountsUntilItIsOverdue() {
         add("pods", "p", "'spec':{'nodeName':'lost'," + container("1") + "}");
         guarded("pods")
