@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.protobuf.ByteString;
+import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
@@ -33,6 +34,7 @@ import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RangeRequest.SortTarget;
 import io.leme.wire.rpc.RangeResponse;
 import io.leme.wire.rpc.RequestOp;
+import io.leme.wire.rpc.StatusRequest;
 import io.leme.wire.rpc.TxnRequest;
 import io.netty.handler.ssl.SslContext;
 import java.net.URI;
@@ -46,6 +48,7 @@ import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -74,6 +77,8 @@ class ClientPortTest {
                 assertStreamedInPieces(channel);
                 assertHashOutlivesItsCompaction(channel);
                 assertStreamedBySortTarget(channel);
+                assertLargeMetadataPasses(channel);
+                assertNestedAsDeepAsInEtcd(channel);
             } finally {
                 stop(channel);
             }
@@ -341,6 +346,48 @@ class ClientPortTest {
             assertThat(maintenance.hashKV(request).toBuilder().clearHeader().build())
                     .isEqualTo(before);
         }
+    }
+
+    /// A put takes the fast path, and a status gRPC's own.
+    private static void assertLargeMetadataPasses(ManagedChannel channel) {
+        for (int bytes : List.of(9_000, 70_000, 1_000_000)) {
+            Metadata metadata = new Metadata();
+            metadata.put(
+                    Metadata.Key.of("baggage", Metadata.ASCII_STRING_MARSHALLER),
+                    "a".repeat(bytes));
+            var large =
+                    ClientInterceptors.intercept(
+                            channel, MetadataUtils.newAttachHeadersInterceptor(metadata));
+
+            assertThat(KVGrpc.newBlockingStub(large).put(put("a", "1")).hasHeader()).isTrue();
+            assertThat(
+                            MaintenanceGrpc.newBlockingStub(large)
+                                    .status(StatusRequest.getDefaultInstance())
+                                    .hasHeader())
+                    .isTrue();
+        }
+    }
+
+    /// The nested transactions are in the branch that is not taken, because this client could not
+    /// read their responses.
+    private static void assertNestedAsDeepAsInEtcd(ManagedChannel channel) {
+        var keys = KVGrpc.newBlockingStub(channel);
+        IntFunction<TxnRequest> nested =
+                depth -> {
+                    var operation = RequestOp.newBuilder().setRequestPut(put("a", "2")).build();
+                    for (int i = 0; i < depth; i++) {
+                        operation =
+                                RequestOp.newBuilder()
+                                        .setRequestTxn(
+                                                TxnRequest.newBuilder().addFailure(operation))
+                                        .build();
+                    }
+                    return operation.getRequestTxn();
+                };
+
+        assertThat(keys.txn(nested.apply(128)).getSucceeded()).isTrue();
+        assertThatThrownBy(() -> keys.txn(nested.apply(129)))
+                .hasMessageContaining("too many operations");
     }
 
     private static void assertDenied(Runnable call) {

@@ -3,6 +3,7 @@ package io.leme.store.rpc;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerServiceDefinition;
 import io.leme.store.base.BytePool;
+import io.leme.store.base.StoreBudget;
 import io.leme.store.base.Ticker;
 import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.config.MemberSettings.Listeners;
@@ -17,6 +18,7 @@ import io.leme.store.rpc.http.HttpAccessRules;
 import io.leme.store.rpc.http.HttpEndpoints;
 import io.leme.store.rpc.http.JsonGateway;
 import io.leme.store.rpc.http2.UnaryMethods;
+import io.leme.store.rpc.limit.ConnectionLimit;
 import io.leme.store.rpc.telemetry.CallMetrics;
 import io.leme.store.rpc.telemetry.CallTraffic;
 import io.leme.store.service.CallerAuthenticator;
@@ -29,6 +31,7 @@ import io.leme.store.service.maintenance.MaintenanceOperations;
 import io.leme.store.service.maintenance.MemberHealth;
 import io.leme.store.service.maintenance.SnapshotArchives;
 import io.leme.store.service.maintenance.SpaceQuota;
+import io.leme.store.telemetry.ProcessMetrics;
 import io.leme.store.watch.WatchHub;
 import java.net.URI;
 import java.time.Duration;
@@ -49,6 +52,11 @@ public final class ClientPort implements AutoCloseable {
     /// of clients, because these URLs often take everybody.
     private static final int METRICS_REQUEST_BYTES = 1 << 20;
 
+    private static final int METRICS_CONNECTIONS = 64;
+    private static final int METRICS_STREAM_BYTES = 4 << 20;
+
+    private final ConnectionLimit clients =
+            ConnectionLimit.of(StoreBudget.ofHeap(), ProcessMetrics.maxFileDescriptors());
     private final StoreSettings settings;
     private final Services services;
     private final PortEnvironment environment;
@@ -100,6 +108,15 @@ public final class ClientPort implements AutoCloseable {
         CallMetrics metrics = grpc.metrics(definitions);
         traffic = metrics.traffic(environment.metrics());
         commonInterceptors = grpc.interceptors(definitions, metrics);
+        environment
+                .metrics()
+                .usage("leme_store_connections", "Connections of clients.", clients::connections);
+        environment
+                .metrics()
+                .usage(
+                        "leme_store_stream_bytes",
+                        "Bytes that open calls and their headers take.",
+                        clients::streamBytes);
         grpc.register(listeners.loops());
         environment.answers().addEventLoops(listeners.loops());
     }
@@ -148,12 +165,14 @@ public final class ClientPort implements AutoCloseable {
                                 "--listen-client-http-urls",
                                 wanted.listenClientHttp(),
                                 all,
-                                limits),
+                                limits,
+                                clients),
                         listenForHttp(
                                 "--listen-metrics-urls",
                                 wanted.listenMetrics(),
                                 probes,
-                                probeLimits));
+                                probeLimits,
+                                new ConnectionLimit(METRICS_CONNECTIONS, METRICS_STREAM_BYTES)));
     }
 
     private List<URI> listenForGrpc(
@@ -172,20 +191,26 @@ public final class ClientPort implements AutoCloseable {
                     builder.addStreamTracerFactory(traffic)
                             .maxInboundMessageSize(limits.maxMessageBytes())
                             .protocolNegotiator(
-                                    new PortNegotiator(schemes, endpoints, traffic, unary, limits));
+                                    new PortNegotiator(
+                                            schemes, endpoints, traffic, unary, limits, clients));
                 });
     }
 
     /// The server has no services, so gRPC calls get `Unimplemented`.
     private List<URI> listenForHttp(
-            String flag, List<URI> wanted, HttpEndpoints endpoints, InboundMemory.Limits limits) {
+            String flag,
+            List<URI> wanted,
+            HttpEndpoints endpoints,
+            InboundMemory.Limits limits,
+            ConnectionLimit connections) {
         UnaryMethods none = new UnaryMethods(List.of(), List.of(), traffic);
         return listeners.listen(
                 flag,
                 wanted,
                 (builder, schemes) ->
                         builder.protocolNegotiator(
-                                new PortNegotiator(schemes, endpoints, traffic, none, limits)));
+                                new PortNegotiator(
+                                        schemes, endpoints, traffic, none, limits, connections)));
     }
 
     private HttpEndpoints endpoints(Optional<JsonGateway> gateway, HttpAccessRules access) {

@@ -1,10 +1,12 @@
 package io.leme.store.rpc;
 
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
+import io.leme.store.error.StoreError;
 import io.leme.store.rpc.call.InboundMemory;
 import io.leme.store.rpc.http.Http2RequestHandler;
 import io.leme.store.rpc.http2.MessageAdmission;
 import io.leme.store.rpc.http2.MessageStreamFactory;
+import io.leme.store.rpc.http2.StreamAdmission;
 import io.leme.store.rpc.http2.UnaryFastPath;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -13,7 +15,6 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2ConnectionAdapter;
 import io.netty.handler.codec.http2.Http2Exception;
-import io.netty.handler.codec.http2.Http2FrameListener;
 import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
@@ -29,20 +30,22 @@ final class Http2FrameRouter extends Http2FrameListenerDecorator {
     private final MessageStreamFactory streams;
     private final UnaryFastPath unary;
     private final MessageAdmission admission;
+    private final StreamAdmission openStreams;
 
     private Http2FrameRouter(
-            Http2FrameListener grpc,
             GrpcHttp2ConnectionHandler handler,
             Http2RequestHandler requests,
             MessageStreamFactory streams,
             UnaryFastPath unary,
-            MessageAdmission admission) {
-        super(grpc);
+            InboundMemory memory,
+            StreamAdmission openStreams) {
+        super(handler.decoder().frameListener());
         this.handler = handler;
         this.requests = requests;
         this.streams = streams;
         this.unary = unary;
-        this.admission = admission;
+        this.admission = new MessageAdmission(handler, listener, memory);
+        this.openStreams = openStreams;
     }
 
     /// @param streams is notified before and after gRPC starts a call
@@ -51,19 +54,18 @@ final class Http2FrameRouter extends Http2FrameListenerDecorator {
             Http2RequestHandler requests,
             MessageStreamFactory streams,
             UnaryFastPath unary,
-            InboundMemory memory) {
-        Http2FrameListener grpc = handler.decoder().frameListener();
-        MessageAdmission admission = new MessageAdmission(handler, grpc, memory);
-        handler.decoder()
-                .frameListener(
-                        new Http2FrameRouter(grpc, handler, requests, streams, unary, admission));
+            InboundMemory memory,
+            StreamAdmission openStreams) {
+        var router = new Http2FrameRouter(handler, requests, streams, unary, memory, openStreams);
+        handler.decoder().frameListener(router);
         handler.connection()
                 .addListener(
                         new Http2ConnectionAdapter() {
                             @Override
                             public void onStreamClosed(Http2Stream stream) {
                                 unary.closed(stream);
-                                admission.closed(stream);
+                                router.admission.closed(stream);
+                                openStreams.closed(stream);
                                 var _ = requests.cancel(stream.id());
                             }
                         });
@@ -84,10 +86,25 @@ final class Http2FrameRouter extends Http2FrameListenerDecorator {
         if (endOfStream && hasBegun(stream)) {
             // Trailers, which only say that the request ends.
             var _ = onDataRead(context, stream, Unpooled.EMPTY_BUFFER, 0, true);
+            return;
+        }
+
+        StoreError refusal = openStreams.admit(stream, headers);
+        if (refusal != null) {
+            refuse(context, stream, headers, refusal);
         } else if (!isGrpc(headers)) {
             requests.start(context, stream, headers, endOfStream);
         } else if (endOfStream || !unary.tryAccept(context, stream, headers)) {
             startInGrpc(context, stream, headers, endOfStream);
+        }
+    }
+
+    private void refuse(
+            ChannelHandlerContext context, int stream, Http2Headers headers, StoreError error) {
+        if (isGrpc(headers)) {
+            admission.refuse(context, handler.connection().stream(stream), error);
+        } else {
+            requests.refuse(context, stream, headers, error);
         }
     }
 

@@ -6,6 +6,7 @@ import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.config.MemberSettings;
 import io.leme.store.config.MemberSettings.Connections;
 import io.leme.store.config.SocketUrl;
+import io.leme.store.rpc.limit.ConnectionLimit;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
@@ -132,6 +133,7 @@ final class ListenerGroup implements AutoCloseable {
                 .directExecutor()
                 .withChildOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WRITE_BUFFER)
                 .withChildOption(ChannelOption.ALLOCATOR, buffers)
+                .maxInboundMetadataSize(ConnectionLimit.MAX_HEADER_BYTES)
                 .maxConcurrentCallsPerConnection(connections.maxStreams())
                 .permitKeepAliveTime(connections.shortestPing().toMillis(), TimeUnit.MILLISECONDS)
                 .permitKeepAliveWithoutCalls(true);

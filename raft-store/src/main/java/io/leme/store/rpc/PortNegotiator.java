@@ -9,18 +9,24 @@ import io.leme.store.rpc.http.Http1Handler;
 import io.leme.store.rpc.http.Http2RequestHandler;
 import io.leme.store.rpc.http.HttpEndpoints;
 import io.leme.store.rpc.http2.FrameCoalescer;
+import io.leme.store.rpc.http2.HeaderAdmission;
 import io.leme.store.rpc.http2.MessageStreamFactory;
+import io.leme.store.rpc.http2.StreamAdmission;
 import io.leme.store.rpc.http2.UnaryFastPath;
 import io.leme.store.rpc.http2.UnaryMethods;
+import io.leme.store.rpc.limit.ConnectionAccount;
+import io.leme.store.rpc.limit.ConnectionLimit;
 import io.leme.store.rpc.telemetry.CallTraffic;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.ssl.SslContext;
 import io.netty.util.AsciiString;
+import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.util.Optional;
 import javax.net.ssl.SSLSession;
@@ -29,11 +35,15 @@ import org.jspecify.annotations.Nullable;
 /// Selects the protocol of each connection of a socket: HTTP/2, which gRPC uses, or HTTP/1.1,
 /// behind TLS if its URL has TLS.
 final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotiator {
+    private static final AttributeKey<ConnectionAccount> ACCOUNT =
+            AttributeKey.valueOf(ConnectionAccount.class, "account");
+
     private final Schemes schemes;
     private final HttpEndpoints endpoints;
     private final CallTraffic traffic;
     private final UnaryMethods unary;
     private final InboundMemory.Limits limits;
+    private final ConnectionLimit connections;
     private final ChannelGroup httpConnections =
             new DefaultChannelGroup("http", GlobalEventExecutor.INSTANCE);
 
@@ -47,12 +57,14 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
             HttpEndpoints endpoints,
             CallTraffic traffic,
             UnaryMethods unary,
-            InboundMemory.Limits limits) {
+            InboundMemory.Limits limits,
+            ConnectionLimit connections) {
         this.schemes = schemes;
         this.endpoints = endpoints;
         this.traffic = traffic;
         this.unary = unary;
         this.limits = limits;
+        this.connections = connections;
     }
 
     @Override
@@ -62,6 +74,16 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
 
     @Override
     public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
+        return new ChannelInboundHandlerAdapter() {
+            @Override
+            public void handlerAdded(ChannelHandlerContext context) {
+                context.channel().attr(ACCOUNT).set(connections.open(context.channel()));
+                context.pipeline().addAfter(context.name(), null, firstHandler(grpc)).remove(this);
+            }
+        };
+    }
+
+    private ChannelHandler firstHandler(GrpcHttp2ConnectionHandler grpc) {
         return schemes.plaintext()
                 ? new HttpVersionDetector(this, grpc, schemes.tls())
                 : new TlsHandshakeHandler(this, schemes.tls().orElseThrow(), grpc);
@@ -90,14 +112,17 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
         Attributes attributes = attributesBuilder.build();
         FrameCoalescer frames = new FrameCoalescer();
         InboundMemory memory = new InboundMemory(limits);
+        ConnectionAccount account = channel.attr(ACCOUNT).get();
         Http2FrameRouter.install(
                 grpc,
                 new Http2RequestHandler(grpc, endpoints, memory),
                 streams,
                 new UnaryFastPath(grpc, frames, unary, attributes),
-                memory);
+                memory,
+                new StreamAdmission(grpc.connection(), account));
         channel.pipeline().addAfter(current.name(), null, grpc);
         channel.pipeline().addAfter(current.name(), null, frames);
+        channel.pipeline().addAfter(current.name(), null, new HeaderAdmission(account));
         grpc.handleProtocolNegotiationCompleted(attributes, null);
     }
 
@@ -107,7 +132,8 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
         httpConnections.add(current.channel());
         // gRPC's last handler holds back all that is written to the channel until gRPC has started.
         pipeline.removeLast();
-        Http1Handler.pipeline(endpoints, new InboundMemory(limits))
+        Http1Handler.pipeline(
+                        endpoints, new InboundMemory(limits), current.channel().attr(ACCOUNT).get())
                 .reversed()
                 .forEach(handler -> pipeline.addAfter(current.name(), null, handler));
         grpc.notifyUnused();

@@ -7,12 +7,22 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// Metrics of the process from the operating system, with the standard names of Prometheus clients.
-final class ProcessMetrics {
+public final class ProcessMetrics {
     private static final Path STATUS = Path.of("/proc/self/status");
     private static final String RESIDENT = "VmRSS:";
     private static final String VIRTUAL = "VmSize:";
 
     private ProcessMetrics() {}
+
+    /// The limit of this process, if the system has one.
+    public static long maxFileDescriptors() {
+        long limit =
+                ManagementFactory.getOperatingSystemMXBean()
+                                instanceof com.sun.management.UnixOperatingSystemMXBean system
+                        ? system.getMaxFileDescriptorCount()
+                        : 0;
+        return limit > 0 ? limit : Long.MAX_VALUE;
+    }
 
     static void register(Metrics metrics) {
         metrics.gauge(

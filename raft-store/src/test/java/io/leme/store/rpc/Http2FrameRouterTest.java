@@ -12,6 +12,7 @@ import io.leme.store.rpc.http.HttpAccessRules;
 import io.leme.store.rpc.http.HttpEndpoints;
 import io.leme.store.rpc.http.JsonGateway;
 import io.leme.store.rpc.http2.UnaryMethods;
+import io.leme.store.rpc.limit.ConnectionLimit;
 import io.leme.store.rpc.telemetry.CallTraffic;
 import io.leme.store.service.maintenance.MemberHealth;
 import io.leme.store.telemetry.Metrics;
@@ -51,8 +52,7 @@ class Http2FrameRouterTest {
                         Optional.of(new JsonGateway(services.channel(), () -> false)),
                         HttpAccessRules.OPEN);
         CallTraffic traffic = new CallTraffic(new Metrics(), Map.of());
-        var limits =
-                new InboundMemory.Limits(new BytePool(64 << 20), LARGEST_BODY, Duration.ofHours(1));
+        var limits = new InboundMemory.Limits(new BytePool(64 << 20), 2 << 20, Duration.ofHours(1));
         UnaryMethods none = new UnaryMethods(List.of(), List.of(), traffic);
         server =
                 NettyServerBuilder.forPort(0)
@@ -63,7 +63,8 @@ class Http2FrameRouterTest {
                                         face,
                                         traffic,
                                         none,
-                                        limits))
+                                        limits,
+                                        new ConnectionLimit(1000, 64 << 20)))
                         .build()
                         .start();
         client = HastyClient.connect(server.getPort());

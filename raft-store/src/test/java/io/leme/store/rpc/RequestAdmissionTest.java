@@ -19,6 +19,7 @@ import io.leme.store.rpc.http.HttpAccessRules;
 import io.leme.store.rpc.http.HttpEndpoints;
 import io.leme.store.rpc.http.JsonGateway;
 import io.leme.store.rpc.http2.UnaryMethods;
+import io.leme.store.rpc.limit.ConnectionLimit;
 import io.leme.store.rpc.telemetry.CallTraffic;
 import io.leme.store.server.ResourceStack;
 import io.leme.store.service.maintenance.MemberHealth;
@@ -78,7 +79,8 @@ class RequestAdmissionTest {
                                         endpoints,
                                         traffic,
                                         none,
-                                        limits))
+                                        limits,
+                                        new ConnectionLimit(1000, 64 << 20)))
                         .build()
                         .start();
         resources.<AutoCloseable>add("server", server::shutdownNow);

@@ -25,6 +25,7 @@ import io.leme.store.rpc.call.ServiceDefinitions;
 import io.leme.store.rpc.http.HttpAccessRules;
 import io.leme.store.rpc.http.HttpEndpoints;
 import io.leme.store.rpc.http2.UnaryMethods;
+import io.leme.store.rpc.limit.ConnectionLimit;
 import io.leme.store.rpc.telemetry.CallTraffic;
 import io.leme.store.service.maintenance.MemberHealth;
 import io.leme.store.telemetry.Metrics;
@@ -82,7 +83,8 @@ class UnaryFastPathTest {
                                         face,
                                         traffic,
                                         methods,
-                                        InboundMemory.Limits.standard(4 << 20)))
+                                        InboundMemory.Limits.standard(4 << 20),
+                                        new ConnectionLimit(1000, 64 << 20)))
                         .build()
                         .start();
         channel = channel().build();

@@ -9,6 +9,9 @@ import java.util.concurrent.TimeUnit;
 
 /// The memory for the requests of one connection. Belongs to the connection's event loop.
 public final class InboundMemory {
+    /// The least limit of a body in JSON.
+    public static final int MIN_JSON_BYTES = 4 << 20;
+
     private final Limits limits;
     private final BytePool.Share share;
 
@@ -27,6 +30,11 @@ public final class InboundMemory {
     public InboundMemory(Limits limits) {
         this.limits = limits;
         this.share = limits.pool().newShare();
+    }
+
+    /// The largest body in JSON, which has the largest message in base64.
+    public int maxJsonBytes() {
+        return Math.max(MIN_JSON_BYTES, limits.maxMessageBytes() / 2 * 3);
     }
 
     public int maxMessageBytes() {

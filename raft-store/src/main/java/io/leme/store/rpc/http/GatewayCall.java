@@ -1,5 +1,7 @@
 package io.leme.store.rpc.http;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
@@ -25,7 +27,16 @@ import java.util.concurrent.CompletableFuture;
 /// The RPC that a request to the JSON gateway asks for, with the token of its client.
 record GatewayCall<ReqT, RespT>(
         Channel channel, MethodDescriptor<ReqT, RespT> method, Optional<String> authorization) {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    /// The limit of the body is the only one for its strings.
+    private static final ObjectMapper JSON =
+            new ObjectMapper(
+                    JsonFactory.builder()
+                            .streamReadConstraints(
+                                    StreamReadConstraints.builder()
+                                            .maxStringLength(Integer.MAX_VALUE)
+                                            .build())
+                            .build());
+
     private static final JsonFormat.Parser PARSER = JsonFormat.parser().ignoringUnknownFields();
 
     /// The requests of a body are parsed and queued at once. A body full of `{}` would have two

@@ -3,6 +3,7 @@ package io.leme.store.rpc.http;
 import io.leme.store.rpc.call.InboundMemory;
 import io.leme.store.rpc.http.Http1Input.ContinueExpected;
 import io.leme.store.rpc.http.Http1Input.Request;
+import io.leme.store.rpc.limit.ConnectionAccount;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -10,10 +11,11 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpRequest;
-import io.netty.handler.codec.http.HttpRequestDecoder;
 import io.netty.handler.codec.http.HttpResponseEncoder;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.timeout.IdleStateEvent;
+import io.netty.handler.timeout.IdleStateHandler;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -23,7 +25,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Handles the HTTP/1.1 requests of a connection, one after the other. After a response the
-/// connection takes the next request, unless the response has said `Connection: close`.
+/// connection takes the next request, unless the response has said `Connection: close`. It is
+/// closed when no byte has passed for [#IDLE_TIMEOUT], unless a request is being served.
 ///
 /// A client may send the next requests before it has its response; while one is waiting, nothing
 /// more is read. Belongs to the connection's event loop.
@@ -34,6 +37,10 @@ public final class Http1Handler extends SimpleChannelInboundHandler<Http1Input> 
 
     /// A connection is closed when more requests wait for a stream that has no end.
     private static final int MAX_WAITING_FOR_ENDLESS = 16;
+
+    /// Longer than the 90 s for which Go's clients keep an unused connection, so that they close it
+    /// first and send no request into a closing one.
+    static final Duration IDLE_TIMEOUT = Duration.ofMinutes(2);
 
     private final HttpEndpoints endpoints;
     private final InboundMemory memory;
@@ -48,17 +55,22 @@ public final class Http1Handler extends SimpleChannelInboundHandler<Http1Input> 
     /// Whether the current response has no end. Reading goes on, to notice when the client leaves.
     private boolean endless;
 
+    /// Whether the member owes the client a response, or the rest of a stream.
+    private boolean working;
+
     private Http1Handler(HttpEndpoints endpoints, InboundMemory memory) {
         this.endpoints = endpoints;
         this.memory = memory;
     }
 
     /// The handlers of a connection, beginning with the one next to the socket.
-    public static List<ChannelHandler> pipeline(HttpEndpoints endpoints, InboundMemory memory) {
+    public static List<ChannelHandler> pipeline(
+            HttpEndpoints endpoints, InboundMemory memory, ConnectionAccount account) {
         return List.of(
-                new HttpRequestDecoder(),
+                new IdleStateHandler(true, 0, 0, IDLE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS),
+                new Http1RequestDecoder(account),
                 new HttpResponseEncoder(),
-                new Http1RequestReader(memory),
+                new Http1RequestReader(memory, account),
                 new Http1Handler(endpoints, memory));
     }
 
@@ -69,6 +81,15 @@ public final class Http1Handler extends SimpleChannelInboundHandler<Http1Input> 
         } else {
             waiting.add(input);
             proceed(context);
+        }
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (!(event instanceof IdleStateEvent)) {
+            context.fireUserEventTriggered(event);
+        } else if (!working) {
+            var _ = context.close();
         }
     }
 
@@ -98,6 +119,7 @@ public final class Http1Handler extends SimpleChannelInboundHandler<Http1Input> 
 
     private void handle(ChannelHandlerContext context, Request request) {
         closing = !request.keepAlive();
+        working = true;
         CompletableFuture<HttpReply> pending =
                 request.refusal()
                         .map(CompletableFuture::<HttpReply>completedFuture)
@@ -124,6 +146,7 @@ public final class Http1Handler extends SimpleChannelInboundHandler<Http1Input> 
         if (!context.channel().isActive()) {
             return;
         }
+        working = reply instanceof HttpReply.Stream;
         switch (reply) {
             case TextReply text -> response(context, request).send(text);
             case HttpReply.Stream stream -> {
@@ -133,6 +156,7 @@ public final class Http1Handler extends SimpleChannelInboundHandler<Http1Input> 
                 proceed(context);
             }
             case WebSocketUpgrade upgrade -> {
+                context.pipeline().remove(IdleStateHandler.class);
                 context.pipeline().remove(Http1RequestReader.class);
                 context.pipeline().remove(this);
                 upgrade.start(context.channel(), request.head(), memory);
@@ -152,6 +176,7 @@ public final class Http1Handler extends SimpleChannelInboundHandler<Http1Input> 
     }
 
     private void finished(ChannelHandlerContext context, boolean written, boolean refused) {
+        working = false;
         if (written && !closing) {
             cancel = null;
             endless = false;

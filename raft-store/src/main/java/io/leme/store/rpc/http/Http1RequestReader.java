@@ -1,7 +1,10 @@
 package io.leme.store.rpc.http;
 
 import com.google.protobuf.ByteString;
+import io.leme.store.error.StoreError;
+import io.leme.store.error.StoreErrorException;
 import io.leme.store.rpc.call.InboundMemory;
+import io.leme.store.rpc.limit.ConnectionAccount;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.http.HttpContent;
@@ -20,7 +23,11 @@ import org.jspecify.annotations.Nullable;
 /// Netty's aggregator it writes nothing itself, because refusals and `100 Continue` must wait for
 /// the responses to earlier requests. Belongs to the connection's event loop.
 final class Http1RequestReader extends SimpleChannelInboundHandler<HttpObject> {
+    /// Larger heads count as requests, because several may wait for their turn.
+    private static final int SMALL_HEAD_BYTES = 8 << 10;
+
     private final InboundMemory memory;
+    private final ConnectionAccount account;
 
     /// The request that is being received; null while the rest of a refused one is skipped.
     private @Nullable Partial current;
@@ -29,15 +36,24 @@ final class Http1RequestReader extends SimpleChannelInboundHandler<HttpObject> {
         private final HttpRequest head;
         private final InboundMemory.Upload upload;
         private ByteString body = ByteString.EMPTY;
+        private long reservedBytes;
         private boolean withoutMemory;
 
         Partial(HttpRequest head, InboundMemory.Upload upload) {
             this.head = head;
             this.upload = upload;
         }
+
+        /// Only a chunked body grows beyond what was reserved at its beginning.
+        boolean tryReserve(long bodyBytes) {
+            long missing = bodyBytes - reservedBytes;
+            reservedBytes = Math.max(reservedBytes, bodyBytes);
+            return missing <= 0 || upload.tryGrow(missing);
+        }
     }
 
-    Http1RequestReader(InboundMemory memory) {
+    Http1RequestReader(InboundMemory memory, ConnectionAccount account) {
+        this.account = account;
         this.memory = memory;
     }
 
@@ -64,14 +80,19 @@ final class Http1RequestReader extends SimpleChannelInboundHandler<HttpObject> {
         boolean waits = HttpUtil.is100ContinueExpected(head);
         long bytes =
                 HttpUtil.isTransferEncodingChunked(head)
-                        ? HttpEndpoints.MAX_BODY_BYTES
+                        ? InboundMemory.MIN_JSON_BYTES
                         : HttpUtil.getContentLength(head, 0L);
+        long headBytes = Http1RequestDecoder.bytes(head);
+        request.reservedBytes = bytes;
         // A client that waits may send the body after a refusal or not, so nothing can follow it.
-        if (hasUnknownExpectation(head)) {
+        if (!account.serves(head.uri())) {
+            refuse(context, JsonResponses.error(StoreError.TOO_MANY_CONNECTIONS), false);
+        } else if (hasUnknownExpectation(head)) {
             refuse(context, TextReply.of(HttpResponseStatus.EXPECTATION_FAILED), false);
-        } else if (bytes > HttpEndpoints.MAX_BODY_BYTES) {
+        } else if (bytes > memory.maxJsonBytes()) {
             refuse(context, HttpEndpoints.TOO_LARGE, !waits);
-        } else if (!request.upload.tryGrow(bytes)) {
+        } else if (!request.upload.tryGrow(
+                bytes + (headBytes > SMALL_HEAD_BYTES ? headBytes : 0))) {
             // Other clients read no response before they have sent the body.
             request.withoutMemory = true;
             request.upload.close();
@@ -91,9 +112,13 @@ final class Http1RequestReader extends SimpleChannelInboundHandler<HttpObject> {
             }
             return;
         }
-        if (request.body.size() + content.content().readableBytes()
-                > HttpEndpoints.MAX_BODY_BYTES) {
+        long bytes = (long) request.body.size() + content.content().readableBytes();
+        if (bytes > memory.maxJsonBytes()) {
             refuse(context, HttpEndpoints.TOO_LARGE, false);
+            return;
+        }
+        if (!request.tryReserve(bytes)) {
+            refuse(context, JsonResponses.tooManyRequests(), false);
             return;
         }
         request.body = request.body.concat(ByteString.copyFrom(content.content().nioBuffer()));
@@ -131,6 +156,9 @@ final class Http1RequestReader extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     private static TextReply malformed(Throwable cause) {
+        if (cause instanceof StoreErrorException refused) {
+            return JsonResponses.error(refused.error());
+        }
         return TextReply.of(
                 switch (cause) {
                     case TooLongHttpLineException _ -> HttpResponseStatus.REQUEST_URI_TOO_LONG;

@@ -1,6 +1,7 @@
 package io.leme.store.rpc.http;
 
 import com.google.protobuf.ByteString;
+import io.leme.store.error.StoreError;
 import io.leme.store.rpc.call.InboundMemory;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -48,6 +49,13 @@ public final class Http2RequestHandler {
         }
     }
 
+    /// Responds to the headers of a request with an error.
+    public void refuse(
+            ChannelHandlerContext context, int stream, Http2Headers headers, StoreError error) {
+        start(context, stream, headers, false);
+        refuse(context, stream, JsonResponses.error(error));
+    }
+
     /// Takes a part of a request's body. Returns false if the stream has no request of this
     /// handler.
     public boolean receive(
@@ -57,7 +65,7 @@ public final class Http2RequestHandler {
             return false;
         }
         int bytes = data.readableBytes();
-        if (pending.body.size() + bytes > HttpEndpoints.MAX_BODY_BYTES) {
+        if (pending.body.size() + bytes > memory.maxJsonBytes()) {
             refuse(context, stream, HttpEndpoints.TOO_LARGE);
         } else if (!pending.upload.tryGrow(bytes)) {
             refuse(context, stream, JsonResponses.tooManyRequests());

@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 /// The HTTP endpoints of the client port that are not gRPC: health, version and metrics for GET,
 /// and the JSON gateway, if it is enabled.
 public final class HttpEndpoints {
-    static final int MAX_BODY_BYTES = 4 << 20;
     static final TextReply TOO_LARGE = TextReply.text(REQUEST_ENTITY_TOO_LARGE, "too large\n");
 
     private final MemberHealth health;

@@ -13,6 +13,8 @@ final class JsonObjectSplitter {
     /// A substring keeps its whole piece in memory, so pieces are small.
     private static final int PIECE_BYTES = 4096;
 
+    private final int maxObjectBytes;
+
     /// The beginning of the next object.
     private ByteString scanned = ByteString.EMPTY;
 
@@ -20,6 +22,10 @@ final class JsonObjectSplitter {
     private int depth;
     private boolean inString;
     private boolean escaped;
+
+    JsonObjectSplitter(int maxObjectBytes) {
+        this.maxObjectBytes = maxObjectBytes;
+    }
 
     void append(ByteBuf bytes) {
         while (bytes.isReadable()) {
@@ -57,7 +63,7 @@ final class JsonObjectSplitter {
         }
         byte[] part = unscanned.substring(start, end).toByteArray();
         ByteString text = scanned.concat(UnsafeByteOperations.unsafeWrap(part));
-        if (text.size() > HttpEndpoints.MAX_BODY_BYTES) {
+        if (text.size() > maxObjectBytes) {
             throw new IOException("the request is too large");
         }
         unscanned = unscanned.substring(end);

@@ -41,7 +41,11 @@ final class JsonResponses {
     }
 
     static TextReply tooManyRequests() {
-        return error(Statuses.of(StoreError.TOO_MANY_REQUESTS));
+        return error(StoreError.TOO_MANY_REQUESTS);
+    }
+
+    static TextReply error(StoreError error) {
+        return error(Statuses.of(error));
     }
 
     /// `code` is the field of 3.6, `grpc_code` and those of HTTP are those of older releases.

@@ -35,7 +35,7 @@ final class WebSocketCall<ReqT, RespT> extends SimpleChannelInboundHandler<WebSo
     private final WebSocketWriter writer;
 
     /// Null when no further request is taken.
-    private @Nullable JsonObjectSplitter requests = new JsonObjectSplitter();
+    private @Nullable JsonObjectSplitter requests;
 
     /// The call of a method that takes many requests.
     private @Nullable ClientCall<ReqT, RespT> stream;
@@ -56,6 +56,7 @@ final class WebSocketCall<ReqT, RespT> extends SimpleChannelInboundHandler<WebSo
         this.target = target;
         this.decoder = decoder;
         this.memory = memory;
+        this.requests = new JsonObjectSplitter(memory.maxJsonBytes());
         this.writer = new WebSocketWriter(connection);
     }
 

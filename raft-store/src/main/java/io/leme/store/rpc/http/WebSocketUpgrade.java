@@ -25,10 +25,6 @@ record WebSocketUpgrade(GatewayCall<?, ?> call) implements HttpReply {
     private static final String BEARER = "Bearer";
 
     private static final String TOKEN_COOKIE = "token";
-    private static final WebSocketDecoderConfig FRAMES =
-            WebSocketDecoderConfig.newBuilder()
-                    .maxFramePayloadLength(HttpEndpoints.MAX_BODY_BYTES)
-                    .build();
 
     static boolean isRequested(ReceivedRequest request) {
         HttpHeaders headers = request.headers();
@@ -69,12 +65,16 @@ record WebSocketUpgrade(GatewayCall<?, ?> call) implements HttpReply {
 
     /// Sends the handshake, which replaces the HTTP codec of the connection, and starts the call.
     void start(Channel connection, HttpRequest head, InboundMemory memory) {
-        FrameDecoder decoder = new FrameDecoder();
+        var frames =
+                WebSocketDecoderConfig.newBuilder()
+                        .maxFramePayloadLength(memory.maxJsonBytes())
+                        .build();
+        FrameDecoder decoder = new FrameDecoder(frames);
         FullHttpRequest request =
                 new DefaultFullHttpRequest(head.protocolVersion(), head.method(), head.uri());
         request.headers().set(head.headers());
         var handshaker =
-                new WebSocketServerHandshaker13(head.uri(), BEARER, FRAMES) {
+                new WebSocketServerHandshaker13(head.uri(), BEARER, frames) {
                     @Override
                     protected WebSocketFrameDecoder newWebsocketDecoder() {
                         return decoder;
@@ -86,8 +86,8 @@ record WebSocketUpgrade(GatewayCall<?, ?> call) implements HttpReply {
 
     /// Netty's decoder, which also tells how much memory it holds for an incomplete frame.
     static final class FrameDecoder extends WebSocket13FrameDecoder {
-        private FrameDecoder() {
-            super(FRAMES);
+        private FrameDecoder(WebSocketDecoderConfig frames) {
+            super(frames);
         }
 
         int bufferedBytes() {

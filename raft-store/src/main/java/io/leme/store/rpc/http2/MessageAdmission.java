@@ -1,13 +1,12 @@
 package io.leme.store.rpc.http2;
 
-import io.grpc.Status;
+import io.grpc.Metadata;
+import io.grpc.netty.CallHeaders;
 import io.leme.store.error.StoreError;
 import io.leme.store.rpc.call.InboundMemory;
+import io.leme.store.rpc.call.Statuses;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http.HttpResponseStatus;
-import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Error;
@@ -134,14 +133,14 @@ public final class MessageAdmission {
     private void refuse(ChannelHandlerContext context, Http2Stream stream) throws Http2Exception {
         closed(stream);
         grpc.onRstStreamRead(context, stream.id(), Http2Error.CANCEL.code());
+        refuse(context, stream, StoreError.TOO_MANY_REQUESTS);
+    }
+
+    /// Ends a call of which gRPC does not know.
+    public void refuse(ChannelHandlerContext context, Http2Stream stream, StoreError error) {
         Http2Error reset = Http2Error.ENHANCE_YOUR_CALM;
         if (!stream.isHeadersSent()) {
-            Http2Headers trailers =
-                    new DefaultHttp2Headers()
-                            .status(HttpResponseStatus.OK.codeAsText())
-                            .set(HttpHeaderNames.CONTENT_TYPE, "application/grpc")
-                            .setInt("grpc-status", Status.Code.RESOURCE_EXHAUSTED.value())
-                            .set("grpc-message", StoreError.TOO_MANY_REQUESTS.text());
+            Http2Headers trailers = CallHeaders.trailersOnly(Statuses.of(error), new Metadata());
             var _ =
                     handler.encoder()
                             .writeHeaders(

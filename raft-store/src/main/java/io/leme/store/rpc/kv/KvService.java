@@ -1,6 +1,9 @@
 package io.leme.store.rpc.kv;
 
+import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
+import io.grpc.protobuf.ProtoUtils;
+import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import io.leme.store.command.Compact;
 import io.leme.store.error.StoreErrorException;
@@ -26,9 +29,15 @@ import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.PutResponse;
 import io.leme.wire.rpc.TxnRequest;
 import io.leme.wire.rpc.TxnResponse;
+import java.util.ArrayList;
+import java.util.List;
 
 /// etcd's KV service. Range and RangeStream are in [RangeHandler].
 public final class KvService extends KVGrpc.KVImplBase {
+    /// Two for each of 129 nested transactions, one more than etcd takes by default. Protobuf's own
+    /// limit ends at 50, and the log takes 256.
+    private static final int MAX_MESSAGE_DEPTH = 260;
+
     private final RequestChecks checks;
     private final KeyValueOperations keyValues;
     private final SpaceQuota quota;
@@ -53,7 +62,16 @@ public final class KvService extends KVGrpc.KVImplBase {
 
     /// The service, with the methods of `ranges`.
     public ServerServiceDefinition bind(RangeHandler ranges) {
-        return ServiceDefinitions.with(bindService(), ranges.methods());
+        var txn = KVGrpc.getTxnMethod();
+        var nested =
+                ProtoUtils.marshallerWithRecursionLimit(
+                        TxnRequest.getDefaultInstance(), MAX_MESSAGE_DEPTH);
+        List<ServerMethodDefinition<?, ?>> methods = new ArrayList<>(ranges.methods());
+        methods.add(
+                ServerMethodDefinition.create(
+                        txn.toBuilder(nested, txn.getResponseMarshaller()).build(),
+                        ServerCalls.asyncUnaryCall(this::txn)));
+        return ServiceDefinitions.with(bindService(), methods);
     }
 
     @Override

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.base.BytePool;
 import io.leme.store.rpc.call.InboundMemory;
+import io.leme.store.rpc.limit.ConnectionLimit;
 import io.leme.store.service.BoundedExecutor;
 import io.leme.store.service.maintenance.MemberHealth;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.ChannelHandler;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -24,30 +24,38 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The bytes of one connection. Metrics come when the test lets them.
 class Http1HandlerTest {
     private static final String VERSION = "GET /version HTTP/1.1\r\n\r\n";
     private static final String METRICS = "GET /metrics HTTP/1.1\r\n\r\n";
     private static final String POST = "POST /version HTTP/1.1\r\n";
-    private static final int TOO_MANY_BYTES = HttpEndpoints.MAX_BODY_BYTES + 1;
+    private static final int TOO_MANY_BYTES = InboundMemory.MIN_JSON_BYTES + 1;
     private static final Pattern STATUS = Pattern.compile("HTTP/1\\.[01] (\\d{3})");
 
     private final Queue<Runnable> reads = new ArrayDeque<>();
     private final BytePool pool = new BytePool(8 << 20);
-    private final EmbeddedChannel connection =
-            new EmbeddedChannel(
-                    Http1Handler.pipeline(
-                                    new HttpEndpoints(
-                                            new MemberHealth(null, null, null, null, null),
-                                            () -> "metrics " + reads.size(),
-                                            new BoundedExecutor(reads::add),
-                                            Optional.empty(),
-                                            HttpAccessRules.OPEN),
-                                    new InboundMemory(
-                                            new InboundMemory.Limits(
-                                                    pool, 1 << 20, Duration.ofHours(1))))
-                            .toArray(ChannelHandler[]::new));
+    private final ConnectionLimit limit = new ConnectionLimit(1, 5 << 20);
+    private EmbeddedChannel connection = connect(1 << 20);
+
+    private EmbeddedChannel connect(int maxMessageBytes) {
+        var endpoints =
+                new HttpEndpoints(
+                        new MemberHealth(null, null, null, null, null),
+                        () -> "metrics " + reads.size(),
+                        new BoundedExecutor(reads::add),
+                        Optional.empty(),
+                        HttpAccessRules.OPEN);
+        var memory =
+                new InboundMemory(
+                        new InboundMemory.Limits(pool, maxMessageBytes, Duration.ofHours(1)));
+        var opened = new EmbeddedChannel();
+        opened.freezeTime();
+        Http1Handler.pipeline(endpoints, memory, limit.open(opened))
+                .forEach(opened.pipeline()::addLast);
+        return opened;
+    }
 
     @AfterEach
     void memoryReturns() {
@@ -55,6 +63,8 @@ class Http1HandlerTest {
         reads.forEach(Runnable::run);
         connection.runPendingTasks();
         assertThat(pool.reservedBytes()).isZero();
+        assertThat(limit.streamBytes().used()).isZero();
+        assertThat(limit.connections().used()).isZero();
     }
 
     @Test
@@ -85,13 +95,18 @@ class Http1HandlerTest {
         return Stream.of(
                 Arguments.of("HEAD /version HTTP/1.1\r\n\r\n", "200"),
                 Arguments.of("OPTIONS * HTTP/1.1\r\n\r\n", "200"),
+                Arguments.of("GET /version?" + "x".repeat(50_000) + " HTTP/1.1\r\n\r\n", "200"),
+                Arguments.of(
+                        "GET /version HTTP/1.1\r\nX: " + "x".repeat(1_000_000) + "\r\n\r\n", "200"),
+                Arguments.of(
+                        "GET /version HTTP/1.1\r\n" + "X: y\r\n".repeat(5_000) + "\r\n", "200"),
                 Arguments.of("GET /none HTTP/1.1\r\n\r\n", "404"),
                 Arguments.of("GET /%zz HTTP/1.1\r\n\r\n", "400"),
                 Arguments.of(POST + "Transfer-Encoding: chunked\r\n\r\n1\r\nx\r\n0\r\n\r\n", "405"),
                 Arguments.of("GET /version HTTP/1.0\r\nConnection: keep-alive\r\n\r\n", "200"));
     }
 
-    @ParameterizedTest
+    @ParameterizedTest(name = "{index}: {1}")
     @MethodSource
     void keptOpen(String request, String status) {
         String answers = send(request + VERSION);
@@ -106,8 +121,9 @@ class Http1HandlerTest {
                 Arguments.of("GET /version HTTP/1.1\r\nConnection: close\r\n\r\n", "200"),
                 Arguments.of("GET /version HTTP/1.0\r\n\r\n", "200"),
                 Arguments.of("GET\r\n\r\n", "400"),
-                Arguments.of("GET /" + "x".repeat(5_000) + " HTTP/1.1\r\n\r\n", "414"),
-                Arguments.of("GET / HTTP/1.1\r\nX: " + "x".repeat(9_000) + "\r\n\r\n", "431"),
+                Arguments.of("GET / HTTP/1.1\r\n" + "X:\r\n".repeat(50_000), "429"),
+                Arguments.of("GET /" + "x".repeat(1_100_000) + " HTTP/1.1\r\n\r\n", "414"),
+                Arguments.of("GET / HTTP/1.1\r\nX: " + "x".repeat(1_100_000) + "\r\n\r\n", "431"),
                 Arguments.of(POST + "Content-Length: -5\r\n\r\n", "400"),
                 Arguments.of(POST + "Transfer-Encoding: chunked\r\n\r\nnone\r\n", "400"),
                 Arguments.of(POST + "Expect: more\r\n\r\n", "417"),
@@ -117,7 +133,7 @@ class Http1HandlerTest {
                         POST + "Expect: 100-continue\r\nContent-Length: 99999999\r\n\r\n", "413"));
     }
 
-    @ParameterizedTest
+    @ParameterizedTest(name = "{index}: {1}")
     @MethodSource
     void closedAsAnnounced(String request, String status) {
         String answers = send(request + METRICS);
@@ -168,6 +184,64 @@ class Http1HandlerTest {
         assertThat(send(POST + "Transfer-Encoding: chunked\r\n\r\n" + chunk))
                 .startsWith("HTTP/1.1 413")
                 .contains("connection: close");
+    }
+
+    @Test
+    void theLimitOfBodiesFollowsThatOfMessages() {
+        var _ = connection.close();
+        connection = connect(4 << 20);
+        String chunk = Integer.toHexString(5 << 20) + "\r\n" + " ".repeat(5 << 20) + "\r\n";
+
+        assertThat(statuses(send(POST + "Transfer-Encoding: chunked\r\n\r\n" + chunk))).isEmpty();
+        assertThat(pool.reservedBytes()).isEqualTo(5 << 20);
+        assertThat(statuses(send("0\r\n\r\n" + POST + "Content-Length: 7000000\r\n\r\n")))
+                .containsExactly("405", "413");
+    }
+
+    @Test
+    void headersCountBeforeTheyAreComplete() {
+        send("GET / HTTP/1.1\r\nX: " + "x".repeat(900_000));
+
+        assertThat(limit.streamBytes().used()).isGreaterThan(800_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {VERSION, "GET /vers", POST + "Content-Length: 2\r\n\r\n{"})
+    void anIdleConnectionIsClosed(String last) {
+        send(VERSION);
+        assertThat(staysOpenFor(Http1Handler.IDLE_TIMEOUT.minusSeconds(1))).isTrue();
+        send(last);
+
+        assertThat(staysOpenFor(Http1Handler.IDLE_TIMEOUT.minusSeconds(1))).isTrue();
+        assertThat(staysOpenFor(Duration.ofSeconds(1))).isFalse();
+    }
+
+    @Test
+    void aConnectionThatWaitsForItsAnswerIsNotIdle() {
+        send(METRICS);
+        assertThat(staysOpenFor(Duration.ofHours(1))).isTrue();
+
+        reads.remove().run();
+        assertThat(statuses(received())).containsExactly("200");
+        assertThat(staysOpenFor(Http1Handler.IDLE_TIMEOUT)).isFalse();
+    }
+
+    @Test
+    void aConnectionBeyondTheLimitServesHealthChecksOnly() {
+        EmbeddedChannel first = connection;
+        connection = connect(1 << 20);
+
+        String answers = send(VERSION + "POST /v3/kv/put HTTP/1.1\r\n\r\n");
+
+        assertThat(statuses(answers)).containsExactly("200", "429");
+        assertThat(answers).contains("too many connections", "connection: close");
+        first.finishAndReleaseAll();
+    }
+
+    private boolean staysOpenFor(Duration time) {
+        connection.advanceTimeBy(time.toMillis(), TimeUnit.MILLISECONDS);
+        connection.runPendingTasks();
+        return connection.isOpen();
     }
 
     private String send(String bytes) {

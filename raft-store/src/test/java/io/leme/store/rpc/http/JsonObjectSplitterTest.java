@@ -13,7 +13,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class JsonObjectSplitterTest {
-    private final JsonObjectSplitter splitter = new JsonObjectSplitter();
+    private static final int MAX_BYTES = 4 << 20;
+
+    private final JsonObjectSplitter splitter = new JsonObjectSplitter(MAX_BYTES);
 
     @Test
     void objectsAreFoundWhereverTheTextIsCut() throws IOException {
@@ -36,7 +38,7 @@ class JsonObjectSplitterTest {
 
     @Test
     void anObjectWithoutEndIsRefused() throws IOException {
-        feed("{" + " ".repeat(HttpEndpoints.MAX_BODY_BYTES - 1));
+        feed("{" + " ".repeat(MAX_BYTES - 1));
 
         assertThatThrownBy(() -> feed(" ")).hasMessage("the request is too large");
     }

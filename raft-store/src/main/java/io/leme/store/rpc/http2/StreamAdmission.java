@@ -1,0 +1,48 @@
+package io.leme.store.rpc.http2;
+
+import io.grpc.netty.CallHeaders;
+import io.leme.store.error.StoreError;
+import io.leme.store.rpc.limit.ConnectionAccount;
+import io.netty.handler.codec.http2.Http2Connection;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2Stream;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Counts the streams of an HTTP/2 connection, with their headers, in its account. Belongs to the
+/// connection's event loop.
+public final class StreamAdmission {
+    /// The heap of a watch stream without watchers.
+    private static final int STREAM_BYTES = 2560;
+
+    private final Http2Connection connection;
+    private final ConnectionAccount account;
+    private final Http2Connection.PropertyKey bytesKey;
+
+    public StreamAdmission(Http2Connection connection, ConnectionAccount account) {
+        this.connection = connection;
+        this.account = account;
+        this.bytesKey = connection.newKey();
+    }
+
+    /// Counts a new stream, or returns why it must be refused.
+    public @Nullable StoreError admit(int id, Http2Headers headers) {
+        if (!account.serves(Objects.requireNonNullElse(headers.path(), ""))) {
+            return StoreError.TOO_MANY_CONNECTIONS;
+        }
+        int bytes = STREAM_BYTES + CallHeaders.sizeBytes(headers);
+        if (!account.tryAdd(bytes)) {
+            return StoreError.TOO_MANY_STREAMS;
+        }
+        connection.stream(id).setProperty(bytesKey, bytes);
+        return null;
+    }
+
+    /// Has to be called for each stream that ends.
+    public void closed(Http2Stream stream) {
+        Integer bytes = stream.removeProperty(bytesKey);
+        if (bytes != null) {
+            account.remove(bytes);
+        }
+    }
+}
