@@ -17,6 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Settings out of a YAML file, in etcd's names.
 class ConfigFileTest {
@@ -171,6 +173,25 @@ class ConfigFileTest {
                 .withMessageContaining("a section in place of the value of name")
                 .withMessageContaining("heartbeat-interval")
                 .withMessageContaining("holds no settings in socket-options");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    name: a~~Heartbeat-Interval: fast | leme.yaml line 3)
+                    peer-transport-security:~  auto-tls: perhaps | leme.yaml line 2)
+                    name: a~listen-client-urls: nowhere | leme.yaml line 2)
+                    name: a~socket-options: 1 | leme.yaml line 2 holds no settings
+                    name: a~discovery-password: *hunter2 | line 2: found undefined alias
+                    name: a~discovery-password: !hunter2 | line 2: could not determine
+                    """)
+    void aProblemHasItsLineAndNoPassword(String text, String place) {
+        assertThatExceptionOfType(InvalidSettingsException.class)
+                .isThrownBy(() -> start(text.replace('~', '\n')))
+                .withMessageContaining(place)
+                .withMessageNotContaining("hunter2");
     }
 
     @Test

@@ -4,10 +4,12 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
+import java.io.StringReader;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -16,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -23,6 +26,10 @@ import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.reader.UnicodeReader;
 
@@ -34,6 +41,10 @@ final class ConfigFile {
     private static final String CLIENT = "client-transport-security.";
     private static final String PEER = "peer-transport-security.";
     private static final String DISCOVERY = "discovery-config.";
+
+    /// The name of a tag or an alias in an error, which may be a password without its quotes.
+    private static final Pattern NAME =
+            Pattern.compile("(?<=the tag|undefined alias|tag handle) .*");
 
     /// Flags whose integers are nanoseconds.
     private static final Set<Flag> DURATIONS =
@@ -85,11 +96,13 @@ final class ConfigFile {
     private final Path path;
     private final Consumer<String> problems;
     private final List<Setting> settings = new ArrayList<>();
+    private final Map<String, Integer> lines = new HashMap<>();
 
     /// @param name the name in the file, after those of its sections
     /// @param flag the name of its flag, which may not exist
     /// @param value in the syntax of the flag; empty for null
-    record Setting(String name, String flag, Optional<String> value) {}
+    /// @param place the file and the line
+    record Setting(String name, String flag, Optional<String> value, String place) {}
 
     private ConfigFile(Path path, Consumer<String> problems) {
         this.path = path;
@@ -104,7 +117,13 @@ final class ConfigFile {
 
     private void read() {
         try {
-            section("", firstDocument(text()));
+            // Go's parser takes tabs between tokens, and SnakeYAML does not.
+            String text = text().replace('\t', ' ');
+            Iterator<Node> nodes = new Yaml().composeAll(new StringReader(text)).iterator();
+            if (nodes.hasNext()) {
+                findLines("", nodes.next());
+            }
+            section("", firstDocument(text));
         } catch (IOException unreadable) {
             problem("cannot be read: " + unreadable);
         } catch (MarkedYAMLException malformed) {
@@ -112,7 +131,7 @@ final class ConfigFile {
                     "is no YAML: line %d: %s"
                             .formatted(
                                     malformed.getProblemMark().getLine() + 1,
-                                    malformed.getProblem()));
+                                    NAME.matcher(malformed.getProblem()).replaceFirst("")));
         } catch (YAMLException malformed) {
             problem("is no YAML: " + malformed.getMessage());
         }
@@ -131,10 +150,28 @@ final class ConfigFile {
         }
     }
 
-    /// Tabs become spaces, because Go's parser takes them between tokens, and SnakeYAML does not.
+    private void findLines(String section, Node node) {
+        if (!(node instanceof MappingNode mapping)) {
+            return;
+        }
+        for (NodeTuple entry : mapping.getValue()) {
+            if (entry.getKeyNode() instanceof ScalarNode key) {
+                String name = section + key.getValue().toLowerCase(Locale.ROOT);
+                lines.put(name, key.getStartMark().getLine() + 1);
+                if (SECTIONS.containsKey(name + ".")) {
+                    findLines(name + ".", entry.getValueNode());
+                }
+            }
+        }
+    }
+
+    /// A setting that comes from a merge key has no line.
+    private String place(String name) {
+        return path + (lines.containsKey(name) ? " line " + lines.get(name) : "");
+    }
+
     private static @Nullable Object firstDocument(String text) {
-        Iterator<Object> documents =
-                new Yaml(new DatesAsText()).loadAll(text.replace('\t', ' ')).iterator();
+        Iterator<Object> documents = new Yaml(new DatesAsText()).loadAll(text).iterator();
         return documents.hasNext() ? documents.next() : null;
     }
 
@@ -144,11 +181,12 @@ final class ConfigFile {
             case Map<?, ?> entries ->
                     entries.forEach((name, value) ->
                             entry(section, ("" + name).toLowerCase(Locale.ROOT), value));
-            default ->
-                    problem(
-                            section.isEmpty()
-                                    ? "holds no settings"
-                                    : "holds no settings in " + section.replaceFirst(".$", ""));
+            default -> {
+                String name = section.replaceFirst(".$", "");
+                problem(
+                        name,
+                        name.isEmpty() ? "holds no settings" : "holds no settings in " + name);
+            }
         }
     }
 
@@ -159,14 +197,14 @@ final class ConfigFile {
         }
         String flag = RENAMED.getOrDefault(section + name, SECTIONS.get(section) + name);
         if (value instanceof Map<?, ?> && Flag.of(flag).isPresent()) {
-            problem("has a section in place of the value of " + section + name);
+            problem(section + name, "has a section in place of the value of " + section + name);
             return;
         }
         boolean nanos =
                 value instanceof Number && Flag.of(flag).filter(DURATIONS::contains).isPresent();
         Optional<String> text =
                 Optional.ofNullable(value).map(given -> text(given) + (nanos ? "ns" : ""));
-        settings.add(new Setting(section + name, flag, text));
+        settings.add(new Setting(section + name, flag, text, place(section + name)));
     }
 
     /// Helm writes large integers with an exponent: `8.589934592e+09`.
@@ -184,7 +222,11 @@ final class ConfigFile {
     }
 
     private void problem(String what) {
-        problems.accept("--config-file: " + path + " " + what);
+        problem("", what);
+    }
+
+    private void problem(String name, String what) {
+        problems.accept("--config-file: " + place(name) + " " + what);
     }
 
     /// Leaves a name or a token such as `2024-01-31` as it is.

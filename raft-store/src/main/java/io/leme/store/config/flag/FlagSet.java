@@ -3,20 +3,29 @@ package io.leme.store.config.flag;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /// The values of flags from the command line, the environment and the configuration file, before
 /// they are parsed, and the problems and warnings that were found in them.
 public final class FlagSet {
+    private static final Pattern FLAG = Pattern.compile("--([a-z0-9-]+)");
+
     private final Map<Flag, String> values = new EnumMap<>(Flag.class);
     private final Map<IgnoredFlag, String> ignored = new EnumMap<>(IgnoredFlag.class);
     private final Set<String> warnings = new LinkedHashSet<>();
     private final Set<String> problems = new LinkedHashSet<>();
+
+    /// The file and the line of each flag that the configuration file sets.
+    private final Map<String, String> places = new HashMap<>();
+
     private boolean help;
     private boolean version;
 
@@ -54,8 +63,15 @@ public final class FlagSet {
         warnings.add(text);
     }
 
+    /// Adds the file and the line of the first flag in the text that the configuration file sets.
     void problem(String text) {
-        problems.add(text);
+        Optional<String> place =
+                FLAG.matcher(text)
+                        .results()
+                        .map(flag -> places.get(flag.group(1)))
+                        .filter(Objects::nonNull)
+                        .findFirst();
+        problems.add(text + place.map(each -> " (" + each + ")").orElse(""));
     }
 
     /// The value of a flag, or its default.
@@ -101,6 +117,7 @@ public final class FlagSet {
         ignored.clear();
         List<String> unknown = new ArrayList<>();
         for (ConfigFile.Setting setting : ConfigFile.read(file, this::problem)) {
+            places.put(setting.flag(), setting.place());
             boolean known =
                     setting.value()
                             .map(value -> set(setting.flag(), value))
