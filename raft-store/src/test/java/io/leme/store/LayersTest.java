@@ -1,5 +1,7 @@
 package io.leme.store;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
@@ -86,6 +88,18 @@ final class LayersTest {
                 .orShould()
                 .dependOnClassesThat()
                 .resideInAPackage(ROOT + ".config..")
+                .check(PRODUCT);
+    }
+
+    /// The gateway uses it too, also where it runs no store.
+    @Test
+    void theVerifierNeedsNothingOfTheStore() {
+        noClasses()
+                .that()
+                .resideInAPackage(ROOT + ".x509..")
+                .should()
+                .dependOnClassesThat(
+                        resideInAPackage("io.leme..").and(resideOutsideOfPackage(ROOT + ".x509..")))
                 .check(PRODUCT);
     }
 

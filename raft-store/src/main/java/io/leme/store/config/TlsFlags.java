@@ -141,13 +141,18 @@ final class TlsFlags {
     }
 
     private ClientCertificateRules rules(Trust trust) {
-        if (!trust.verifiesClients()) {
-            ignoreRules("there is no --" + port.authority.spelling());
+        String why = "there is no --" + port.authority.spelling();
+        if (!trust.verifiesClients() && !port.equals(PEER)) {
+            ignoreRules(why);
             return ClientCertificateRules.NONE;
+        }
+        if (!trust.verifiesClients()) {
+            // The names still hold for the peers that the member dials.
+            ignore(why, port.revocations);
         }
         ClientCertificateRules rules =
                 new ClientCertificateRules(
-                        values.path(port.revocations),
+                        values.path(port.revocations).filter(_ -> trust.verifiesClients()),
                         values.list(port.commonNames),
                         values.list(port.hostnames));
         if (!rules.commonNames().isEmpty() && !rules.hostnames().isEmpty()) {

@@ -8,8 +8,8 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
 import io.leme.store.config.SocketUrl;
 import io.leme.store.rpc.service.SnapshotFormatHeader;
-import io.leme.store.tls.PemFile;
 import io.leme.store.tls.ReloadingKeyManager;
+import io.leme.store.tls.RestrictedTrustManager;
 import io.leme.wire.rpc.AuthGrpc;
 import io.leme.wire.rpc.AuthenticateRequest;
 import io.leme.wire.rpc.MaintenanceGrpc;
@@ -133,9 +133,7 @@ public final class SnapshotDownload {
         }
         try {
             SslContextBuilder tls = GrpcSslContexts.forClient();
-            if (member.authority.isPresent()) {
-                tls.trustManager(new PemFile(member.authority.get()).certificates());
-            }
+            tls.trustManager(RestrictedTrustManager.ofServers(member.authority));
             if (member.certificate.isPresent()) {
                 Certificate own = member.certificate.get();
                 tls.keyManager(new ReloadingKeyManager(own.certificate, own.privateKey));

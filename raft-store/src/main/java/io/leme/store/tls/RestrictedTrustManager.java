@@ -89,9 +89,10 @@ public final class RestrictedTrustManager extends HandshakeTrustManager {
     @Override
     protected void checkClient(List<X509Certificate> chain, Optional<SSLSession> handshake)
             throws CertificateException {
-        if (clients != null) {
-            clients.checkClient(chain, handshake);
+        if (clients == null) {
+            return;
         }
+        clients.checkClient(chain, handshake);
         requireAllowedName(chain.getFirst());
         if (rules.revocations().isPresent()) {
             requireNotRevoked(chain, rules.revocations().get());
@@ -105,8 +106,8 @@ public final class RestrictedTrustManager extends HandshakeTrustManager {
             throws CertificateException {
         if (servers != null) {
             servers.checkServer(chain, host, handshake);
+            requireAllowedName(chain.getFirst());
         }
-        requireAllowedName(chain.getFirst());
     }
 
     private void requireAllowedName(X509Certificate leaf) throws CertificateException {

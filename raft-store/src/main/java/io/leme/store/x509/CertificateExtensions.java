@@ -66,7 +66,8 @@ final class CertificateExtensions {
             case KEY_USAGE -> readKeyUsage(extension.element(Der.BIT_STRING).bits());
             case EXTENDED_KEY_USAGE -> readPurposes(extension.element(Der.SEQUENCE));
             case BASIC_CONSTRAINTS -> readBasicConstraints(extension.element(Der.SEQUENCE));
-            case REVOCATION_LISTS, AUTHORITY_ACCESS -> {
+            case REVOCATION_LISTS -> checkRevocationLists(extension.element(Der.SEQUENCE));
+            case AUTHORITY_ACCESS -> {
                 var _ = extension.element(Der.SEQUENCE).rest(Der.SEQUENCE);
             }
             case AlternativeNames.EXTENSION -> {
@@ -83,6 +84,16 @@ final class CertificateExtensions {
             }
         }
         return true;
+    }
+
+    /// Go refuses a distribution point whose name is relative to the issuer.
+    private static void checkRevocationLists(Der points) throws CertificateParsingException {
+        for (Der point : points.rest(Der.SEQUENCE)) {
+            Optional<Der> name = point.optional(Der.CONSTRUCTED_0);
+            if (name.isPresent() && name.get().optional(Der.CONSTRUCTED_0).isEmpty()) {
+                throw new CertificateParsingException("x509: invalid CRL distribution point");
+            }
+        }
     }
 
     private void readAuthorityKey(Der fields) throws CertificateParsingException {

@@ -65,7 +65,7 @@ record NameConstraints(Subtrees permitted, Subtrees excluded) {
 
     private static String domainOf(String uri) throws CertificateException {
         return Optional.of(UriHost.of(uri))
-                .filter(host -> !host.isEmpty() && !host.startsWith("["))
+                .filter(host -> !host.isEmpty() && !host.contains(":"))
                 .filter(host -> IpAddresses.parse(host).isEmpty())
                 .orElseThrow(() -> refusal("URI", uri, "has no domain to match"));
     }

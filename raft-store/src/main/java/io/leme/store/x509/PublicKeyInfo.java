@@ -2,7 +2,13 @@ package io.leme.store.x509;
 
 import io.leme.store.x509.der.Der;
 import java.math.BigInteger;
+import java.security.AlgorithmParameters;
+import java.security.GeneralSecurityException;
 import java.security.cert.CertificateParsingException;
+import java.security.spec.ECFieldFp;
+import java.security.spec.ECGenParameterSpec;
+import java.security.spec.ECParameterSpec;
+import java.security.spec.EllipticCurve;
 import java.util.Arrays;
 import java.util.Map;
 
@@ -28,7 +34,7 @@ public final class PublicKeyInfo {
     enum Kind {
         RSA,
         ECDSA,
-        /// The JDK lacks this curve.
+        /// The JDK verifies no signatures on this curve.
         ECDSA_P224,
         ED25519,
         /// Verifies no signature.
@@ -87,7 +93,26 @@ public final class PublicKeyInfo {
         int bytes = CURVES.getOrDefault(curve, 0);
         require(bytes > 0, "unsupported elliptic curve");
         require(point.length == 1 + 2 * bytes && point[0] == UNCOMPRESSED, "invalid ECDSA key");
+        var x = new BigInteger(1, point, 1, bytes);
+        var y = new BigInteger(1, point, 1 + bytes, bytes);
+        require(isOn(curveNamed(curve), x, y), "ECDSA key is not a point on its curve");
         return curve.equals(P224) ? Kind.ECDSA_P224 : Kind.ECDSA;
+    }
+
+    private static EllipticCurve curveNamed(String identifier) throws CertificateParsingException {
+        try {
+            AlgorithmParameters parameters = AlgorithmParameters.getInstance("EC");
+            parameters.init(new ECGenParameterSpec(identifier));
+            return parameters.getParameterSpec(ECParameterSpec.class).getCurve();
+        } catch (GeneralSecurityException unknown) {
+            throw new CertificateParsingException("x509: unsupported elliptic curve", unknown);
+        }
+    }
+
+    private static boolean isOn(EllipticCurve curve, BigInteger x, BigInteger y) {
+        BigInteger prime = ((ECFieldFp) curve.getField()).getP();
+        BigInteger right = x.pow(3).add(curve.getA().multiply(x)).add(curve.getB());
+        return x.max(y).compareTo(prime) < 0 && y.pow(2).subtract(right).mod(prime).signum() == 0;
     }
 
     private static void require(boolean valid, String problem) throws CertificateParsingException {

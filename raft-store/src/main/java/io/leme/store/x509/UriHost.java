@@ -15,8 +15,10 @@ final class UriHost {
     private static final Pattern AUTHORITY =
             Pattern.compile(
                     "(?:(?<user>[\\w.:~!$&'()*+,;=%@-]*)@)?"
-                            + "(?<host>\\[[0-9A-Fa-f:.]++]|[\\w.:~!$&'()*+,;=<>\"\\]-]*?)"
+                            + "(?<host>\\[(?<address>[0-9A-Fa-f:.]++)(?:%25[\\w.~-]++)?]"
+                            + "|[\\w.:~!$&'()*+,;=<>\"\\]-]*?)"
                             + "(?<port>:[0-9]*+)?");
+    private static final Pattern HTTP = Pattern.compile("(?i)https?:");
     private static final Pattern CONTROL = Pattern.compile("^[^#\\p{Cntrl}]*+\\p{Cntrl}");
     private static final Pattern BAD_ESCAPE = Pattern.compile("%(?!\\p{XDigit}{2})");
     private static final Pattern COLON_IN_FIRST_SEGMENT = Pattern.compile("^[^/:]*+:");
@@ -49,12 +51,20 @@ final class UriHost {
             throw refusal(uri);
         }
         String host = parts.group("host");
-        boolean literal = host.startsWith("[");
-        if ((!literal && host.contains(":"))
-                || !DomainNames.isValid(authority.substring(parts.start("host")))) {
+        String address = parts.group("address");
+        boolean valid =
+                address == null
+                        ? !host.contains(":") || (parts.group("port") != null && !isHttp(uri))
+                        : address.contains(":") && IpAddresses.parse(address).isPresent();
+        if (!valid || !DomainNames.isValid(authority.substring(parts.start("host")))) {
             throw refusal(uri);
         }
         return host;
+    }
+
+    /// In these schemes, only the colon before the port is allowed.
+    private static boolean isHttp(String uri) {
+        return HTTP.matcher(uri).lookingAt();
     }
 
     private static boolean hasBadEscape(Matcher parts, String group) {

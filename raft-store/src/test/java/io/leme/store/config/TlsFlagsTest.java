@@ -1,17 +1,21 @@
 package io.leme.store.config;
 
 import static io.leme.store.config.SettingsFixture.parse;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.leme.store.TestCertificates;
 import io.leme.store.TestCertificates.Identity;
 import io.leme.store.config.PortTlsSettings.Parameters;
+import io.leme.store.tls.CertificateNames;
 import io.leme.store.tls.PemFile;
+import io.leme.store.tls.ReloadingKeyManager;
 import io.leme.store.tls.SelfSignedCertificate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -49,6 +53,7 @@ class TlsFlagsTest {
         PortTlsSettings peer = peer("--peer-cert-allowed-cn=nobody");
 
         assertThat(peer.requiresClientCertificates()).isFalse();
+        assertThat(peer.clientRules().commonNames()).containsExactly("nobody");
         peer.trustManager().checkClientTrusted(chain(other), EXCHANGE);
         assertThatExceptionOfType(CertificateException.class)
                 .isThrownBy(() -> peer.trustManager().checkServerTrusted(chain(other), EXCHANGE));
@@ -71,6 +76,63 @@ class TlsFlagsTest {
         trusting("--peer-cert-allowed-hostname=a,localhost")
                 .checkClientTrusted(chain(own), EXCHANGE);
         assertRefused(trusting("--peer-cert-allowed-hostname=a,b"), own);
+    }
+
+    @Test
+    void theNamesAlsoHoldForThePeersThatAreDialled() throws Exception {
+        SSLEngine dialling = SSLContext.getDefault().createSSLEngine("localhost", 1);
+        X509ExtendedTrustManager names = trusting("--peer-cert-allowed-cn=other");
+        X509ExtendedTrustManager hosts = trusting("--peer-cert-allowed-hostname=a");
+
+        names.checkServerTrusted(chain(other), EXCHANGE, dialling);
+        assertThatExceptionOfType(CertificateException.class)
+                .isThrownBy(() -> names.checkServerTrusted(chain(own), EXCHANGE, dialling))
+                .withMessage("the certificate's common name is not other");
+        assertThatExceptionOfType(CertificateException.class)
+                .isThrownBy(() -> hosts.checkServerTrusted(chain(own), EXCHANGE, dialling))
+                .withMessage("the certificate is not for a");
+    }
+
+    @Test
+    void theLastOfSeveralCommonNamesCounts() throws Exception {
+        Identity both = authority.issue("both", "first,CN=last");
+
+        trusting("--peer-cert-allowed-cn=last").checkClientTrusted(chain(both), EXCHANGE);
+        assertRefused(trusting("--peer-cert-allowed-cn=first"), both);
+        assertThat(CertificateNames.commonName(chain(both)[0])).contains("last");
+    }
+
+    @Test
+    void aMemberThatListensWithoutTlsKeepsItsCertificateForOthers() {
+        StoreSettings settings =
+                parse("--peer-cert-file=" + own.certificate(), "--peer-key-file=" + own.key());
+        StoreSettings missing = parse("--peer-cert-file=/no/such", "--peer-key-file=/no/such");
+
+        assertThat(settings.member().security().peer()).isPresent();
+        assertThat(settings.warnings())
+                .anyMatch(each -> each.contains("only connections to https"));
+        assertThat(missing.member().security().peer()).isEmpty();
+    }
+
+    /// Like a change of its permissions, the repair changes neither the time nor the size of a
+    /// file.
+    @Test
+    void aKeyThatCouldNotBeReadIsReadAgain() throws Exception {
+        Identity files = authority.issue("renewed", "old");
+        var keys = new ReloadingKeyManager(files.certificate(), files.key());
+        var _ = authority.issue("renewed", "new");
+        byte[] key = Files.readAllBytes(files.key());
+        FileTime written = FileTime.from(Instant.EPOCH);
+
+        Files.setLastModifiedTime(Files.write(files.key(), new byte[key.length]), written);
+        assertThat(shownBy(keys)).isEqualTo("old");
+        Files.setLastModifiedTime(Files.write(files.key(), key), written);
+        assertThat(shownBy(keys)).isEqualTo("new");
+    }
+
+    private static String shownBy(ReloadingKeyManager keys) {
+        X509Certificate[] chain = keys.getCertificateChain(keys.getServerAliases("EC", null)[0]);
+        return CertificateNames.commonName(requireNonNull(chain)[0]).orElseThrow();
     }
 
     @Test

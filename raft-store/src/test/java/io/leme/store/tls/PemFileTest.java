@@ -142,6 +142,15 @@ class PemFileTest {
         }
     }
 
+    @Test
+    void aBrokenBlockIsRefusedWithItsLine() throws IOException {
+        PemFile file = text("a\nb\n" + block("CERTIFICATE", new byte[] {0x30, 0}));
+
+        assertThatIOException()
+                .isThrownBy(file::certificates)
+                .withMessageStartingWith(file.path() + " holds no usable certificate in line 3: ");
+    }
+
     private void assertPair(String pem, KeyPair expected) throws Exception {
         PemFile file = text(pem);
         assertThat(file.publicKey()).isEqualTo(expected.getPublic());

@@ -15,7 +15,6 @@ import io.leme.store.config.DiscoverySettings.Login;
 import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.config.PortTlsSettings.KeyFiles;
 import io.leme.store.config.SocketUrl;
-import io.leme.store.tls.ClientCertificateRules;
 import io.leme.store.tls.ReloadingKeyManager;
 import io.leme.store.tls.RestrictedTrustManager;
 import io.leme.wire.rpc.AuthGrpc;
@@ -58,12 +57,10 @@ public final class DiscoveryClient implements AutoCloseable {
 
     private static ChannelCredentials credentials(DiscoverySettings.Tls tls) throws IOException {
         TlsChannelCredentials.Builder builder = TlsChannelCredentials.newBuilder();
-        if (!tls.verifiesServer()) {
-            builder.trustManager(RestrictedTrustManager.ofEverybody());
-        } else if (tls.authority().isPresent()) {
-            builder.trustManager(
-                    RestrictedTrustManager.of(tls.authority().get(), ClientCertificateRules.NONE));
-        }
+        builder.trustManager(
+                tls.verifiesServer()
+                        ? RestrictedTrustManager.ofServers(tls.authority())
+                        : RestrictedTrustManager.ofEverybody());
         if (tls.own().isPresent()) {
             KeyFiles own = tls.own().get();
             builder.keyManager(new ReloadingKeyManager(own.certificate(), own.privateKey()));

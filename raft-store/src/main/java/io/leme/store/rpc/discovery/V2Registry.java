@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.leme.store.config.DiscoverySettings;
 import io.leme.store.config.SocketUrl;
+import io.leme.store.tls.RestrictedTrustManager;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.HttpURLConnection;
@@ -18,8 +19,11 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 
 /// The keys of a cluster in a service with etcd's v2 API, as discovery.etcd.io is one.
 public final class V2Registry implements DiscoveryRegistry {
@@ -35,9 +39,21 @@ public final class V2Registry implements DiscoveryRegistry {
         HttpClient.Builder builder =
                 HttpClient.newBuilder()
                         .version(HttpClient.Version.HTTP_1_1)
+                        .sslContext(tls())
                         .followRedirects(HttpClient.Redirect.NORMAL);
         settings.proxy().map(SocketUrl::new).map(V2Registry::proxy).ifPresent(builder::proxy);
         this.http = builder.build();
+    }
+
+    private static SSLContext tls() {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            TrustManager[] trust = {RestrictedTrustManager.ofServers(Optional.empty())};
+            context.init(null, trust, null);
+            return context;
+        } catch (GeneralSecurityException | IOException unusable) {
+            throw new IllegalStateException("the system's CAs cannot be used", unusable);
+        }
     }
 
     private static ProxySelector proxy(SocketUrl url) {
