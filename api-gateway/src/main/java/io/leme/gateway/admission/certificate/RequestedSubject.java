@@ -30,9 +30,4 @@ public record RequestedSubject(String commonName, List<String> organizations) {
             throw new UnreadableRequestException(broken);
         }
     }
-
-    /// The common name that counts, as a list.
-    public List<String> commonNames() {
-        return List.of(commonName);
-    }
 }

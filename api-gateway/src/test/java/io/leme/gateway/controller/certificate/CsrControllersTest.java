@@ -1,6 +1,7 @@
 package io.leme.gateway.controller.certificate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -19,6 +20,7 @@ import io.leme.gateway.config.GatewaySettings.KeyPairFiles;
 import io.leme.gateway.pki.IdentityFiles;
 import io.leme.gateway.pki.PemFiles;
 import io.leme.gateway.pki.PkiDirectory;
+import io.leme.gateway.pki.SampleRequest;
 import io.leme.gateway.review.Reviews;
 import io.leme.gateway.server.cluster.ClusterFixture;
 import java.nio.file.Path;
@@ -192,6 +194,42 @@ class CsrControllersTest extends ClusterFixture {
         advanceSeconds(1);
 
         assertThat(list(ApiKind.SIGNING_REQUEST)).isEmpty();
+    }
+
+    @Test
+    void aRequestIsDeletedWhenItsCertificateExpires() throws Exception {
+        request("CN=jane", "", CLIENT + ", expirationSeconds: 600");
+        answer("Approved");
+
+        advanceSeconds(599);
+        assertThat(status().has("certificate")).isTrue();
+        advanceSeconds(1);
+
+        assertThat(list(ApiKind.SIGNING_REQUEST)).isEmpty();
+    }
+
+    @Test
+    void aRequestWithAConditionOfAnotherTypeStays() throws Exception {
+        request("CN=jane", "", CLIENT);
+        answer("Reviewed");
+
+        advance(Duration.ofDays(2));
+
+        assertThat(list(ApiKind.SIGNING_REQUEST)).hasSize(1);
+    }
+
+    /// It may have been stored by a gateway that does not check signatures.
+    @Test
+    void theSignerChecksTheSignatureToo() throws Exception {
+        request("CN=jane", "", CLIENT);
+        byte[] der = SampleRequest.signed(new byte[0]);
+        der[der.length - 2]++;
+        ObjectNode changed = get(ApiKind.SIGNING_REQUEST, "r").copy();
+        changed.withObjectProperty("spec")
+                .put("request", Base64Text.encode(SampleRequest.pem(der)));
+
+        assertThatThrownBy(new Csr(new KubeObject(ApiKind.SIGNING_REQUEST, changed))::request)
+                .hasMessage("unable to verify certificate request signature");
     }
 
     private record SubresourceRights(Map<String, String> byUser) implements Authorizer {
