@@ -113,7 +113,9 @@ class RecordedAnswersTest {
                         "application/json"
                                 + (verb.equals("TABLE") ? ";as=Table;v=v1;g=meta.k8s.io" : ""));
         ObjectNode body = (ObjectNode) JSON.readTree(response.body());
-        assertThat(response.body()).as(request).endsWith("}\n");
+        assertThat(response.body())
+                .as(request)
+                .endsWith(words[1].contains("pretty=true") ? "}" : "}\n");
         String kind = body.path("kind").asText();
         String facts =
                 switch (kind) {
