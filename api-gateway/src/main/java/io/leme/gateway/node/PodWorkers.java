@@ -43,7 +43,7 @@ final class PodWorkers {
     private final Informer pods;
     private final Informer nodes;
     private final AddressPool addresses;
-    private final PodReferences references;
+    private final MissingReferences references;
     private final Controller controller;
 
     /// At most one for each pod that has not ended.
@@ -55,7 +55,7 @@ final class PodWorkers {
         this.pods = context.informer(ApiKind.POD);
         this.nodes = context.informer(ApiKind.NODE);
         this.addresses = AddressPool.ofPods(pods);
-        this.references = new PodReferences(context);
+        this.references = new MissingReferences(context);
         this.controller = context.controller("kubelet", WORKERS, this::sync);
     }
 

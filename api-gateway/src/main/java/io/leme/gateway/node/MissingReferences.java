@@ -16,7 +16,7 @@ import java.util.function.Function;
 /// are those of a kubelet.
 ///
 /// Threads: any.
-final class PodReferences {
+final class MissingReferences {
     /// The annotation of a pod or its namespace that lets the pod start although objects are
     /// missing. It is for objects that a real container would create, such as a Secret from a
     /// chart's hook.
@@ -32,7 +32,7 @@ final class PodReferences {
     private final Informer claims;
     private final Informer namespaces;
 
-    PodReferences(ControllerContext context) {
+    MissingReferences(ControllerContext context) {
         this.configMaps = context.informer(ApiKind.CONFIG_MAP);
         this.secrets = context.informer(ApiKind.SECRET);
         this.claims = context.informer(ApiKind.VOLUME_CLAIM);
@@ -89,7 +89,7 @@ final class PodReferences {
 
     private Optional<String> claimFailure(NamespacedName key) {
         Optional<KubeObject> claim = claims.get(key);
-        if (claim.filter(PodReferences::isBound).isPresent()) {
+        if (claim.filter(MissingReferences::isBound).isPresent()) {
             return Optional.empty();
         }
         String why = claim.isPresent() ? "PVC is not bound" : "PVC does not exist";
