@@ -2,11 +2,13 @@ package io.leme.store.cli;
 
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +30,8 @@ public final class SystemdNotifier {
     /// Used by the sender's thread alone.
     private boolean failureLogged;
 
+    private volatile Supplier<Optional<String>> stall = Optional::empty;
+
     SystemdNotifier(Map<String, String> environment, long pid) {
         socket = environment.getOrDefault("NOTIFY_SOCKET", "");
         if (socket.isEmpty()) {
@@ -41,11 +45,12 @@ public final class SystemdNotifier {
                         new ThreadPoolExecutor.DiscardPolicy());
         OptionalLong timeoutMicros = watchdogMicros(environment, pid);
         if (timeoutMicros.isPresent()) {
-            // sd_watchdog_enabled(3) recommends half of the timeout.
-            long periodMicros = Math.ceilDiv(timeoutMicros.getAsLong(), 2);
+            // Twice as often as sd_watchdog_enabled(3) recommends, so that a short stall, for which
+            // one message is left out, does not end the process.
+            long periodMicros = Math.ceilDiv(timeoutMicros.getAsLong(), 4);
             var _ =
                     sender.scheduleWithFixedDelay(
-                            () -> send("WATCHDOG=1"), 0, periodMicros, TimeUnit.MICROSECONDS);
+                            this::feedWatchdog, 0, periodMicros, TimeUnit.MICROSECONDS);
         }
     }
 
@@ -57,6 +62,20 @@ public final class SystemdNotifier {
             StopSignals.onExit("systemd-stopping", notifier::stopping);
         }
         return notifier;
+    }
+
+    /// From now on the watchdog is fed only while `stall` is empty.
+    ///
+    /// @param stall names what has not advanced since it was last asked
+    public void watch(Supplier<Optional<String>> stall) {
+        this.stall = stall;
+    }
+
+    private void feedWatchdog() {
+        stall.get()
+                .ifPresentOrElse(
+                        part -> LOG.warn("systemd's watchdog is not fed, because {} hangs", part),
+                        () -> send("WATCHDOG=1"));
     }
 
     /// Sets the line that `systemctl status` shows.

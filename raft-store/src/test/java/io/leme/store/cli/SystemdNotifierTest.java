@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -62,6 +64,27 @@ class SystemdNotifierTest {
             for (int i = 0; i < 3; i++) {
                 assertThat(socket.through("WATCHDOG")).containsExactly("WATCHDOG=1");
             }
+            notifier.stopping();
+        }
+    }
+
+    @Test
+    void theWatchdogIsNotFedDuringAStall() throws IOException {
+        try (var socket = NotifySocket.open()) {
+            var notifier =
+                    new SystemdNotifier(
+                            Map.of("NOTIFY_SOCKET", socket.name(), "WATCHDOG_USEC", "20000"), PID);
+            var looks = new AtomicInteger();
+
+            notifier.watch(() -> {
+                int look = looks.incrementAndGet();
+                notifier.status("look " + look);
+                return look <= 3 ? Optional.of("the apply thread") : Optional.empty();
+            });
+
+            var _ = socket.through("STATUS=look 1");
+            assertThat(socket.through("WATCHDOG"))
+                    .containsExactly("STATUS=look 2", "STATUS=look 3", "WATCHDOG=1");
             notifier.stopping();
         }
     }
