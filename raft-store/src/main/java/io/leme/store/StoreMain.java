@@ -86,6 +86,7 @@ public final class StoreMain {
         logStart(settings);
         StoreServer server = StoreServer.start(settings, processHalt());
         resources.add("member", server);
+        systemd.watch(server::stall);
         StopSignals.onExit("stop", () -> stop(resources));
         // As in etcd, a member is ready when its cluster has a quorum and has applied its URLs.
         systemd.status("waiting for a leader");

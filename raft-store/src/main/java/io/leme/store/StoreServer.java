@@ -25,7 +25,7 @@ import io.leme.store.server.ClusterBootstrap;
 import io.leme.store.server.MemberDisks;
 import io.leme.store.server.MemberLeases;
 import io.leme.store.server.MemberPorts;
-import io.leme.store.server.MemberPublisher;
+import io.leme.store.server.MembershipTasks;
 import io.leme.store.server.PeriodicTasks;
 import io.leme.store.server.RatisSettingsFactory;
 import io.leme.store.server.ResourceStack;
@@ -34,9 +34,6 @@ import io.leme.store.server.StoreExecutors;
 import io.leme.store.server.metrics.OperationMetrics;
 import io.leme.store.server.metrics.PeerMetrics;
 import io.leme.store.server.metrics.StoreMetrics;
-import io.leme.store.service.cluster.Members;
-import io.leme.store.service.cluster.RaftMembershipReconciler;
-import io.leme.store.service.cluster.SelfRemoval;
 import io.leme.store.storage.UnknownFormatException;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import io.leme.store.storage.rocksdb.RocksLatencyMetrics;
@@ -48,11 +45,12 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,7 +59,6 @@ import org.slf4j.LoggerFactory;
 /// in reverse order.
 public final class StoreServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StoreServer.class);
-    private static final Duration MEMBERSHIP_CHECK = Duration.ofMillis(200);
 
     private final StoreSettings settings;
     private final ResourceStack resources = new ResourceStack();
@@ -74,6 +71,7 @@ public final class StoreServer implements AutoCloseable {
     private final SimpleTokenProvider tokens;
     private final ApplyEventDispatcher events;
     private final MemberPorts ports;
+    private Supplier<Optional<String>> stalls = Optional::empty;
 
     private StoreServer(StoreSettings settings) {
         this.settings = settings;
@@ -133,6 +131,11 @@ public final class StoreServer implements AutoCloseable {
         return removed.copy();
     }
 
+    /// What has had work since the last call and has not advanced; empty if nothing hangs.
+    public Optional<String> stall() {
+        return stalls.get();
+    }
+
     /// Stops everything in order, within 5 s.
     @Override
     public void close() {
@@ -176,7 +179,8 @@ public final class StoreServer implements AutoCloseable {
         resources.add(
                 "disk monitor",
                 disks.monitor(state, node.space(), services.upkeep().quota(), threads));
-        followMembership(node, services.members(), state);
+        var membership = new MembershipTasks(settings, node, services.members(), state, threads);
+        var _ = membership.start(tasks, events).thenRun(() -> removed.complete(null));
         storeMetrics.members(services.members()::isLearner);
         storeMetrics.quota(settings.member().maintenance().quotaBytes(), root);
         storeMetrics.services(services, events.counts());
@@ -185,7 +189,8 @@ public final class StoreServer implements AutoCloseable {
                 .register(services.members()::ids);
         ports.open(services, node, state);
         resources.add("periodic tasks", tasks);
-        publish(proposals, node.peerStats());
+        publish(membership, proposals, node.peerStats());
+        stalls = node::stall;
     }
 
     private Applier state(Path directory, RocksLatencyMetrics times) {
@@ -229,39 +234,7 @@ public final class StoreServer implements AutoCloseable {
         return proposals;
     }
 
-    /// Reconciles Raft's membership with the members of the cluster, and stops this member after it
-    /// was removed.
-    private void followMembership(RatisNode node, Members members, Applier state) {
-        RaftMembershipReconciler reconciler =
-                new RaftMembershipReconciler(
-                        members, state::members, node.membership(), node.leadership());
-        SelfRemoval removal =
-                new SelfRemoval(
-                        node.leadership(),
-                        members,
-                        state::members,
-                        node.membership(),
-                        reconciler,
-                        node.peerCalls());
-        var _ =
-                removal.completed()
-                        .thenRun(() -> {
-                            LOG.info("the member has been permanently removed from the cluster");
-                            removed.complete(null);
-                        });
-        Runnable changed =
-                () -> {
-                    members.refresh();
-                    reconciler.updateAddresses();
-                    removal.run();
-                };
-        changed.run();
-        events.join(() -> tasks.submit(changed));
-        tasks.schedule(MEMBERSHIP_CHECK, reconciler::run);
-        tasks.schedule(MEMBERSHIP_CHECK, removal::run);
-    }
-
-    private void publish(Proposer proposer, PeerStats peers) {
+    private void publish(MembershipTasks membership, Proposer proposer, PeerStats peers) {
         MemberSettings member = settings.member();
         PublishMember self =
                 new PublishMember(
@@ -270,8 +243,8 @@ public final class StoreServer implements AutoCloseable {
                         texts(member.urls().peer()),
                         ports.advertisedClientUrls());
         var _ =
-                new MemberPublisher(proposer, threads.timers)
-                        .publish(self)
+                membership
+                        .publish(proposer, self)
                         .thenRun(() -> {
                             MemberPorts.logConnections(peers);
                             LOG.info("ready to serve client requests");

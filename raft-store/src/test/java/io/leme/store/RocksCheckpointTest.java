@@ -127,6 +127,7 @@ class RocksCheckpointTest {
                             state,
                             (reason, cause) -> halts.add(reason + ": " + cause),
                             SHORT);
+            log.voter().neverRan();
             return new Running(member, state, log);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

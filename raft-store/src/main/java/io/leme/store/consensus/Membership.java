@@ -19,9 +19,13 @@ public interface Membership {
     /// [io.leme.store.error.StoreErrorException] UNHEALTHY when the change doesn't succeed.
     CompletableFuture<Void> change(List<Peer> peers);
 
-    /// Sets the address of a member, so that it can be called before it is in the log's
-    /// configuration.
-    void setAddress(long id, String host, int port);
+    /// Sets where a member is called, for Raft's messages and all others. The address in the log's
+    /// configuration counts only for members for which none was set.
+    void setAddress(long id, PeerEndpoint endpoint);
+
+    /// Completes when a member of this cluster has answered at `endpoint`, on a connection of its
+    /// own. Otherwise fails with an [java.io.IOException] that tells why.
+    CompletableFuture<Void> probe(PeerEndpoint endpoint);
 
     /// How much of the leader's log a member has, from 0 to 1; 0 for an unknown one. Only the
     /// leader knows.

@@ -166,8 +166,20 @@ public final class ClusterBootstrap {
         return settings.member().security().peer().map(RatisSettingsFactory::tls);
     }
 
+    /// By the scheme of the URL first. Older releases went by this member's own port instead, so
+    /// that the URLs of their clusters may name the wrong one.
     private Optional<ClusterDescription> describeCluster(
             URI url, Optional<PeerTls> tls, Duration timeout) {
+        return Stream.of(
+                        RatisSettingsFactory.isSecure(url),
+                        RatisSettingsFactory.listensWithTls(settings))
+                .map(secure -> tls.filter(_ -> secure))
+                .distinct()
+                .flatMap(chosen -> ask(url, chosen, timeout).stream())
+                .findFirst();
+    }
+
+    private Optional<ClusterDescription> ask(URI url, Optional<PeerTls> tls, Duration timeout) {
         try {
             return Optional.of(
                     ClusterDescription.decode(

@@ -12,6 +12,7 @@ import io.leme.store.config.MemberDirectory.Owner;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.ratis.log.LogReset;
+import io.leme.store.service.cluster.KnownCluster;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.StorageException;
 import io.leme.store.storage.UnknownFormatException;
@@ -126,6 +127,7 @@ public final class ForcedNewCluster {
         }
         log.restartAfter(entry, RatisSettingsFactory.address(urls.getFirst()), members.removed());
         MemberDirectory.mark(root, alone(owner, urls));
+        KnownCluster.forget(root);
         LOG.warn(
                 "forced a new cluster, with the peer URLs {}; removed the members {}",
                 urls,

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 /// Publishes the name and the URLs of this member to the cluster, as etcd does at the start of a
 /// server. Retries until it succeeds, because it needs a quorum.
-public final class MemberPublisher {
+final class MemberPublisher {
     private static final Duration RETRY_PAUSE = Duration.ofMillis(200);
 
     private final Proposer proposer;
@@ -17,14 +17,19 @@ public final class MemberPublisher {
     private final CompletableFuture<Void> published = new CompletableFuture<>();
 
     /// @param proposer proposes for the member itself, not for a client
-    public MemberPublisher(Proposer proposer, ScheduledExecutorService timers) {
+    MemberPublisher(Proposer proposer, ScheduledExecutorService timers) {
         this.proposer = proposer;
         this.timers = timers;
     }
 
-    /// Completes when the cluster knows `member`.
-    public CompletableFuture<Void> publish(PublishMember member) {
-        propose(member);
+    /// Completes when the cluster knows `member`, whose URLs are sorted as in etcd.
+    CompletableFuture<Void> publish(PublishMember member) {
+        propose(
+                new PublishMember(
+                        member.id(),
+                        member.name(),
+                        member.peerUrls().stream().sorted().toList(),
+                        member.clientUrls().stream().sorted().toList()));
         return published;
     }
 

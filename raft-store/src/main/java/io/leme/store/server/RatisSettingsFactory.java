@@ -1,5 +1,6 @@
 package io.leme.store.server;
 
+import io.leme.store.base.StoreBudget;
 import io.leme.store.config.ClusterSettings;
 import io.leme.store.config.ClusterSettings.MemberAddress;
 import io.leme.store.config.InvalidSettingsException;
@@ -28,6 +29,11 @@ import org.slf4j.LoggerFactory;
 public final class RatisSettingsFactory {
     private static final Logger LOG = LoggerFactory.getLogger(RatisSettingsFactory.class);
 
+    private static final int COPIES_OF_A_REQUEST = 8;
+
+    /// More than the envelope and the log add to a request.
+    private static final int ENTRY_OVERHEAD_BYTES = 4096;
+
     private RatisSettingsFactory() {}
 
     public static RatisSettings of(StoreSettings settings, Path directory) {
@@ -41,15 +47,35 @@ public final class RatisSettingsFactory {
                 directory,
                 settings.member().id(),
                 cluster.clusterId(),
-                cluster.members().stream()
-                        .map(member ->
-                                new Member(member.id(), address(member.peerUrls().getFirst())))
-                        .toList(),
+                cluster.members().stream().map(RatisSettingsFactory::member).toList(),
                 listeners(settings),
                 timing,
                 settings.member().security().peer().map(RatisSettingsFactory::tls),
                 settings.added(),
-                settings.member().fsync());
+                settings.member().fsync(),
+                maxEntryBytes(cluster.maxRequestBytes(), StoreBudget.ofHeap()));
+    }
+
+    /// Room for one request, as far as the memory allows: on its way from the client to the state
+    /// and the watchers, a request is on the heap several times.
+    static int maxEntryBytes(int maxRequestBytes, StoreBudget budget) {
+        int affordable =
+                Math.clamp(
+                        budget.totalBytes() / COPIES_OF_A_REQUEST,
+                        RatisSettings.USUAL_ENTRY_BYTES,
+                        RatisSettings.MAX_ENTRY_BYTES);
+        long wanted = (long) maxRequestBytes + ENTRY_OVERHEAD_BYTES;
+        if (wanted > affordable) {
+            LOG.warn(
+                    "--max-request-bytes={} is not reached: requests above {} bytes are refused"
+                            + " as too large, because {}",
+                    maxRequestBytes,
+                    affordable - ENTRY_OVERHEAD_BYTES,
+                    affordable == RatisSettings.MAX_ENTRY_BYTES
+                            ? "the log takes no larger entries"
+                            : "the heap is too small: a request needs 11 times its size");
+        }
+        return Math.clamp(wanted, RatisSettings.USUAL_ENTRY_BYTES, affordable);
     }
 
     public static Retention retention(StoreSettings settings) {
@@ -60,7 +86,12 @@ public final class RatisSettingsFactory {
                 Retention.DEFAULT.segmentBytes());
     }
 
-    /// Members connect to each other by TCP, at the first URL of each.
+    private static Member member(MemberAddress member) {
+        URI url = member.peerUrls().getFirst();
+        return new Member(member.id(), address(url), isSecure(url));
+    }
+
+    /// Members connect to each other by TCP, and begin with the first URL of each.
     private static void checkReachable(StoreSettings settings) {
         List<MemberAddress> members = settings.cluster().members();
         for (MemberAddress member : members) {
@@ -80,8 +111,7 @@ public final class RatisSettingsFactory {
     /// lets everybody take part in Raft, so it is opened only while this member advertises one.
     private static PeerListeners listeners(StoreSettings settings) {
         boolean onlyTls =
-                settings.member().urls().listenPeers().stream()
-                                .anyMatch(RatisSettingsFactory::isSecure)
+                listensWithTls(settings)
                         && settings.member().urls().peer().stream()
                                 .allMatch(RatisSettingsFactory::isSecure);
         List<Address> addresses = new ArrayList<>();
@@ -101,7 +131,12 @@ public final class RatisSettingsFactory {
         return new PeerListeners(addresses, settings.member().listeners().reusePort(), plaintext);
     }
 
-    private static boolean isSecure(URI url) {
+    static boolean listensWithTls(StoreSettings settings) {
+        return settings.member().urls().listenPeers().stream()
+                .anyMatch(RatisSettingsFactory::isSecure);
+    }
+
+    static boolean isSecure(URI url) {
         return new SocketUrl(url).isSecure();
     }
 

@@ -128,7 +128,9 @@ public final class ServiceFactory {
                 settings.added()
                         ? List.of()
                         : cluster.members().stream()
-                                .map(member -> new Members.Founder(member.id(), member.peerUrls()))
+                                .map(member ->
+                                        new Members.Founder(
+                                                member.id(), member.name(), member.peerUrls()))
                                 .toList();
         MemberSettings.Reconfiguration reconfiguration = settings.member().reconfiguration();
         return new Members(

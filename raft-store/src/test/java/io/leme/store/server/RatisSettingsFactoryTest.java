@@ -3,6 +3,7 @@ package io.leme.store.server;
 import static io.leme.store.config.SettingsFixture.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.store.base.StoreBudget;
 import io.leme.store.consensus.ratis.config.RatisSettings;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -40,5 +41,21 @@ class RatisSettingsFactoryTest {
 
     private static RatisSettings settings(String flag) {
         return RatisSettingsFactory.of(parse(flag), Path.of("unused"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1, 960, 8",
+        "10, 960, 10",
+        "32, 960, 32",
+        "32, 128, 16",
+        "32, 32, 8",
+        "2000, 9000, 128"
+    })
+    void entriesAreAsLargeAsRequestsIfTheMemoryAllows(int request, long budget, int entry) {
+        int bytes =
+                RatisSettingsFactory.maxEntryBytes(request << 20, new StoreBudget(budget << 20));
+
+        assertThat(bytes).isEqualTo((entry << 20) + (entry == request ? 4096 : 0));
     }
 }

@@ -6,6 +6,8 @@ import io.leme.store.consensus.ratis.log.TruncationMarker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.impl.MetadataListener;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -24,6 +26,9 @@ final class DirectorySync {
     private final boolean fsync;
     private final TruncationMarker truncation;
     private final Supervisor supervisor;
+
+    /// The first entry that each queued truncation removes. Bounded by the queue to the disk.
+    private final Queue<Long> truncations = new ConcurrentLinkedQueue<>();
 
     DirectorySync(RatisSettings settings, Supervisor supervisor) {
         this.root = settings.directory();
@@ -64,13 +69,18 @@ final class DirectorySync {
         sync("changing the segments of the log");
     }
 
+    /// Called when the removal of the entries from `index` on is queued.
+    void truncationQueued(long index) {
+        truncations.add(index);
+    }
+
     void beforeTruncation() {
         run("truncating the log", truncation::set);
     }
 
-    /// Called before the next entry is written.
+    /// Called before the next entry is written, also when the truncation has failed.
     void afterTruncation() {
-        run("truncating the log", truncation::clear);
+        run("truncating the log", () -> truncation.clearAfter(truncations.remove()));
     }
 
     private void sync(String purpose) {

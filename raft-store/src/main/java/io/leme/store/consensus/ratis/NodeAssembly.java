@@ -5,7 +5,9 @@ import io.leme.store.consensus.FatalErrorHandler;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.LogSpace;
 import io.leme.store.consensus.ReplicatedState;
+import io.leme.store.consensus.Voter;
 import io.leme.store.consensus.ratis.append.EnvelopeBatcher;
+import io.leme.store.consensus.ratis.append.LargeEntryCheck;
 import io.leme.store.consensus.ratis.append.LocalAppend;
 import io.leme.store.consensus.ratis.append.RatisLog;
 import io.leme.store.consensus.ratis.checkpoint.CheckpointFetch;
@@ -23,6 +25,8 @@ import io.leme.store.consensus.ratis.leadership.QuorumWatchdog;
 import io.leme.store.consensus.ratis.leadership.RaftClock;
 import io.leme.store.consensus.ratis.leadership.RatisLeadership;
 import io.leme.store.consensus.ratis.leadership.RoundTrips;
+import io.leme.store.consensus.ratis.log.HistoryMarker;
+import io.leme.store.consensus.ratis.log.LogInspection;
 import io.leme.store.consensus.ratis.patch.CommitNotifier;
 import io.leme.store.consensus.ratis.peer.PeerChannels;
 import io.leme.store.consensus.ratis.peer.PeerProtocol;
@@ -40,6 +44,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.impl.EntrySizeLimits;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -70,6 +75,9 @@ final class NodeAssembly {
     private final QuorumWatchdog quorum;
     private final ConnectionWatchdog connections;
     private final PeerActivity activity;
+    private final RatisMembership membership;
+    private final RatisVoter voter;
+    private final EntrySizeLimits entrySizes;
 
     NodeAssembly(
             RatisSettings settings,
@@ -81,6 +89,7 @@ final class NodeAssembly {
         Ticker ticker = Ticker.SYSTEM;
         this.settings = settings;
         this.threads = threads;
+        HistoryMarker history = HistoryMarker.open(settings, state.applied());
         PeerTraffic traffic = new PeerTraffic();
         Duration electionTimeout = Duration.ofMillis(settings.timing().electionMillis());
         clock = new RaftClock(ticker, tickLength(), this::afterReading);
@@ -101,31 +110,28 @@ final class NodeAssembly {
         server =
                 RatisServer.build(
                         settings,
-                        RatisProperties.of(settings, retention),
+                        RatisProperties.of(
+                                settings, retention, LogInspection.entryBound(settings.segments())),
                         bridge,
                         observer,
                         service,
                         supervisor);
         bridge.connect(server.division(), checkpoints);
-        RatisMetrics.ofThisProcess()
-                .syncDirectory(server.division().getMemberId().toString(), directory);
+        voter = new RatisVoter(history, server.division());
+        membership = new RatisMembership(server, channels, observer, threads.completions());
+        entrySizes = new EntrySizeLimits(server.division());
+        RatisMetrics.ofThisProcess().syncDirectory(name(), directory);
+        RatisMetrics.ofThisProcess().beforeWrite(name(), entrySizes::beforeWrite);
         handover = new LeadershipHandover(server.division(), observer, electionTimeout);
         leadership =
                 new RatisLeadership(
                         settings.self(), server.division(), observer, applied::index, handover);
         activity = new PeerActivity(traffic, observer, leadership, ticker, electionTimeout);
-        log = new RatisLog(leadership, newBatcher(ticker), channels, threads.timer(), ticker);
-        readIndex =
-                new RatisReadIndex(
-                        leadership,
-                        confirmation,
-                        observer,
-                        applied,
-                        channels,
-                        threads.timer(),
-                        threads.completions(),
-                        ticker,
-                        ProcessorLoad.SYSTEM);
+        var large = new LargeEntryCheck(settings.maxEntryBytes(), membership, channels, ticker);
+        log =
+                new RatisLog(
+                        leadership, newBatcher(ticker), channels, large, threads.timer(), ticker);
+        readIndex = newReadIndex(ticker);
         quorum = new QuorumWatchdog(server.division(), observer, handover, clock, timeout);
         connections =
                 new ConnectionWatchdog(
@@ -166,14 +172,35 @@ final class NodeAssembly {
     }
 
     RatisMembership membership() {
-        return new RatisMembership(server, channels, observer);
+        return membership;
+    }
+
+    StallDetector newStallDetector() {
+        return StallDetector.of(server.division(), threads, applied::index);
+    }
+
+    Voter voter() {
+        return voter;
+    }
+
+    private RatisReadIndex newReadIndex(Ticker ticker) {
+        return new RatisReadIndex(
+                leadership,
+                confirmation,
+                observer,
+                applied,
+                channels,
+                threads.timer(),
+                threads.completions(),
+                ticker,
+                ProcessorLoad.SYSTEM);
     }
 
     private EnvelopeBatcher newBatcher(Ticker ticker) {
         return new EnvelopeBatcher(
                 this::memberCount,
                 new LocalAppend(server.division(), ticker)::append,
-                RatisLog.MAX_ENVELOPE_BYTES,
+                RatisLog.USUAL_ENVELOPE_BYTES,
                 ticker,
                 ProcessorLoad.SYSTEM,
                 threads::later);
@@ -211,9 +238,10 @@ final class NodeAssembly {
     void start() throws IOException {
         leadership.addListener(channels);
         service.serve(RatisLog.FORWARD, log::forwarded);
+        service.serve(LargeEntryCheck.KIND, LargeEntryCheck::answer);
         service.serve(RatisReadIndex.READ_INDEX, readIndex::answer);
         service.onCommit(server::committed);
-        server.start(settings, observer, clock, timeout);
+        server.start(settings, observer, clock, timeout, voter);
         confirmation.connect(server.division(), observer);
         every(tickLength(), threads.ticks(), this::checkLeadership);
         every(tickLength(), threads.timer(), this::checkCallers);
@@ -225,8 +253,14 @@ final class NodeAssembly {
         handover.transferBeforeStop();
         readIndex.close();
         server.close();
+        RatisMetrics.ofThisProcess().closed(name());
         channels.close();
         threads.close();
+    }
+
+    /// Ratis' name of this member.
+    private String name() {
+        return server.division().getMemberId().toString();
     }
 
     private Duration tickLength() {
@@ -245,6 +279,10 @@ final class NodeAssembly {
 
     private void checkCallers() {
         channels.check();
+        if (voter.history() == Voter.History.UNKNOWN) {
+            // It waits for answers of members that may just be starting.
+            channels.endBackoff();
+        }
         leadership.refresh();
         readIndex.expire();
         activity.check();
@@ -274,6 +312,11 @@ final class NodeAssembly {
     }
 
     private final class LogEvents implements StateMachineBridge.Events {
+        @Override
+        public void appending(int bytes) {
+            entrySizes.admit(bytes);
+        }
+
         @Override
         public void applied(LogPosition position) {
             applied.moveTo(position);

@@ -1,17 +1,22 @@
 package io.leme.store.consensus.ratis;
 
 import io.leme.store.consensus.Membership;
+import io.leme.store.consensus.PeerEndpoint;
 import io.leme.store.consensus.ratis.config.PeerIds;
 import io.leme.store.consensus.ratis.config.RatisSettings.Address;
+import io.leme.store.consensus.ratis.config.RatisSettings.Member;
 import io.leme.store.consensus.ratis.leadership.FollowerObserver;
 import io.leme.store.consensus.ratis.peer.PeerChannels;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.ClientId;
@@ -19,6 +24,8 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.PeerProxies;
+import org.apache.ratis.server.impl.PeerProxies.Target;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LogAppender;
 import org.slf4j.Logger;
@@ -27,14 +34,24 @@ import org.slf4j.LoggerFactory;
 /// Membership by Ratis' joint consensus.
 final class RatisMembership implements Membership {
     private static final Logger LOG = LoggerFactory.getLogger(RatisMembership.class);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
 
     private final RatisServer server;
     private final PeerChannels channels;
     private final FollowerObserver observer;
+    private final PeerProxies proxies;
+    private final Executor blocking;
     private final ClientId client = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
 
-    RatisMembership(RatisServer server, PeerChannels channels, FollowerObserver observer) {
+    /// @param blocking runs what may block for seconds
+    RatisMembership(
+            RatisServer server,
+            PeerChannels channels,
+            FollowerObserver observer,
+            Executor blocking) {
+        this.blocking = blocking;
+        proxies = PeerProxies.install(server.division(), peer -> target(channels, peer));
         this.server = server;
         this.channels = channels;
         this.observer = observer;
@@ -51,15 +68,10 @@ final class RatisMembership implements Membership {
 
     private static void addAll(List<Peer> peers, Collection<RaftPeer> more, boolean learner) {
         for (RaftPeer peer : more) {
-            String address = peer.getAddress();
-            int colon = address.lastIndexOf(':');
-            String host = address.substring(0, colon);
+            Address address = Address.parse(peer.getAddress());
             peers.add(
                     new Peer(
-                            PeerIds.member(peer.getId()),
-                            host.startsWith("[") ? host.substring(1, host.length() - 1) : host,
-                            Integer.parseInt(address.substring(colon + 1)),
-                            learner));
+                            PeerIds.member(peer.getId()), address.host(), address.port(), learner));
         }
     }
 
@@ -113,8 +125,28 @@ final class RatisMembership implements Membership {
     }
 
     @Override
-    public void setAddress(long id, String host, int port) {
-        channels.setAddress(id, new Address(host, port));
+    public void setAddress(long id, PeerEndpoint endpoint) {
+        channels.setAddress(new Member(id, endpoint));
+        blocking.execute(proxies::update);
+    }
+
+    private static Target target(PeerChannels channels, RaftPeer peer) {
+        return channels.address(PeerIds.member(peer.getId()))
+                .map(member -> new Target(member.address().toString(), member.secure()))
+                .orElseGet(() -> new Target(peer.getAddress(), true));
+    }
+
+    @Override
+    public CompletableFuture<Void> probe(PeerEndpoint endpoint) {
+        return CompletableFuture.runAsync(
+                () -> {
+                    try {
+                        channels.probe(endpoint, PROBE_TIMEOUT);
+                    } catch (IOException silent) {
+                        throw new CompletionException(silent);
+                    }
+                },
+                blocking);
     }
 
     @Override

@@ -32,6 +32,8 @@ public final class RatisMetrics extends MetricRegistries {
     /// Of the latest start of each member.
     private final Map<String, DirectorySync> directories = new ConcurrentHashMap<>();
 
+    private final Map<String, Runnable> beforeWrites = new ConcurrentHashMap<>();
+
     /// The instance that Ratis uses.
     static RatisMetrics ofThisProcess() {
         if (MetricRegistries.global() instanceof RatisMetrics ours) {
@@ -48,6 +50,16 @@ public final class RatisMetrics extends MetricRegistries {
     /// Called before the log of `member` is opened.
     void syncDirectory(String member, DirectorySync directory) {
         directories.put(member, directory);
+    }
+
+    /// Runs `step` before each entry is written. Called before the log of `member` is opened.
+    void beforeWrite(String member, Runnable step) {
+        beforeWrites.put(member, step);
+    }
+
+    /// Called when the log of `member` is closed, so that its buffers can be collected.
+    void closed(String member) {
+        beforeWrites.remove(member);
     }
 
     @Override
@@ -117,6 +129,13 @@ public final class RatisMetrics extends MetricRegistries {
                             directory.beforeTruncation();
                             return atEnd(directory::afterTruncation);
                         };
+                case "writelogExecutionTime" -> {
+                    Runnable step = beforeWrites.getOrDefault(info.getPrefix(), () -> {});
+                    yield () -> {
+                        step.run();
+                        return NO_TIMER.time();
+                    };
+                }
                 default -> NO_TIMER;
             };
         }

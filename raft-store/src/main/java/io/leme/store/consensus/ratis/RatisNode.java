@@ -11,6 +11,7 @@ import io.leme.store.consensus.PeerCalls;
 import io.leme.store.consensus.PeerStats;
 import io.leme.store.consensus.ReadIndex;
 import io.leme.store.consensus.ReplicatedState;
+import io.leme.store.consensus.Voter;
 import io.leme.store.consensus.ratis.config.RatisSettings;
 import io.leme.store.consensus.ratis.config.RatisSettings.Address;
 import io.leme.store.consensus.ratis.config.RatisSettings.Retention;
@@ -18,8 +19,10 @@ import io.leme.store.consensus.ratis.log.LogDirectoryOwner;
 import io.leme.store.consensus.ratis.log.LogInspection;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.LifeCycle;
+import org.jspecify.annotations.Nullable;
 
 /// The replicated log of one member, running. It drives a [ReplicatedState], which is opened before
 /// the log and closed after it.
@@ -28,6 +31,7 @@ public final class RatisNode implements AutoCloseable {
     private final PeerCalls peerCalls;
     private final Membership membership;
     private final LogMetrics metrics;
+    private @Nullable StallDetector stalls;
 
     private RatisNode(NodeAssembly assembly) {
         this.assembly = assembly;
@@ -99,6 +103,10 @@ public final class RatisNode implements AutoCloseable {
         return membership;
     }
 
+    public Voter voter() {
+        return assembly.voter();
+    }
+
     public LogSpace space() {
         return assembly.space();
     }
@@ -109,6 +117,17 @@ public final class RatisNode implements AutoCloseable {
 
     public PeerStats peerStats() {
         return assembly.channels().traffic();
+    }
+
+    /// What has had work since the last call and has not advanced; empty if nothing hangs.
+    public synchronized Optional<String> stall() {
+        if (assembly.server().isClosing()) {
+            return Optional.empty();
+        }
+        if (stalls == null) {
+            stalls = assembly.newStallDetector();
+        }
+        return stalls.look();
     }
 
     /// The addresses of the peer port, with the ports that were chosen for port 0.

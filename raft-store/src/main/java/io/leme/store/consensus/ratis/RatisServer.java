@@ -1,6 +1,7 @@
 package io.leme.store.consensus.ratis;
 
 import io.leme.store.consensus.LogPosition;
+import io.leme.store.consensus.Voter;
 import io.leme.store.consensus.ratis.config.PeerIds;
 import io.leme.store.consensus.ratis.config.RatisSettings;
 import io.leme.store.consensus.ratis.config.RatisSettings.Address;
@@ -123,7 +124,8 @@ final class RatisServer implements AutoCloseable {
             RatisSettings settings,
             FollowerObserver observer,
             RaftClock clock,
-            ElectionTimeout timeout)
+            ElectionTimeout timeout,
+            Voter voter)
             throws IOException {
         try {
             InlineReplyExecutor.install(division);
@@ -133,7 +135,8 @@ final class RatisServer implements AutoCloseable {
                     division,
                     clock::nanos,
                     timeout::silenceEnded,
-                    () -> TimeUnit.NANOSECONDS.toMillis(timeout.nanos()));
+                    () -> TimeUnit.NANOSECONDS.toMillis(timeout.nanos()),
+                    () -> voter.history() == Voter.History.INTACT);
             RatisMetrics.ofThisProcess()
                     .syncs(division.getMemberId().toString())
                     .replaceSyncs(settings.fsync() ? null : new UnsyncedLog(division));

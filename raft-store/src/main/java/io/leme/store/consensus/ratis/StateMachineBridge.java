@@ -16,6 +16,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -119,8 +120,22 @@ final class StateMachineBridge extends BaseStateMachine implements LogSpace {
     public TransactionContext preAppendTransaction(TransactionContext context) {
         if (context.getClientRequest().getMessage() instanceof ProposedEntry entry) {
             entry.appending();
+            events.appending(entry.getContent().size());
         }
         return context;
+    }
+
+    /// Called before a follower appends the entry.
+    @Override
+    public TransactionContext startTransaction(LogEntryProto entry, RaftPeerRole role) {
+        events.appending(entry.getStateMachineLogEntry().getLogData().size());
+        return super.startTransaction(entry, role);
+    }
+
+    @Override
+    public CompletableFuture<Void> truncate(long index) {
+        directory.truncationQueued(index);
+        return super.truncate(index);
     }
 
     @Override
@@ -282,6 +297,9 @@ final class StateMachineBridge extends BaseStateMachine implements LogSpace {
 
     /// Events of the log, on its own threads and partly under its locks: never block.
     interface Events {
+        /// An entry with so many bytes of commands is about to be appended.
+        void appending(int bytes);
+
         void applied(LogPosition position);
 
         /// The leader, the term or the leader's readiness may have changed.

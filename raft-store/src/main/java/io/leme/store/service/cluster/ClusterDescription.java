@@ -17,17 +17,32 @@ import java.util.Set;
 /// @param started ids of members that have run at some time
 public record ClusterDescription(
         long clusterId, Map<Long, List<String>> peerUrls, Set<Long> started) {
+    /// The kind of the peer call that asks for it.
+    static final byte DESCRIBE = 18;
+
+    static ClusterDescription of(long clusterId, List<MemberRecord> members) {
+        Map<Long, List<String>> peerUrls = new LinkedHashMap<>();
+        Set<Long> started = new HashSet<>();
+        for (MemberRecord member : members) {
+            peerUrls.put(member.id(), member.peerUrls());
+            if (!member.clientUrls().isEmpty()) {
+                started.add(member.id());
+            }
+        }
+        return new ClusterDescription(clusterId, peerUrls, started);
+    }
+
     /// Whether members have started comes last, because the first versions did not send it.
-    static byte[] encode(long clusterId, List<MemberRecord> members) {
+    byte[] encode() {
         var out = new ArrayOutput(512);
         out.fixed64(clusterId);
-        out.varint(members.size());
-        for (MemberRecord member : members) {
-            out.fixed64(member.id());
-            out.varint(member.peerUrls().size());
-            member.peerUrls().forEach(url -> out.sized(Bytes.utf8(url)));
-        }
-        members.forEach(member -> out.flag(!member.clientUrls().isEmpty()));
+        out.varint(peerUrls.size());
+        peerUrls.forEach((id, urls) -> {
+            out.fixed64(id);
+            out.varint(urls.size());
+            urls.forEach(url -> out.sized(Bytes.utf8(url)));
+        });
+        peerUrls.keySet().forEach(id -> out.flag(started.contains(id)));
         return out.toArray();
     }
 

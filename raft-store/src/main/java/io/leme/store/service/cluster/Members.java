@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.LongToDoubleFunction;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -26,7 +27,6 @@ import java.util.function.ToLongFunction;
 ///
 /// A change is a replicated command. Raft's own membership follows it ([RaftMembershipReconciler]).
 public final class Members {
-    private static final byte DESCRIBE = 18;
 
     /// A learner that has less of the leader's log cannot be promoted (etcd:
     /// `readyPercentThreshold`).
@@ -38,13 +38,20 @@ public final class Members {
     private final Supplier<Proposer> proposers;
     private final long self;
     private final MemberProbe probe;
+    private final StrictReconfigCheck strict;
     private final PromotionCounters promotions = new PromotionCounters();
     private volatile boolean learner;
 
     /// A member of the initial cluster.
-    public record Founder(long id, List<URI> peerUrls) {
+    ///
+    /// @param name empty if it is not known
+    public record Founder(long id, String name, List<URI> peerUrls) {
         public Founder {
             peerUrls = List.copyOf(peerUrls);
+        }
+
+        private List<String> sortedUrls() {
+            return peerUrls.stream().map(URI::toString).sorted().toList();
         }
     }
 
@@ -82,15 +89,11 @@ public final class Members {
         this.proposers = proposers;
         this.self = peers.leadership.self();
         this.probe = new MemberProbe(peers.leadership, peers.calls, peers.progress);
-        peers.calls.serve(
-                DESCRIBE,
-                payload ->
-                        CompletableFuture.completedFuture(
-                                ClusterDescription.encode(settings.clusterId, list())));
+        this.strict = new StrictReconfigCheck(probe);
     }
 
-    /// Lists all members in the order of their ids. A member that never started has no name and no
-    /// client URLs, as in etcd.
+    /// Lists all members in the order of their ids. As in etcd, a member that never started has no
+    /// client URLs, and a name only if it is a founder.
     public CompletableFuture<List<MemberRecord>> list(boolean linearizable) {
         if (!linearizable) {
             return CompletableFuture.completedFuture(list());
@@ -102,15 +105,28 @@ public final class Members {
     public List<MemberRecord> list() {
         MemberRegistry known = registry.get();
         Map<Long, MemberRecord> all = new HashMap<>();
-        for (Founder founder : settings.founders) {
-            List<String> urls = founder.peerUrls().stream().map(URI::toString).toList();
-            all.put(founder.id(), new MemberRecord(founder.id(), "", urls, List.of()));
-        }
         known.members().forEach(member -> all.put(member.id(), member));
+        for (Founder founder : settings.founders) {
+            MemberRecord stored = all.get(founder.id());
+            if (stored == null || stored.name().isEmpty()) {
+                List<String> urls = stored == null ? founder.sortedUrls() : stored.peerUrls();
+                all.put(
+                        founder.id(),
+                        new MemberRecord(founder.id(), founder.name(), urls, List.of()));
+            }
+        }
         known.removed().forEach(all::remove);
         return all.values().stream()
                 .sorted(Comparator.comparing(MemberRecord::id, Long::compareUnsigned))
                 .toList();
+    }
+
+    ClusterDescription describe() {
+        return ClusterDescription.of(settings.clusterId, list());
+    }
+
+    boolean wasRemoved(long member) {
+        return registry.get().removed().contains(member);
     }
 
     /// The ids of the members in [#list()].
@@ -135,7 +151,7 @@ public final class Members {
 
     /// Adds a member with these peer URLs. It may start from now on.
     public CompletableFuture<MemberRecord> add(List<String> peerUrls, boolean asLearner) {
-        List<String> urls = peerUrls.stream().sorted().toList();
+        List<String> urls = peerUrls.stream().map(String::strip).sorted().toList();
         if (!PeerUrlValidator.areValid(urls)) {
             return failed(StoreError.BAD_MEMBER_URLS);
         }
@@ -148,25 +164,38 @@ public final class Members {
                 .thenCompose(refusal ->
                         refusal.<CompletableFuture<Result>>map(Members::failed)
                                 .orElseGet(() ->
-                                        bound.propose(new MemberChange.Add(id, urls, asLearner))))
+                                        add(bound, new MemberChange.Add(id, urls, asLearner))))
                 .thenApply(done -> new MemberRecord(id, "", urls, List.of(), asLearner));
     }
 
+    /// Stores the founders that never started first, because the new member knows only stored ones.
+    private CompletableFuture<Result> add(Proposer proposer, MemberChange.Add member) {
+        CompletableFuture<?>[] founders =
+                settings.founders.stream()
+                        .map(founder -> store(proposer, founder.id()))
+                        .toArray(CompletableFuture<?>[]::new);
+        return CompletableFuture.allOf(founders).thenCompose(_ -> proposer.propose(member));
+    }
+
+    /// Stores a founder that is known from the settings only. It may publish itself meanwhile.
+    private CompletableFuture<Void> store(Proposer proposer, long id) {
+        Optional<MemberRecord> founder = find(id).filter(_ -> registry.get().member(id).isEmpty());
+        if (founder.isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return proposer.propose(new MemberChange.Add(id, founder.get().peerUrls(), false))
+                .handle((_, failure) -> {
+                    if (failure != null && registry.get().member(id).isEmpty()) {
+                        throw new CompletionException(StoreErrorException.causeOf(failure));
+                    }
+                    return null;
+                });
+    }
+
     private CompletableFuture<Optional<StoreError>> refusalToAdd(boolean asLearner) {
-        if (!settings.strict) {
-            return CompletableFuture.completedFuture(Optional.empty());
-        }
-        List<MemberRecord> voters = voters(list());
-        long started = started(voters);
-        boolean first = started == 1 && voters.size() == 1;
-        if (!asLearner && !first && started < (voters.size() + 1) / 2 + 1) {
-            return refused(StoreError.NOT_ENOUGH_STARTED);
-        }
-        return probe.countReachable(voters)
-                .thenApply(count ->
-                        count < voters.size()
-                                ? Optional.of(StoreError.UNHEALTHY)
-                                : Optional.empty());
+        return settings.strict
+                ? strict.refusalToAdd(list(), asLearner)
+                : CompletableFuture.completedFuture(Optional.empty());
     }
 
     /// Checks URLs before the number of learners, as etcd does.
@@ -198,23 +227,13 @@ public final class Members {
         if (!settings.strict || member.get().learner()) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        List<MemberRecord> voters = voters(list());
-        List<MemberRecord> left = voters.stream().filter(voter -> voter.id() != id).toList();
-        if (left.isEmpty() || started(left) < left.size() / 2 + 1) {
-            return refused(StoreError.NOT_ENOUGH_STARTED);
-        }
-        return probe.countReachable(List.of(member.get()))
-                .thenCombine(
-                        probe.countReachable(left),
-                        // The removal of a member that is down does not weaken the quorum.
-                        (alive, others) ->
-                                alive > 0 && others < 1 + (voters.size() - 1) / 2
-                                        ? Optional.of(StoreError.UNHEALTHY)
-                                        : Optional.empty());
+        return strict.refusalToRemove(list(), member.get());
     }
 
+    /// Gives a member other peer URLs, in the given order as in etcd. The others call it there as
+    /// soon as it answers there ([PeerAddresses]).
     public CompletableFuture<Result> update(long id, List<String> peerUrls) {
-        List<String> urls = peerUrls.stream().sorted().toList();
+        List<String> urls = List.copyOf(peerUrls);
         if (!PeerUrlValidator.areValid(urls)) {
             return failed(StoreError.BAD_MEMBER_URLS);
         }
@@ -227,7 +246,9 @@ public final class Members {
                     }
                     return areTaken(urls, id)
                             ? failed(StoreError.PEER_URL_EXISTS)
-                            : bound.propose(new MemberChange.Update(id, urls));
+                            : store(bound, id)
+                                    .thenCompose(
+                                            _ -> bound.propose(new MemberChange.Update(id, urls)));
                 });
     }
 
@@ -252,12 +273,17 @@ public final class Members {
                     if (!member.get().learner()) {
                         return failed(StoreError.NOT_A_LEARNER);
                     }
-                    return probe.progress(id)
-                            .thenCompose(share ->
-                                    share < READY_PROGRESS
-                                            ? Members.<Result>failed(StoreError.LEARNER_NOT_READY)
-                                            : bound.propose(new MemberChange.Promote(id)));
+                    return probe.progress(id).thenCompose(share -> promote(bound, id, share));
                 });
+    }
+
+    private CompletableFuture<Result> promote(Proposer proposer, long id, double progress) {
+        if (progress < READY_PROGRESS) {
+            return failed(StoreError.LEARNER_NOT_READY);
+        }
+        return settings.strict && !StrictReconfigCheck.mayPromote(list())
+                ? failed(StoreError.NOT_ENOUGH_STARTED)
+                : proposer.propose(new MemberChange.Promote(id));
     }
 
     private boolean areTaken(List<String> urls, long owner) {
@@ -273,14 +299,6 @@ public final class Members {
 
     private Optional<MemberRecord> find(long id) {
         return list().stream().filter(member -> member.id() == id).findFirst();
-    }
-
-    private static List<MemberRecord> voters(List<MemberRecord> members) {
-        return members.stream().filter(member -> !member.learner()).toList();
-    }
-
-    private static long started(List<MemberRecord> members) {
-        return members.stream().filter(member -> !member.name().isEmpty()).count();
     }
 
     private static CompletableFuture<Optional<StoreError>> refused(StoreError refusal) {

@@ -9,11 +9,9 @@ import io.leme.store.consensus.Membership.Peer;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,22 +46,6 @@ public final class RaftMembershipReconciler {
         this.registry = registry;
         this.membership = membership;
         this.leadership = leadership;
-    }
-
-    /// Updates the addresses of the other members. For members of the log its own addresses count,
-    /// because nobody may listen yet at the peer URLs of a member that is about to move.
-    public void updateAddresses() {
-        Set<Long> present = new HashSet<>();
-        for (Peer peer : membership.current()) {
-            present.add(peer.id());
-            membership.setAddress(peer.id(), peer.host(), peer.port());
-        }
-        for (MemberRecord member : registry.get().members()) {
-            if (!present.contains(member.id())) {
-                var url = new SocketUrl(URI.create(member.peerUrls().getFirst()));
-                membership.setAddress(member.id(), url.host(), url.port());
-            }
-        }
     }
 
     /// Whether a removed member has left the log for good. Only the leader knows.
@@ -137,7 +119,7 @@ public final class RaftMembershipReconciler {
     private void addWhenItRuns(List<Peer> now, MemberRecord member) {
         changing = member.id();
         var url = new SocketUrl(URI.create(member.peerUrls().getFirst()));
-        membership.setAddress(member.id(), url.host(), url.port());
+
         List<Peer> next = new ArrayList<>(now);
         next.add(new Peer(member.id(), url.host(), url.port(), member.learner()));
         var _ =

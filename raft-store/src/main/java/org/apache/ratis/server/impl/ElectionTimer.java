@@ -4,6 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.DivisionProperties;
@@ -40,6 +41,7 @@ final class ElectionTimer extends FollowerState {
     private final RaftServerImpl server;
     private final LongSupplier clock;
     private final Runnable leaderHeard;
+    private final BooleanSupplier mayStand;
     private final double part = ThreadLocalRandom.current().nextDouble();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private volatile long heardNanos;
@@ -48,8 +50,14 @@ final class ElectionTimer extends FollowerState {
     /// @param reason why this member follows now, for the log
     /// @param clock nanoseconds; stands still while messages are not read
     /// @param leaderHeard runs for each message of the leader, before it is handled
-    ElectionTimer(RaftServerImpl server, Object reason, LongSupplier clock, Runnable leaderHeard) {
+    ElectionTimer(
+            RaftServerImpl server,
+            Object reason,
+            LongSupplier clock,
+            Runnable leaderHeard,
+            BooleanSupplier mayStand) {
         super(server, reason);
+        this.mayStand = mayStand;
         this.server = server;
         this.clock = clock;
         this.leaderHeard = leaderHeard;
@@ -101,6 +109,7 @@ final class ElectionTimer extends FollowerState {
         synchronized (server) {
             if (stopped
                     || !server.isRunning()
+                    || !mayStand.getAsBoolean()
                     || silenceNanos() < timeoutNanos()
                     || isAppending()) {
                 return false;

@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.apache.ratis.server.DivisionProperties;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class ElectionTimers extends RoleInfo {
     private final LongSupplier clock;
     private final LongConsumer silences;
+    private final BooleanSupplier takesPart;
 
     /// Time of the last message of a leader, and its term.
     private long heardNanos;
@@ -28,8 +30,13 @@ public final class ElectionTimers extends RoleInfo {
     private final AtomicReference<@Nullable ElectionTimer> current = new AtomicReference<>();
     private final AtomicReference<@Nullable LockedElection> election = new AtomicReference<>();
 
-    private ElectionTimers(RaftServerImpl server, LongSupplier clock, LongConsumer silences) {
+    private ElectionTimers(
+            RaftServerImpl server,
+            LongSupplier clock,
+            LongConsumer silences,
+            BooleanSupplier takesPart) {
         super(server.getId());
+        this.takesPart = takesPart;
         this.clock = clock;
         this.silences = silences;
     }
@@ -39,17 +46,23 @@ public final class ElectionTimers extends RoleInfo {
     /// @param clock nanoseconds; stands still while messages are not read
     /// @param silences is told before each message of a leader how long it was silent
     /// @param timeoutMillis the shortest election timeout now; the longest is half as long again
+    /// @param takesPart whether this member may vote and stand now
     public static void install(
             RaftServer.Division division,
             LongSupplier clock,
             LongConsumer silences,
-            LongSupplier timeoutMillis) {
+            LongSupplier timeoutMillis,
+            BooleanSupplier takesPart) {
         RaftServerImpl server = (RaftServerImpl) division;
         RatisInternals.DIVISION_PROPERTIES.set(
                 server, new Timeouts(server.properties(), timeoutMillis));
-        RatisInternals.ROLE.set(server, new ElectionTimers(server, clock, silences));
+        RatisInternals.ROLE.set(server, new ElectionTimers(server, clock, silences, takesPart));
         // Ratis has timeouts of their own for the first election, which don't change.
         server.setFirstElection("all elections have the same timeouts");
+    }
+
+    boolean takesPart() {
+        return takesPart.getAsBoolean();
     }
 
     @Override
@@ -61,7 +74,11 @@ public final class ElectionTimers extends RoleInfo {
     void startFollowerState(RaftServerImpl server, Object reason) {
         ElectionTimer timer =
                 new ElectionTimer(
-                        server, reason, clock, () -> heard(server.getState().getCurrentTerm()));
+                        server,
+                        reason,
+                        clock,
+                        () -> heard(server.getState().getCurrentTerm()),
+                        takesPart);
         if (!current.compareAndSet(null, timer)) {
             throw new IllegalStateException("this member follows already");
         }

@@ -17,7 +17,11 @@ import org.apache.ratis.server.protocol.TermIndex;
 /// as in etcd's raft. That is safe: a member still gives one vote in a term, saves it before it
 /// replies, and only votes for a log that is not behind its own.
 ///
-/// Test: `PromotionTest`.
+/// The same holds for a voter that was away while the candidate was added. Ratis refuses candidates
+/// that it doesn't know; here they get the vote if their log is ahead, which that of a removed
+/// member is not.
+///
+/// Tests: `PromotionTest`, `EmptyLogTest`.
 public final class LearnerVote {
     private final RaftServerImpl server;
     private final ServerState state;
@@ -44,13 +48,18 @@ public final class LearnerVote {
 
     private boolean isNeeded() {
         RaftConfigurationImpl configuration = state.getRaftConf();
-        if (configuration == null || !configuration.containsInConf(candidate)) {
+        if (configuration == null) {
             return false;
+        }
+        if (!configuration.containsInConf(candidate)) {
+            return server.getInfo().isAlive()
+                    && !server.getInfo().isLeader()
+                    && compareToCandidate() < 0;
         }
         boolean learns = server.getInfo().getCurrentRole() == RaftPeerRole.LISTENER;
         // A member that was just added, or restarts during its promotion, stays in the state
-        // STARTING
-        // until a leader tells its role. It may vote as soon as it is in the configuration.
+        // STARTING until a leader tells its role. It may vote as soon as it is in the
+        // configuration.
         boolean belongs =
                 configuration.containsInConf(server.getId())
                         || configuration.containsInConf(server.getId(), RaftPeerRole.LISTENER);
@@ -63,8 +72,11 @@ public final class LearnerVote {
 
     private RequestVoteReplyProto reply() throws IOException {
         long term = request.getCandidateTerm();
-        boolean granted = mayVoteIn(term) && !hasLeader() && isUpToDate();
+        boolean granted = mayVoteIn(term) && !hasLeader() && compareToCandidate() <= 0;
         if (!request.getPreVote()) {
+            if (server.getInfo().isCandidate() && term > state.getCurrentTerm()) {
+                var _ = server.changeToFollowerAndPersistMetadata(term, false, "a later candidate");
+            }
             boolean later = state.updateCurrentTerm(term);
             if (granted) {
                 state.grantVote(candidate);
@@ -106,8 +118,9 @@ public final class LearnerVote {
                         .orElse(false);
     }
 
-    private boolean isUpToDate() {
+    /// Negative if the log of this member is behind.
+    private int compareToCandidate() {
         TermIndex theirs = TermIndex.valueOf(request.getCandidateLastEntry());
-        return ServerState.compareLog(state.getLastEntry(), theirs) <= 0;
+        return ServerState.compareLog(state.getLastEntry(), theirs);
     }
 }

@@ -8,10 +8,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.server.leader.LogAppenderBase;
+import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
 import org.apache.ratis.server.storage.RaftStorageImpl;
 import org.apache.ratis.thirdparty.io.grpc.internal.SharedResourceHolder.Resource;
 import org.apache.ratis.thirdparty.io.netty.channel.EventLoopGroup;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
+import org.apache.ratis.util.DataQueue;
+import org.apache.ratis.util.PeerProxyMap;
+import org.apache.ratis.util.SizeInBytes;
+import org.apache.ratis.util.TimeDuration;
 import org.apache.ratis.util.VersionInfo;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +51,7 @@ public final class RatisInternals {
 
     static final PrivateField APPLY_SIGNAL = field(StateMachineUpdater.class, "awaitForSignal");
 
+    static final PrivateField APPLY_THREAD = field(StateMachineUpdater.class, "updater");
     static final PrivateField TRANSFER_TIMEOUTS = field(TransferLeadership.class, "scheduler");
 
     static final PrivateField LEADER_EVENTS = field(LeaderStateImpl.class, "eventQueue");
@@ -87,6 +96,17 @@ public final class RatisInternals {
     /// Writes the buffer to the file, without a sync.
     static final MethodHandle WRITE_BUFFER = method(SEGMENT_FILE.type(), "flushBuffer", void.class);
 
+    /// What limits the size of an entry.
+    static final PrivateField MAX_APPENDED_BYTES = field(RaftLogBase.class, "maxBufferSize");
+
+    static final PrivateField LOG_CACHE = field(SegmentedRaftLog.class, "cache");
+    static final PrivateField MAX_READ_SIZE = field(LOG_CACHE.type(), "maxOpSize");
+    static final PrivateField SIZE = field(SizeInBytes.class, "size");
+    static final PrivateField QUEUE_BYTES = field(DataQueue.class, "byteLimit");
+    static final PrivateField WORKER_BUFFER = field(LOG_WORKER.type(), "writeBuffer");
+    static final PrivateField FILE_BUFFER = field(SEGMENT_FILE.type(), "writeBuffer");
+    static final PrivateField APPENDER_BUFFER = field(LogAppenderBase.class, "buffer");
+
     static final PrivateField APPENDER_TIMEOUTS = field(GrpcLogAppender.class, "scheduler");
 
     static final PrivateField APPENDER_LOCK = field(GrpcLogAppender.class, "lock");
@@ -102,12 +122,23 @@ public final class RatisInternals {
     /// Whether a message waits until its stream is ready.
     static final PrivateField STREAMS_WAIT = field(APPENDER_STREAMS.type(), "running");
 
-    /// Of a connection to another member.
+    /// The connections to another member, and what creates them.
+    private static final Class<?> PROXY =
+            classOf("org.apache.ratis.grpc.server.GrpcServerProtocolClient");
+
+    static final PrivateField CREATE_PROXY = field(PeerProxyMap.class, "createProxy");
+    static final MethodHandle NEW_PROXY =
+            constructor(
+                    PROXY,
+                    RaftPeer.class,
+                    int.class,
+                    int.class,
+                    TimeDuration.class,
+                    SslContext.class,
+                    boolean.class,
+                    EventLoopGroup.class);
     static final MethodHandle END_CONNECT_BACKOFF =
-            method(
-                    classOf("org.apache.ratis.grpc.server.GrpcServerProtocolClient"),
-                    "resetConnectBackoff",
-                    void.class);
+            method(PROXY, "resetConnectBackoff", void.class);
 
     static final MethodHandle INSTALL_SNAPSHOT =
             method(GrpcLogAppender.class, "installSnapshot", boolean.class);
@@ -172,6 +203,16 @@ public final class RatisInternals {
         } catch (ReflectiveOperationException otherVersion) {
             MISSING.add(owner.getSimpleName() + "." + name);
             return MethodHandles.empty(type.insertParameterTypes(0, owner));
+        }
+    }
+
+    private static MethodHandle constructor(Class<?> owner, Class<?>... parameters) {
+        try {
+            return MethodHandles.privateLookupIn(owner, MethodHandles.lookup())
+                    .findConstructor(owner, MethodType.methodType(void.class, parameters));
+        } catch (ReflectiveOperationException otherVersion) {
+            MISSING.add("constructor of " + owner.getSimpleName());
+            return MethodHandles.empty(MethodType.methodType(owner, parameters));
         }
     }
 

@@ -7,9 +7,11 @@ import io.leme.store.consensus.Membership.Peer;
 import io.leme.store.consensus.ratis.config.RatisSettings;
 import io.leme.store.consensus.ratis.config.RatisSettings.Address;
 import io.leme.store.consensus.ratis.config.RatisSettings.Member;
+import io.leme.store.consensus.ratis.config.RatisSettings.PeerListeners;
 import io.leme.store.consensus.ratis.config.RatisSettings.PeerTls;
 import io.leme.store.consensus.ratis.config.RatisSettings.Retention;
 import io.leme.store.consensus.ratis.config.RatisSettings.Timing;
+import io.leme.store.consensus.ratis.log.Directories;
 import io.leme.testing.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -44,6 +46,7 @@ public final class Cluster implements AutoCloseable {
     private final Path root;
     private final Retention retention;
     private final Map<Integer, Retention> retentions = new ConcurrentHashMap<>();
+    private final Map<Integer, Integer> maxEntryBytes = new ConcurrentHashMap<>();
     private final Optional<PeerTls> tls;
     private final int founders;
     private final int[] ports;
@@ -69,6 +72,11 @@ public final class Cluster implements AutoCloseable {
     /// Members 1 to `founders` are a cluster; the others run and wait to be taken in.
     public static Cluster startWithNewcomers(Path root, int founders, int size) {
         return startAll(new Cluster(root, founders, size, Retention.DEFAULT, Optional.empty()));
+    }
+
+    /// All members are founders, and none runs yet.
+    static Cluster unstarted(Path root, int size) {
+        return new Cluster(root, size, size, Retention.DEFAULT, Optional.empty());
     }
 
     private static Cluster startAll(Cluster cluster) {
@@ -129,11 +137,12 @@ public final class Cluster implements AutoCloseable {
                 member,
                 ID,
                 seen,
-                new Address("127.0.0.1", ports[member]),
+                new PeerListeners(List.of(new Address("127.0.0.1", ports[member])), false),
                 TIMING,
                 tls,
                 joining,
-                true);
+                true,
+                maxEntryBytes.getOrDefault(member, RatisSettings.USUAL_ENTRY_BYTES));
     }
 
     /// A member as `from` is to know it, with or without a vote.
@@ -147,7 +156,24 @@ public final class Cluster implements AutoCloseable {
         retentions.put(member, kept);
     }
 
+    /// The largest entry that this member submits from its next start on.
+    void limitEntries(int member, int bytes) {
+        maxEntryBytes.put(member, bytes);
+    }
+
+    /// Deletes the log and the state of a member that is stopped.
+    void wipe(int member) throws IOException {
+        Directories.delete(directory(member).getParent());
+    }
+
+    /// A member without data is told that it is new.
     public void start(int member) {
+        startUnchecked(member);
+        node(member).log().voter().neverRan();
+    }
+
+    /// A member without data does not know whether it has run before.
+    void startUnchecked(int member) {
         List<String> halts = new CopyOnWriteArrayList<>();
         Path home = directory(member).getParent();
         if (!home.toFile().isDirectory() && !home.toFile().mkdirs()) {

@@ -19,6 +19,8 @@ import org.apache.ratis.server.metrics.SegmentedRaftLogMetrics;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Times the tasks of Ratis as the thread does that writes the log.
 class DirectorySyncTest {
@@ -28,6 +30,7 @@ class DirectorySyncTest {
 
     private final List<String> halts = new ArrayList<>();
     private Path segments;
+    private DirectorySync sync;
     private SegmentedRaftLogMetrics timers;
 
     @BeforeEach
@@ -44,8 +47,8 @@ class DirectorySyncTest {
                         Optional.empty());
         var member = RaftGroupMemberId.valueOf(PeerIds.peer(ID), PeerIds.group(ID));
         var supervisor = new Supervisor("test", (reason, cause) -> halts.add(reason));
-        RatisMetrics.ofThisProcess()
-                .syncDirectory(member.toString(), new DirectorySync(settings, supervisor));
+        sync = new DirectorySync(settings, supervisor);
+        RatisMetrics.ofThisProcess().syncDirectory(member.toString(), sync);
         segments = settings.segments();
         timers = new SegmentedRaftLogMetrics(member);
     }
@@ -53,12 +56,30 @@ class DirectorySyncTest {
     @Test
     void aTruncationIsMarkedWhileItRuns() throws Exception {
         Files.createDirectories(segments);
+        Files.createFile(segments.resolve("log_0-4"));
+        sync.truncationQueued(5);
 
         try (var _ = timers.startTaskExecutionTimer(Class.forName(WORKER + "TruncateLog"))) {
             assertThat(segments.resolve("truncating")).exists();
         }
 
-        assertThat(segments).isEmptyDirectory();
+        assertThat(segments.resolve("truncating")).doesNotExist();
+        assertThat(halts).isEmpty();
+    }
+
+    /// A segment was not renamed, or not deleted.
+    @ParameterizedTest
+    @ValueSource(strings = {"log_inprogress_0", "log_0-5", "log_5-9", "log_inprogress_7"})
+    void aTruncationThatFailsStaysMarkedAndStopsTheMember(String left) throws Exception {
+        Files.createDirectories(segments);
+        Files.createFile(segments.resolve(left));
+        sync.truncationQueued(5);
+        var task = timers.startTaskExecutionTimer(Class.forName(WORKER + "TruncateLog"));
+
+        assertThatThrownBy(task::close).hasMessageContaining(left);
+
+        assertThat(segments.resolve("truncating")).exists();
+        assertThat(halts).containsExactly("truncating the log");
     }
 
     @Test

@@ -11,6 +11,8 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.protocol.ClientId;
@@ -91,6 +93,28 @@ public final class ScriptedLeader implements AutoCloseable {
         return results;
     }
 
+    /// Stands for election with a log that ends with `last`.
+    RequestVoteReplyProto askForVote(TermIndex last, boolean preVote) {
+        return RaftServerProtocolServiceGrpc.newBlockingStub(connection(0))
+                .requestVote(
+                        RequestVoteRequestProto.newBuilder()
+                                .setServerRequest(header())
+                                .setCandidateTerm(TERM)
+                                .setCandidateLastEntry(last.toProto())
+                                .setPreVote(preVote)
+                                .build());
+    }
+
+    private RaftRpcRequestProto header() {
+        return RaftRpcRequestProto.newBuilder()
+                .setRequestorId(PeerIds.peer(self).toByteString())
+                .setReplyId(PeerIds.peer(follower).toByteString())
+                .setRaftGroupId(
+                        ProtoUtils.toRaftGroupIdProtoBuilder(
+                                PeerIds.group(cluster.settings(follower).cluster())))
+                .build();
+    }
+
     private ManagedChannel connection(int number) {
         while (connections.size() <= number) {
             connections.add(
@@ -103,14 +127,7 @@ public final class ScriptedLeader implements AutoCloseable {
 
     private AppendEntriesRequestProto request(TermIndex previous, int count, Entry entry) {
         return AppendEntriesRequestProto.newBuilder()
-                .setServerRequest(
-                        RaftRpcRequestProto.newBuilder()
-                                .setRequestorId(PeerIds.peer(self).toByteString())
-                                .setReplyId(PeerIds.peer(follower).toByteString())
-                                .setRaftGroupId(
-                                        ProtoUtils.toRaftGroupIdProtoBuilder(
-                                                PeerIds.group(
-                                                        cluster.settings(follower).cluster()))))
+                .setServerRequest(header())
                 .setLeaderTerm(TERM)
                 .setPreviousLog(previous.toProto())
                 .addAllEntries(

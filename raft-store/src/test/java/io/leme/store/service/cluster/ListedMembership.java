@@ -1,17 +1,23 @@
 package io.leme.store.service.cluster;
 
 import io.leme.store.consensus.Membership;
+import io.leme.store.consensus.PeerEndpoint;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /// A log whose members are a list. A change lasts until the test ends it.
 final class ListedMembership implements Membership {
     final List<Peer> peers = new ArrayList<>();
     final Map<Long, String> known = new HashMap<>();
+    final Set<String> answering = new HashSet<>();
     final CompletableFuture<Void> ended = new CompletableFuture<>();
+    double progress = 1;
     List<Peer> wanted = List.of();
     CompletableFuture<Void> change = CompletableFuture.completedFuture(null);
 
@@ -32,13 +38,20 @@ final class ListedMembership implements Membership {
     }
 
     @Override
-    public void setAddress(long id, String host, int port) {
-        known.put(id, host + ":" + port);
+    public void setAddress(long id, PeerEndpoint endpoint) {
+        known.put(id, endpoint.toString());
+    }
+
+    @Override
+    public CompletableFuture<Void> probe(PeerEndpoint endpoint) {
+        return answering.contains(endpoint.toString())
+                ? CompletableFuture.completedFuture(null)
+                : CompletableFuture.failedFuture(new IOException("refused"));
     }
 
     @Override
     public double progress(long id) {
-        return 1;
+        return progress;
     }
 
     @Override

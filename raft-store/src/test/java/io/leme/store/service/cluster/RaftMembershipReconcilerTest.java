@@ -11,7 +11,6 @@ import io.leme.store.service.AppointedLeadership;
 import io.leme.store.service.DirectCalls;
 import io.leme.store.service.OpenGate;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -25,21 +24,6 @@ class RaftMembershipReconcilerTest {
     private final Members members = members(() -> registry, leadership, calls.of(1));
     private final RaftMembershipReconciler roster =
             new RaftMembershipReconciler(members, () -> registry, log, leadership);
-
-    /// As etcd's procedure has it: first the URL, then the restart.
-    @Test
-    void aMemberThatIsAboutToMoveIsFoundWhereTheLogHasIt() {
-        log.peers.add(ListedMembership.peer(1));
-        log.peers.add(ListedMembership.peer(2));
-        registry =
-                new MemberRegistry(
-                        List.of(record(2, "http://moved:2"), record(3, "http://[::1]:3")),
-                        Set.of());
-
-        roster.updateAddresses();
-
-        assertThat(log.known).isEqualTo(Map.of(1L, "log:1", 2L, "log:2", 3L, "::1:3"));
-    }
 
     @Test
     void aRemovedLeaderTakesOthersInWhileNobodyCanTakeItsPlace() {

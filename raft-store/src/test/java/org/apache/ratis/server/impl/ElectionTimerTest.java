@@ -7,6 +7,7 @@ import io.leme.store.consensus.ratis.Cluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.server.impl.FollowerState.UpdateType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,8 @@ class ElectionTimerTest {
         try (Cluster cluster = Cluster.start(directory, 3)) {
             RaftServerImpl server = (RaftServerImpl) cluster.follower().division();
             ManualTicker clock = new ManualTicker();
-            ElectionTimer timer = new ElectionTimer(server, "test", clock::nanos, () -> {});
+            ElectionTimer timer =
+                    new ElectionTimer(server, "test", clock::nanos, () -> {}, () -> true);
             Duration timeout = Duration.ofMillis(server.properties().minRpcTimeoutMs());
 
             clock.advance(timeout.minusMillis(1));
@@ -36,11 +38,36 @@ class ElectionTimerTest {
     }
 
     @Test
+    void aMemberThatMayNotStandStaysAFollower() {
+        try (Cluster cluster = Cluster.start(directory, 2)) {
+            RaftServerImpl server = (RaftServerImpl) cluster.follower().division();
+            Cluster.eventually("it follows", () -> server.getInfo().getLeaderId() != null);
+            ManualTicker clock = new ManualTicker();
+            AtomicInteger asked = new AtomicInteger();
+            ElectionTimer timer =
+                    new ElectionTimer(
+                            server,
+                            "test",
+                            clock::nanos,
+                            () -> {},
+                            () -> asked.incrementAndGet() < 0);
+            clock.advance(Duration.ofMinutes(1));
+
+            timer.start();
+
+            Cluster.eventually("the timer has been due twice", () -> asked.get() >= 2);
+            var _ = timer.stopRunning();
+            assertThat(server.getInfo().isFollower()).isTrue();
+        }
+    }
+
+    @Test
     void aTimerThatIsStoppedEndsWithoutTheLockOfTheServer() {
         try (Cluster cluster = Cluster.start(directory, 3)) {
             RaftServerImpl server = (RaftServerImpl) cluster.follower().division();
             ManualTicker clock = new ManualTicker();
-            ElectionTimer timer = new ElectionTimer(server, "test", clock::nanos, () -> {});
+            ElectionTimer timer =
+                    new ElectionTimer(server, "test", clock::nanos, () -> {}, () -> true);
             timer.start();
             synchronized (server) {
                 assertThat(timer.stopRunning().orTimeout(1, TimeUnit.MINUTES).join()).isNull();

@@ -2,7 +2,7 @@ package io.leme.store.consensus.ratis.append;
 
 import io.leme.store.base.Ticker;
 import io.leme.store.consensus.EntryLog;
-import io.leme.store.consensus.ratis.config.RatisProperties;
+import io.leme.store.consensus.ratis.config.RatisSettings;
 import io.leme.store.consensus.ratis.leadership.RatisLeadership;
 import io.leme.store.consensus.ratis.peer.PeerChannels;
 import io.leme.store.consensus.ratis.peer.PeerReply;
@@ -29,7 +29,8 @@ public final class RatisLog implements EntryLog {
     /// Room for what Ratis adds to an entry.
     private static final int OVERHEAD_BYTES = 1024;
 
-    public static final int MAX_ENVELOPE_BYTES = RatisProperties.MAX_ENTRY_BYTES - OVERHEAD_BYTES;
+    /// Envelopes are joined up to this size.
+    public static final int USUAL_ENVELOPE_BYTES = RatisSettings.USUAL_ENTRY_BYTES - OVERHEAD_BYTES;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration RETRY = Duration.ofMillis(20);
@@ -38,6 +39,7 @@ public final class RatisLog implements EntryLog {
     private final RatisLeadership leadership;
     private final EnvelopeBatcher local;
     private final PeerChannels channels;
+    private final LargeEntryCheck large;
     private final ScheduledExecutorService retries;
     private final Ticker ticker;
 
@@ -45,8 +47,10 @@ public final class RatisLog implements EntryLog {
             RatisLeadership leadership,
             EnvelopeBatcher local,
             PeerChannels channels,
+            LargeEntryCheck large,
             ScheduledExecutorService retries,
             Ticker ticker) {
+        this.large = large;
         this.leadership = leadership;
         this.local = local;
         this.channels = channels;
@@ -56,13 +60,13 @@ public final class RatisLog implements EntryLog {
 
     @Override
     public int maxEntryBytes() {
-        return MAX_ENVELOPE_BYTES;
+        return large.maxEntryBytes() - OVERHEAD_BYTES;
     }
 
     @Override
     public CompletableFuture<Outcome> submit(byte[] entry) {
         CompletableFuture<Outcome> outcome = new CompletableFuture<>();
-        // With Ratis 3.3.0 a leader steps down over an entry above its size limit.
+
         if (entry.length > maxEntryBytes()) {
             outcome.complete(
                     new Outcome.NotAppended("an entry of " + entry.length + " bytes is too large"));
@@ -76,7 +80,8 @@ public final class RatisLog implements EntryLog {
     /// lead.
     public CompletableFuture<byte[]> forwarded(byte[] entry) {
         CompletableFuture<Outcome> outcome =
-                leadership.isLeader() && entry.length <= maxEntryBytes()
+                leadership.isLeader()
+                                && entry.length <= RatisSettings.MAX_ENTRY_BYTES - OVERHEAD_BYTES
                         ? local.append(entry)
                         : CompletableFuture.completedFuture(new Outcome.NotAppended("not leader"));
         return outcome.thenApply(OutcomeCodec::encode);
@@ -84,7 +89,7 @@ public final class RatisLog implements EntryLog {
 
     private void attempt(byte[] entry, long untilNanos, CompletableFuture<Outcome> outcome) {
         var _ =
-                submitOnce(entry)
+                (entry.length <= USUAL_ENVELOPE_BYTES ? submitOnce(entry) : submitLarge(entry))
                         .exceptionally(failure -> new Outcome.Unknown(failure.toString()))
                         .thenAccept(result -> {
                             if (!mayRetry(result, untilNanos)
@@ -106,6 +111,18 @@ public final class RatisLog implements EntryLog {
         } catch (RejectedExecutionException e) {
             return false;
         }
+    }
+
+    /// Continues on the timer, because the answers come on event loops.
+    private CompletableFuture<Outcome> submitLarge(byte[] entry) {
+        return large.passes()
+                .thenComposeAsync(
+                        passes ->
+                                passes
+                                        ? submitOnce(entry)
+                                        : CompletableFuture.completedFuture(
+                                                new Outcome.NotAppended("a member is too old")),
+                        retries);
     }
 
     private CompletableFuture<Outcome> submitOnce(byte[] entry) {

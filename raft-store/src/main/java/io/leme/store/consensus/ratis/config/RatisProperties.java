@@ -7,10 +7,6 @@ import org.apache.ratis.conf.RaftProperties;
 
 /// Ratis' own settings, with the reasons for those that differ from its defaults.
 public final class RatisProperties {
-    /// Size of the largest entry that Ratis accepts. It can read no larger one either, so a smaller
-    /// value would make existing logs unreadable.
-    public static final int MAX_ENTRY_BYTES = 8 << 20;
-
     private static final Map<String, String> FIXED =
             Map.ofEntries(
                     // Ratis' own reads are not used, because they can be stale.
@@ -27,21 +23,13 @@ public final class RatisProperties {
                     Map.entry("raft.server.retrycache.expirytime", "5s"),
                     Map.entry("raft.server.retrycache.statistics.expirytime", "1s"),
                     Map.entry("raft.server.write.element-limit", "512"),
-                    Map.entry("raft.server.write.byte-limit", "64MB"),
+                    Map.entry(
+                            "raft.server.write.byte-limit",
+                            Integer.toString(2 * RatisSettings.MAX_ENTRY_BYTES)),
                     Map.entry("raft.server.log.queue.element-limit", "4096"),
-                    Map.entry(
-                            "raft.server.log.queue.byte-limit",
-                            Long.toString(StoreBudget.ofHeap().logQueueBytes())),
-                    Map.entry(
-                            "raft.server.log.appender.buffer.byte-limit",
-                            Integer.toString(MAX_ENTRY_BYTES)),
+
                     // A message must fit into half of the queue above, see LogWriteQueue.
                     Map.entry("raft.server.log.appender.buffer.element-limit", "1024"),
-                    // The largest entry, and what Ratis adds to it. The whole buffer is
-                    // allocated at the start.
-                    Map.entry(
-                            "raft.server.log.write.buffer.size",
-                            Integer.toString(MAX_ENTRY_BYTES + (64 << 10))),
                     Map.entry("raft.server.log.appender.wait-time.min", "100us"),
                     // Ratis copies no snapshots: it only tells the follower to fetch one.
                     Map.entry("raft.server.log.appender.install.snapshot.enabled", "false"),
@@ -77,7 +65,9 @@ public final class RatisProperties {
                     Map.entry("raft.server.snapshot.trigger-when-stop.enabled", "false"),
                     // Allows a second member to join a single one: Ratis refuses to add a majority.
                     Map.entry("raft.server.leaderelection.member.majority-add", "true"),
-                    Map.entry("raft.grpc.message.size.max", "64MB"),
+                    Map.entry(
+                            "raft.grpc.message.size.max",
+                            Integer.toString(RatisSettings.MAX_ENTRY_BYTES + (1 << 20))),
                     Map.entry("raft.grpc.flow.control.window", "4MB"),
                     Map.entry("raft.grpc.server.leader.outstanding.appends.max", "16"),
                     // 0 shares gRPC's default event loops between both directions, so that a
@@ -93,9 +83,18 @@ public final class RatisProperties {
 
     private RatisProperties() {}
 
-    public static RaftProperties of(RatisSettings settings, Retention retention) {
+    /// @param entryBytes the largest entry that Ratis can read and write, until a larger one comes
+    ///   ([org.apache.ratis.server.impl.EntrySizeLimits])
+    public static RaftProperties of(RatisSettings settings, Retention retention, int entryBytes) {
         RaftProperties properties = new RaftProperties();
         FIXED.forEach(properties::set);
+        properties.setInt("raft.server.log.appender.buffer.byte-limit", entryBytes);
+        // With what Ratis adds to an entry. The whole buffer is allocated at the start.
+        properties.setInt("raft.server.log.write.buffer.size", entryBytes + (64 << 10));
+        // A message must fit into half of this queue, see LogWriteQueue.
+        properties.setLong(
+                "raft.server.log.queue.byte-limit",
+                Math.max(StoreBudget.ofHeap().logQueueBytes(), 2L * entryBytes));
         int election = settings.timing().electionMillis();
         Map.of(
                         "raft.server.storage.dir", settings.directory().toString(),

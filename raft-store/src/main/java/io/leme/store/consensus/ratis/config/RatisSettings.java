@@ -1,6 +1,7 @@
 package io.leme.store.consensus.ratis.config;
 
 import io.leme.store.base.StoreBudget;
+import io.leme.store.consensus.PeerEndpoint;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -20,6 +21,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 /// @param tls certificates of the peer port; without them peers use plain text
 /// @param joining whether this member waits to be added to a running cluster
 /// @param fsync whether entries are on disk before they count as written
+/// @param maxEntryBytes the largest entry that this member submits
 public record RatisSettings(
         Path directory,
         long self,
@@ -29,7 +31,14 @@ public record RatisSettings(
         Timing timing,
         Optional<PeerTls> tls,
         boolean joining,
-        boolean fsync) {
+        boolean fsync,
+        int maxEntryBytes) {
+    /// Size of an entry that every member takes, also one of an older release.
+    public static final int USUAL_ENTRY_BYTES = 8 << 20;
+
+    /// Size of the largest entry. A smaller value would make existing logs unreadable.
+    public static final int MAX_ENTRY_BYTES = 128 << 20;
+
     /// Settings of a member of a new cluster.
     public RatisSettings(
             Path directory,
@@ -62,7 +71,8 @@ public record RatisSettings(
                 timing,
                 tls,
                 joining,
-                fsync);
+                fsync,
+                USUAL_ENTRY_BYTES);
     }
 
     public RatisSettings {
@@ -120,6 +130,10 @@ public record RatisSettings(
             }
         }
 
+        public static Address of(PeerEndpoint endpoint) {
+            return new Address(endpoint.host(), endpoint.port());
+        }
+
         /// The reverse of [#toString].
         public static Address parse(String text) {
             int colon = text.lastIndexOf(':');
@@ -135,7 +149,16 @@ public record RatisSettings(
         }
     }
 
-    public record Member(long id, Address address) {}
+    /// @param secure whether it is called with TLS, if this member has certificates
+    public record Member(long id, Address address, boolean secure) {
+        public Member(long id, Address address) {
+            this(id, address, true);
+        }
+
+        public Member(long id, PeerEndpoint endpoint) {
+            this(id, Address.of(endpoint), endpoint.secure());
+        }
+    }
 
     /// etcd's `--heartbeat-interval` and `--election-timeout`. A follower starts an election after
     /// one to one and a half election timeouts of silence.

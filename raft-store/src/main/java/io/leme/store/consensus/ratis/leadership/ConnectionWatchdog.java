@@ -2,6 +2,7 @@ package io.leme.store.consensus.ratis.leadership;
 
 import io.leme.store.consensus.ratis.config.PeerIds;
 import io.leme.store.consensus.ratis.config.RatisSettings.Address;
+import io.leme.store.consensus.ratis.config.RatisSettings.Member;
 import io.leme.store.consensus.ratis.peer.PeerChannels;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -76,6 +77,7 @@ public final class ConnectionWatchdog {
         } else if (now - connectedNanos >= CONNECT.toNanos()) {
             connectedNanos = now;
             others().forEach(peer -> ConnectBackoff.end(division, peer.getId()));
+            channels.endBackoff();
         }
         silentPeers(now).stream()
                 .filter(peer -> mayReplace(peer.getId(), now))
@@ -127,8 +129,11 @@ public final class ConnectionWatchdog {
 
     /// Whether the host refuses connections to the port. A partitioned network gives no answer,
     /// which is no refusal.
-    private static boolean isDown(RaftPeer peer) {
-        Address address = Address.parse(peer.getAddress());
+    private boolean isDown(RaftPeer peer) {
+        Address address =
+                channels.address(PeerIds.member(peer.getId()))
+                        .map(Member::address)
+                        .orElseGet(() -> Address.parse(peer.getAddress()));
         try (Socket probe = new Socket()) {
             probe.connect(
                     new InetSocketAddress(address.host(), address.port()),

@@ -1,6 +1,7 @@
 package io.leme.store.consensus.ratis.log;
 
 import io.leme.store.consensus.LogPosition;
+import io.leme.store.consensus.ratis.config.RatisSettings;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -41,6 +42,15 @@ public final class LogInspection {
     public LogInspection(Path directory, LogPosition durable) {
         this.directory = directory;
         this.durable = durable;
+    }
+
+    /// A size that no entry in the segments of `directory` exceeds.
+    public static int entryBound(Path directory) throws IOException {
+        long largest = 0;
+        for (Segment segment : Segment.in(directory)) {
+            largest = Math.max(largest, Files.size(segment.file()));
+        }
+        return Math.clamp(largest, RatisSettings.USUAL_ENTRY_BYTES, RatisSettings.MAX_ENTRY_BYTES);
     }
 
     /// @throws UnusableLogException when this member must not start with this log

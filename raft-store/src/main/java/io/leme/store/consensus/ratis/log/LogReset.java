@@ -3,7 +3,6 @@ package io.leme.store.consensus.ratis.log;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.ReplicatedState;
 import io.leme.store.consensus.ratis.config.PeerIds;
-import io.leme.store.consensus.ratis.config.RatisProperties;
 import io.leme.store.consensus.ratis.config.RatisSettings;
 import io.leme.store.consensus.ratis.config.RatisSettings.Address;
 import java.io.IOException;
@@ -60,7 +59,7 @@ public final class LogReset {
             LogSegment.readSegmentFile(
                     segment.getPath().toFile(),
                     segment.getStartEnd(),
-                    SizeInBytes.valueOf(RatisProperties.MAX_ENTRY_BYTES),
+                    SizeInBytes.valueOf(RatisSettings.MAX_ENTRY_BYTES),
                     CorruptionPolicy.EXCEPTION,
                     null,
                     entry -> apply(entry, state));
@@ -83,6 +82,7 @@ public final class LogReset {
     /// @param former members whose calls are refused from now on
     public void restartAfter(LogPosition entry, Address self, Set<Long> former) throws IOException {
         FormerMembers.write(settings.directory(), former);
+        HistoryMarker.delete(settings.directory());
         try (RaftStorageImpl storage = storage()) {
             storage.getMetadataFile().persist(RaftStorageMetadata.valueOf(entry.term(), null));
         }

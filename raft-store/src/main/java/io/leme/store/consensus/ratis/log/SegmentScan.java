@@ -2,7 +2,7 @@ package io.leme.store.consensus.ratis.log;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.leme.store.consensus.ratis.config.RatisProperties;
+import io.leme.store.consensus.ratis.config.RatisSettings;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
@@ -98,7 +98,8 @@ record SegmentScan(
     private static int endOfRecord(ByteBuffer bytes, int at) {
         ByteBuffer in = bytes.duplicate().position(at);
         long length = varint(in);
-        boolean plausible = length > 0 && length <= RatisProperties.MAX_ENTRY_BYTES;
+        boolean plausible =
+                length > 0 && length <= Math.max(RatisSettings.USUAL_ENTRY_BYTES, in.remaining());
         return plausible
                 ? (int) Math.min(bytes.limit(), in.position() + length + CHECKSUM_BYTES)
                 : at;
@@ -143,7 +144,7 @@ record SegmentScan(
         ByteBuffer in = bytes.duplicate().position(at);
         long length = varint(in);
         if (length < 1
-                || length > RatisProperties.MAX_ENTRY_BYTES
+                || length > RatisSettings.MAX_ENTRY_BYTES
                 || length + CHECKSUM_BYTES > in.remaining()) {
             return Optional.empty();
         }

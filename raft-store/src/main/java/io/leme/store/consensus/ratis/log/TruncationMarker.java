@@ -33,8 +33,24 @@ public final class TruncationMarker {
         Directories.sync(directory);
     }
 
+    /// Removes the marker after a truncation that has succeeded. Ratis 3.3.0 passes over its
+    /// failure and reports it as done, so the files have to tell.
+    ///
+    /// @param index the first entry that had to be removed
+    /// @throws IOException when such an entry may be left; the next start repairs the log then
+    public void clearAfter(long index) throws IOException {
+        for (Segment segment : Segment.in(directory)) {
+            if (segment.last().orElse(Long.MAX_VALUE) >= index) {
+                throw new IOException(
+                        "cannot remove the entries from %d on from %s"
+                                .formatted(index, segment.file()));
+            }
+        }
+        clear();
+    }
+
     /// Makes the truncation durable, and then removes the marker.
-    public void clear() throws IOException {
+    private void clear() throws IOException {
         List<Segment> segments = Segment.in(directory);
         if (!segments.isEmpty()) {
             Directories.sync(segments.getLast().file());

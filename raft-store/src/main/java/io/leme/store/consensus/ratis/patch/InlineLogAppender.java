@@ -2,6 +2,7 @@ package io.leme.store.consensus.ratis.patch;
 
 import io.leme.store.base.Ticker;
 import io.leme.store.consensus.LogPosition;
+import io.leme.store.consensus.ratis.config.RatisSettings;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -12,6 +13,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.AppenderSteps;
+import org.apache.ratis.server.impl.EntrySizeLimits;
 import org.apache.ratis.server.impl.StickySignal;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
@@ -72,6 +74,7 @@ public final class InlineLogAppender extends GrpcLogAppender {
         lostLog = new LostLog(ticker);
         fill = new MessageFill(ticker, Duration.ofMillis(heartbeatMillis));
         steps = new AppenderSteps(this, timeouts);
+        EntrySizeLimits.install(this, RatisSettings.USUAL_ENTRY_BYTES);
     }
 
     /// Ratis sends heartbeats every half of an election timeout. etcd has an interval of its own

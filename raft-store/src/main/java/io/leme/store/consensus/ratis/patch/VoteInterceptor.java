@@ -5,8 +5,10 @@ import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.EmptyLogVote;
 import org.apache.ratis.server.impl.LeaderPreVote;
 import org.apache.ratis.server.impl.LearnerVote;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
@@ -17,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Answers requests for votes where Ratis would wrongly refuse ([LearnerVote]) or step down
-/// ([LeaderPreVote]), and lets no entries be appended during a vote ([AppendSerializer]). Other
-/// calls pass.
+/// Answers requests for votes where Ratis would wrongly refuse ([LearnerVote]), step down
+/// ([LeaderPreVote]) or vote ([EmptyLogVote]), and lets no entries be appended during a vote
+/// ([AppendSerializer]). Other calls pass.
 ///
 /// Test: `PromotionTest`.
 public final class VoteInterceptor implements ServerInterceptor {
@@ -43,12 +45,24 @@ public final class VoteInterceptor implements ServerInterceptor {
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-        ServerCall.Listener<Q> ratis = next.startCall(call, headers);
         RaftServer.Division voter = division;
         if (voter == null || !METHOD.equals(call.getMethodDescriptor().getBareMethodName())) {
-            return ratis;
+            return next.startCall(call, headers);
         }
-        return new VoteListener<>(ratis, call, voter);
+        ServerCall<Q, R> vouching = new VouchingCall<>(call);
+        return new VoteListener<>(next.startCall(vouching, headers), vouching, voter);
+    }
+
+    private static final class VouchingCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
+        private VouchingCall(ServerCall<Q, R> call) {
+            super(call);
+        }
+
+        @Override
+        @SuppressWarnings("unchecked") // the method's reply type
+        public void sendMessage(R vote) {
+            super.sendMessage((R) EmptyLogVote.vouchFor((RequestVoteReplyProto) vote));
+        }
     }
 
     private final class VoteListener<Q, R> extends SimpleForwardingServerCallListener<Q> {
@@ -65,16 +79,18 @@ public final class VoteInterceptor implements ServerInterceptor {
 
         @Override
         public void onMessage(Q message) {
+            var request = (RequestVoteRequestProto) message;
             // A leader may be writing entries without end.
             Optional<RequestVoteReplyProto> refusal =
-                    LeaderPreVote.refuse(voter, (RequestVoteRequestProto) message);
+                    LeaderPreVote.refuse(voter, request)
+                            .or(() -> EmptyLogVote.withhold(voter, request));
             if (refusal.isPresent()) {
                 reply(refusal.get());
                 return;
             }
             appends.beginVote();
             try {
-                LearnerVote.cast(voter, (RequestVoteRequestProto) message)
+                LearnerVote.cast(voter, request)
                         .ifPresentOrElse(this::reply, () -> super.onMessage(message));
             } catch (IOException notSaved) {
                 LOG.warn("a vote could not be kept: {}", notSaved.toString());

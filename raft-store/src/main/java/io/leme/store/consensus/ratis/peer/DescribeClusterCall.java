@@ -4,6 +4,7 @@ import io.leme.store.consensus.ratis.config.RatisSettings.Address;
 import io.leme.store.consensus.ratis.config.RatisSettings.PeerTls;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
@@ -21,6 +22,12 @@ public final class DescribeClusterCall {
     /// @throws IOException when there is none
     public static byte[] send(Address member, Optional<PeerTls> tls, Duration timeout)
             throws IOException {
+        return send(member, tls, 0, timeout);
+    }
+
+    /// @param cluster the only one that may answer; 0 for any
+    static byte[] send(Address member, Optional<PeerTls> tls, long cluster, Duration timeout)
+            throws IOException {
         ManagedChannel channel = PeerChannelBuilder.build(member, tls);
         try {
             CallOptions options =
@@ -31,9 +38,10 @@ public final class DescribeClusterCall {
                             channel,
                             PeerProtocol.CALL,
                             options,
-                            PeerProtocol.request(0, PeerProtocol.DESCRIBE, new byte[0])));
+                            PeerProtocol.request(cluster, PeerProtocol.DESCRIBE, new byte[0])));
         } catch (StatusRuntimeException failure) {
-            throw new IOException("no answer from " + member + ": " + failure.getMessage());
+            Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
+            throw new IOException("no answer from " + member + ": " + cause.getMessage());
         } finally {
             channel.shutdownNow();
         }

@@ -3,6 +3,7 @@ package io.leme.store.consensus.ratis.peer;
 import io.leme.store.base.Ticker;
 import io.leme.store.consensus.Leadership;
 import io.leme.store.consensus.PeerCounters;
+import io.leme.store.consensus.PeerEndpoint;
 import io.leme.store.consensus.ratis.config.RatisSettings;
 import io.leme.store.consensus.ratis.config.RatisSettings.Address;
 import io.leme.store.consensus.ratis.config.RatisSettings.Member;
@@ -44,7 +45,7 @@ public final class PeerChannels implements AutoCloseable, Leadership.Listener {
     private final long self;
     private final Optional<PeerTls> tls;
     private final PeerTraffic traffic;
-    private final Map<Long, Address> addresses = new ConcurrentHashMap<>();
+    private final Map<Long, Member> addresses = new ConcurrentHashMap<>();
     private final CallStreamPool streams = new CallStreamPool(Ticker.SYSTEM);
     private final Map<Long, ManagedChannel> channels = new ConcurrentHashMap<>();
 
@@ -59,7 +60,7 @@ public final class PeerChannels implements AutoCloseable, Leadership.Listener {
         self = settings.self();
         tls = settings.tls();
         for (Member member : settings.members()) {
-            open(member.id(), member.address());
+            open(member);
         }
     }
 
@@ -68,20 +69,42 @@ public final class PeerChannels implements AutoCloseable, Leadership.Listener {
     }
 
     /// Sets the address of a member, and closes a connection to an older one.
-    public void setAddress(long member, Address address) {
+    public void setAddress(Member member) {
         try {
-            open(member, address);
+            open(member);
         } catch (IOException unusable) {
             throw new UncheckedIOException(unusable);
         }
     }
 
-    private synchronized void open(long member, Address address) throws IOException {
-        if (member == self || address.equals(addresses.put(member, address))) {
+    /// Where a member is called; empty for an unknown one.
+    public Optional<Member> address(long member) {
+        return Optional.ofNullable(addresses.get(member));
+    }
+
+    /// Returns when a member of this cluster has answered at `endpoint`.
+    public void probe(PeerEndpoint endpoint, Duration timeout) throws IOException {
+        var _ =
+                DescribeClusterCall.send(
+                        Address.of(endpoint), tls.filter(_ -> endpoint.secure()), cluster, timeout);
+    }
+
+    /// Ends the pauses that gRPC makes after it could not connect.
+    public void endBackoff() {
+        channels.values().forEach(ManagedChannel::resetConnectBackoff);
+    }
+
+    private synchronized void open(Member target) throws IOException {
+        long member = target.id();
+        if (member == self || target.equals(addresses.put(member, target))) {
             return;
         }
         var _ = traffic.of(member);
-        ManagedChannel old = channels.put(member, PeerChannelBuilder.build(address, tls));
+        ManagedChannel old =
+                channels.put(
+                        member,
+                        PeerChannelBuilder.build(
+                                target.address(), tls.filter(_ -> target.secure())));
         if (old != null) {
             streams.retire(member);
             old.shutdown();

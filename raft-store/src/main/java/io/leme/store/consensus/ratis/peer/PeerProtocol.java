@@ -1,7 +1,7 @@
 package io.leme.store.consensus.ratis.peer;
 
 import io.leme.store.consensus.LogPosition;
-import io.leme.store.consensus.ratis.config.RatisProperties;
+import io.leme.store.consensus.ratis.config.RatisSettings;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,7 +32,7 @@ public final class PeerProtocol {
     public static final MethodDescriptor<byte[], byte[]> COMMITTED =
             method("Committed", MethodDescriptor.MethodType.CLIENT_STREAMING);
 
-    static final int MAX_MESSAGE_BYTES = RatisProperties.MAX_ENTRY_BYTES + (1 << 20);
+    static final int MAX_MESSAGE_BYTES = RatisSettings.MAX_ENTRY_BYTES + (1 << 20);
 
     /// Asks for the members of the cluster. The only call that may come with cluster id 0, from a
     /// member that doesn't know its cluster yet.

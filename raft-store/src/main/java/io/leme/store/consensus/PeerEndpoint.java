@@ -1,0 +1,13 @@
+package io.leme.store.consensus;
+
+/// Where the peer port of a member is, and whether it has TLS.
+public record PeerEndpoint(String host, int port, boolean secure) {
+    /// As a URL.
+    @Override
+    public String toString() {
+        return (secure ? "https://" : "http://")
+                + (host.contains(":") ? "[" + host + "]" : host)
+                + ":"
+                + port;
+    }
+}

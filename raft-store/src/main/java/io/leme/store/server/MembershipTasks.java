@@ -1,0 +1,122 @@
+package io.leme.store.server;
+
+import io.leme.store.apply.Applier;
+import io.leme.store.command.PublishMember;
+import io.leme.store.config.ClusterSettings.MemberAddress;
+import io.leme.store.config.StoreSettings;
+import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.Membership;
+import io.leme.store.consensus.PeerCalls;
+import io.leme.store.consensus.Proposer;
+import io.leme.store.consensus.Voter;
+import io.leme.store.consensus.ratis.RatisNode;
+import io.leme.store.service.cluster.FirstStartCheck;
+import io.leme.store.service.cluster.KnownCluster;
+import io.leme.store.service.cluster.Members;
+import io.leme.store.service.cluster.PeerAddresses;
+import io.leme.store.service.cluster.RaftMembershipReconciler;
+import io.leme.store.service.cluster.SelfRemoval;
+import io.leme.store.service.cluster.StatusExchange;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Wires and runs what follows the members of the cluster: their addresses, Raft's membership, this
+/// member's vote, and its stop after it was removed.
+public final class MembershipTasks {
+    private static final Logger LOG = LoggerFactory.getLogger(MembershipTasks.class);
+    private static final Duration CHECK = Duration.ofMillis(200);
+    private static final Duration EXCHANGE = Duration.ofSeconds(1);
+
+    private final RatisNode node;
+    private final Members members;
+    private final StoreExecutors threads;
+    private final PeerAddresses addresses;
+    private final StatusExchange exchange;
+    private final RaftMembershipReconciler reconciler;
+    private final SelfRemoval removal;
+
+    public MembershipTasks(
+            StoreSettings settings,
+            RatisNode node,
+            Members members,
+            Applier state,
+            StoreExecutors threads) {
+        this.node = node;
+        this.members = members;
+        this.threads = threads;
+        Leadership leadership = node.leadership();
+        Membership log = node.membership();
+        PeerCalls peers = node.peerCalls();
+        Path directory = settings.member().dataDirectory();
+        var known =
+                new KnownCluster(
+                        directory, members, () -> state.applied().index(), peers, threads.disks);
+        addresses = new PeerAddresses(self(settings), known, members, log);
+        exchange = new StatusExchange(leadership, node.voter(), log, peers, known, addresses);
+        reconciler = new RaftMembershipReconciler(members, state::members, log, leadership);
+        removal = new SelfRemoval(leadership, members, state::members, log, reconciler, peers);
+    }
+
+    /// Completes when this member was removed from its cluster and should stop.
+    public CompletableFuture<Void> start(PeriodicTasks tasks, ApplyEventDispatcher events) {
+        events.join(() -> tasks.submit(this::membersChanged));
+        tasks.submit(removal::run);
+        members.refresh();
+        addresses.run();
+        tasks.schedule(CHECK, addresses::run);
+        tasks.schedule(CHECK, reconciler::run);
+        tasks.schedule(CHECK, removal::run);
+        tasks.schedule(EXCHANGE, exchange::run);
+        return removal.completed()
+                .thenRun(
+                        () -> LOG.info("the member has been permanently removed from the cluster"));
+    }
+
+    /// Completes when the cluster knows `self`. A member that had lost its data votes again then,
+    /// because it has applied an entry that it has proposed since its start.
+    public CompletableFuture<Void> publish(Proposer proposer, PublishMember self) {
+        Voter voter = node.voter();
+        return new FirstStartCheck(
+                        self.id(), voter, node.membership(), node.peerCalls(), threads.disks)
+                .run()
+                .thenCompose(_ -> new MemberPublisher(proposer, threads.timers).publish(self))
+                .thenCompose(_ ->
+                        voter.history() == Voter.History.LOST
+                                ? CompletableFuture.runAsync(() -> refilled(voter), threads.disks)
+                                : CompletableFuture.completedFuture(null));
+    }
+
+    private static void refilled(Voter voter) {
+        try {
+            voter.refilled();
+            LOG.info("this member is refilled, and votes again");
+        } catch (UncheckedIOException failure) {
+            LOG.error(
+                    "this member is refilled, but withholds its vote until its next start",
+                    failure);
+        }
+    }
+
+    private void membersChanged() {
+        members.refresh();
+        addresses.run();
+        removal.run();
+    }
+
+    private static PeerAddresses.Self self(StoreSettings settings) {
+        Map<Long, List<String>> urls = new HashMap<>();
+        for (MemberAddress member : settings.cluster().members()) {
+            urls.put(member.id(), member.peerUrls().stream().map(URI::toString).toList());
+        }
+        return new PeerAddresses.Self(
+                settings.member().id(), RatisSettingsFactory.listensWithTls(settings), urls);
+    }
+}

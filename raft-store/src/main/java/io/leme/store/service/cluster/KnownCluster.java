@@ -1,0 +1,137 @@
+package io.leme.store.service.cluster;
+
+import io.leme.store.base.ByteInput;
+import io.leme.store.base.Bytes;
+import io.leme.store.base.MalformedBytesException;
+import io.leme.store.consensus.PeerCalls;
+import io.leme.store.storage.StorageException;
+import io.leme.store.storage.files.DurableFiles;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The newest description of the cluster that this member knows: from its own state, or from a
+/// member that has applied more. It is kept in a file, and given to members that ask.
+///
+/// The state alone is not enough. After a crash it is behind until a leader says what is committed,
+/// and that of a member that was away is behind until it has fetched a checkpoint. Both need the
+/// present addresses first.
+///
+/// The file is the applied index (8 bytes) and the [ClusterDescription].
+///
+/// Threads: any.
+public final class KnownCluster {
+    private static final Logger LOG = LoggerFactory.getLogger(KnownCluster.class);
+    private static final String FILE = "known-members";
+
+    private final Path file;
+    private final Members members;
+    private final LongSupplier appliedIndex;
+    private final Executor disk;
+    private @Nullable Dated newest;
+
+    /// @param index the entry up to which the describing member had applied the log
+    private record Dated(long index, ClusterDescription cluster) {
+        byte[] encode() {
+            byte[] body = cluster.encode();
+            return ByteBuffer.allocate(Long.BYTES + body.length).putLong(index).put(body).array();
+        }
+
+        static Dated decode(byte[] bytes) {
+            long index = new ByteInput(Bytes.wrap(bytes)).fixed64();
+            return new Dated(
+                    index,
+                    ClusterDescription.decode(Arrays.copyOfRange(bytes, Long.BYTES, bytes.length)));
+        }
+    }
+
+    /// @param disk writes the file, one task after the other
+    public KnownCluster(
+            Path dataDirectory,
+            Members members,
+            LongSupplier appliedIndex,
+            PeerCalls peers,
+            Executor disk) {
+        this.file = dataDirectory.resolve(FILE);
+        this.members = members;
+        this.appliedIndex = appliedIndex;
+        this.disk = disk;
+        newest = read(file);
+        peers.serve(
+                ClusterDescription.DESCRIBE,
+                _ -> CompletableFuture.completedFuture(description().encode()));
+    }
+
+    /// Deletes the file of a member that begins a new cluster.
+    public static void forget(Path dataDirectory) throws IOException {
+        Files.deleteIfExists(dataDirectory.resolve(FILE));
+        DurableFiles.sync(dataDirectory);
+    }
+
+    ClusterDescription description() {
+        return refresh().cluster();
+    }
+
+    /// What [#learn] of another member takes.
+    byte[] encode() {
+        return refresh().encode();
+    }
+
+    /// Ignores a description with a member that was removed. It is an old one, or one of the
+    /// members that a forced new cluster has left behind, whose indexes mean nothing here.
+    void learn(byte[] encoded) {
+        Dated theirs = Dated.decode(encoded);
+        if (theirs.cluster().peerUrls().keySet().stream().noneMatch(members::wasRemoved)) {
+            var _ = keepNewer(theirs);
+        }
+    }
+
+    private Dated refresh() {
+        // The index first, so that the members are at least as new as it says.
+        long index = appliedIndex.getAsLong();
+        return keepNewer(new Dated(index, members.describe()));
+    }
+
+    private synchronized Dated keepNewer(Dated offered) {
+        Dated known = newest;
+        if (known != null && known.index() > offered.index()) {
+            return known;
+        }
+        newest = offered;
+        boolean changed = known == null || !known.cluster().equals(offered.cluster());
+        // A member that is alone calls nobody, and nobody asks it.
+        if (changed && offered.index() >= 0 && offered.cluster().peerUrls().size() > 1) {
+            disk.execute(() -> write(offered));
+        }
+        return offered;
+    }
+
+    /// A failure does not stop the member, because the state and the others know the same.
+    private void write(Dated dated) {
+        Path draft = file.resolveSibling(FILE + ".new");
+        try {
+            Files.write(draft, dated.encode());
+            DurableFiles.sync(draft);
+            DurableFiles.move(draft, file);
+        } catch (IOException | StorageException failure) {
+            LOG.warn("cannot write {}: {}", file, failure.toString());
+        }
+    }
+
+    private static @Nullable Dated read(Path file) {
+        try {
+            return Files.exists(file) ? Dated.decode(Files.readAllBytes(file)) : null;
+        } catch (IOException | MalformedBytesException failure) {
+            LOG.warn("{} is ignored: {}", file, failure.toString());
+            return null;
+        }
+    }
+}
