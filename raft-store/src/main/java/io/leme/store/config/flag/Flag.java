@@ -58,7 +58,10 @@ public enum Flag {
     HEARTBEAT_INTERVAL("heartbeat-interval", "100", "Milliseconds between heartbeats."),
     ELECTION_TIMEOUT("election-timeout", "1000", "Milliseconds until an election starts."),
     MAX_TXN_OPS("max-txn-ops", "128", "Maximum number of operations in a transaction."),
-    MAX_REQUEST_BYTES("max-request-bytes", "1572864", "Maximum size of a request in bytes."),
+    MAX_REQUEST_BYTES(
+            "max-request-bytes",
+            "1572864",
+            "Maximum size of a request in bytes. Limited by the heap to 8 to 128 MiB."),
     CERT_FILE("cert-file", "", "Certificate of the client port."),
     KEY_FILE("key-file", "", "Private key of the client port."),
     TRUSTED_CA_FILE("trusted-ca-file", "", "CA of client certificates."),
