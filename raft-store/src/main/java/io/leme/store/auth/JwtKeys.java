@@ -40,7 +40,11 @@ public record JwtKeys(JwtMethod method, Optional<Key> signing, Key verifying) {
             throws IOException {
         if (method.isSymmetric()) {
             Path file = privateFile.orElseThrow(() -> missing(method, "priv-key"));
-            Key secret = new SecretKeySpec(Files.readAllBytes(file), method.macAlgorithm());
+            byte[] bytes = Files.readAllBytes(file);
+            if (bytes.length == 0) {
+                throw new IOException(file + " is empty");
+            }
+            Key secret = new SecretKeySpec(bytes, method.macAlgorithm());
             return new JwtKeys(method, Optional.of(secret), secret);
         }
         Optional<Key> signing = Optional.empty();

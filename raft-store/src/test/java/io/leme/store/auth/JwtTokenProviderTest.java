@@ -3,6 +3,7 @@ package io.leme.store.auth;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -136,6 +137,15 @@ class JwtTokenProviderTest {
 
     private JwtTokenProvider tokens(JwtMethod method, Instant now) throws Exception {
         return new JwtTokenProvider(keys(method), TTL, InstantSource.fixed(now));
+    }
+
+    @Test
+    void anEmptySecretIsRefused() throws Exception {
+        Path file = Files.createFile(directory.resolve("empty"));
+
+        assertThatThrownBy(() -> JwtKeys.read(JwtMethod.HS256, Optional.empty(), Optional.of(file)))
+                .isInstanceOf(IOException.class)
+                .hasMessage(file + " is empty");
     }
 
     /// New ones each time.
