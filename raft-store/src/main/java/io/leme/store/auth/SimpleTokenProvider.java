@@ -23,6 +23,9 @@ public final class SimpleTokenProvider implements TokenProvider {
     /// Every number with this many digits fits into 64 bits.
     private static final int MAX_INDEX_DIGITS = 18;
 
+    /// No token of ours is longer, so no longer one is kept while its login is awaited.
+    private static final int MAX_TOKEN_LENGTH = 64;
+
     private final Ticker ticker;
     private final long timeToLiveNanos;
     private final Map<String, Login> logins = new LinkedHashMap<>(16, 0.75f, true);
@@ -44,7 +47,7 @@ public final class SimpleTokenProvider implements TokenProvider {
     public static OptionalLong entryOf(String token) {
         int first = token.lastIndexOf('.') + 1;
         int digits = token.length() - first;
-        if (digits == 0 || digits > MAX_INDEX_DIGITS) {
+        if (digits == 0 || digits > MAX_INDEX_DIGITS || token.length() > MAX_TOKEN_LENGTH) {
             return OptionalLong.empty();
         }
         long index = 0;

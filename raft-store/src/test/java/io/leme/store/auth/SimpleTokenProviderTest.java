@@ -50,4 +50,9 @@ class SimpleTokenProviderTest {
         assertThat(tokens.user("two")).isEmpty();
         assertThat(tokens.user("other")).contains("v");
     }
+
+    @Test
+    void aLongTokenIsNotWaitedFor() {
+        assertThat(SimpleTokenProvider.entryOf("a".repeat(1000) + ".7")).isEmpty();
+    }
 }

@@ -302,7 +302,7 @@ class UnaryFastPathTest {
                 return next.startCall(call, metadata);
             }
             last = call;
-            var postponed = new DelayedListener<Q>();
+            var postponed = new DelayedListener<Q>(() -> {});
             held.add(() -> postponed.start(() -> next.startCall(call, metadata)));
             return postponed;
         }

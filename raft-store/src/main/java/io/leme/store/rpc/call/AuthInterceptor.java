@@ -65,14 +65,19 @@ public final class AuthInterceptor implements ServerInterceptor {
         if (caughtUp.isDone()) {
             return authorize(call, metadata, token, next);
         }
-        var delayed = new DelayedListener<ReqT>();
+        // A step of its own, so that the wait does not hold a cancelled call and its metadata.
+        CompletableFuture<Void> proceed = new CompletableFuture<>();
+        var delayed = new DelayedListener<ReqT>(() -> proceed.cancel(false));
         Runnable start = () -> delayed.start(() -> authorize(call, metadata, token, next));
         var _ =
-                caughtUp.thenRun(Context.current().wrap(start))
+                proceed.thenRun(Context.current().wrap(start))
                         .exceptionally(failure -> {
-                            call.close(Status.INTERNAL.withCause(failure), new Metadata());
+                            if (!proceed.isCancelled()) {
+                                call.close(Status.INTERNAL.withCause(failure), new Metadata());
+                            }
                             return null;
                         });
+        var _ = caughtUp.whenComplete((_, _) -> proceed.complete(null));
         return delayed;
     }
 

@@ -13,7 +13,13 @@ import org.jspecify.annotations.Nullable;
 /// Threads: one thread starts the call, another one of gRPC's delivers events; each holds the lock.
 public final class DelayedListener<ReqT> extends Listener<ReqT> {
     private final List<Consumer<Listener<ReqT>>> pending = new ArrayList<>();
+    private final Runnable cancelled;
     private @Nullable Listener<ReqT> delegate;
+
+    /// @param cancelled called when the client has cancelled the call
+    public DelayedListener(Runnable cancelled) {
+        this.cancelled = cancelled;
+    }
 
     public synchronized void start(Supplier<Listener<ReqT>> call) {
         Listener<ReqT> listener = call.get();
@@ -34,6 +40,7 @@ public final class DelayedListener<ReqT> extends Listener<ReqT> {
 
     @Override
     public void onCancel() {
+        cancelled.run();
         deliver(Listener::onCancel);
     }
 

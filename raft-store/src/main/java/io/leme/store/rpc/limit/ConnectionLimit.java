@@ -21,7 +21,7 @@ public final class ConnectionLimit {
 
     static final Duration SURPLUS_LIFETIME = Duration.ofSeconds(10);
 
-    /// The heap of an HTTP/2 connection with TLS and a few streams.
+    /// About the heap of an HTTP/2 connection with a few streams.
     private static final int CONNECTION_BYTES = 16 << 10;
 
     /// File descriptors that are left to the state, the log and the peers, at least.

@@ -18,6 +18,7 @@ final class ClientVersions {
     private static final String UNKNOWN = "unknown";
     private static final String OTHER = "other";
     private static final int MAX_VERSIONS = 50;
+    private static final int MAX_VERSION_LENGTH = 100;
 
     private final Map<String, LongAdder> unary = new ConcurrentHashMap<>();
     private final Map<String, LongAdder> streams = new ConcurrentHashMap<>();
@@ -30,7 +31,8 @@ final class ClientVersions {
     private static void count(Map<String, LongAdder> counts, String version) {
         LongAdder known = counts.get(version);
         if (known == null) {
-            String kept = counts.size() < MAX_VERSIONS ? version : OTHER;
+            boolean fits = counts.size() < MAX_VERSIONS && version.length() <= MAX_VERSION_LENGTH;
+            String kept = fits ? version : OTHER;
             known = counts.computeIfAbsent(kept, fresh -> new LongAdder());
         }
         known.increment();

@@ -34,6 +34,7 @@ import io.leme.wire.rpc.LeaseKeepAliveResponse;
 import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.PutResponse;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -100,6 +101,25 @@ class AuthInterceptorTest {
         tokens.add("now.9", "user");
 
         assertThat(answer.get()).isEqualTo(PutResponse.getDefaultInstance());
+    }
+
+    @Test
+    void aCallThatIsCancelledWhileItWaitsIsNeverStarted() {
+        List<String> started = new ArrayList<>();
+        var metadata = new Metadata();
+        metadata.put(CallerCredentials.TOKEN, "late.10");
+        var interceptor =
+                new AuthInterceptor(
+                        callers(PATIENCE),
+                        (_, _) -> {
+                            started.add("call");
+                            return Optional.empty();
+                        });
+        interceptor.interceptCall(null, metadata, null).onCancel();
+
+        tokens.add("late.10", "user");
+
+        assertThat(started).isEmpty();
     }
 
     @Test
