@@ -12,9 +12,11 @@ import io.leme.gateway.meta.GroupVersionResource;
 import io.leme.gateway.meta.KubernetesTime;
 import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.ObjectMeta;
+import io.leme.gateway.meta.format.NameRules;
 import io.leme.gateway.meta.option.WriteOptions;
 import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.meta.status.FieldError;
+import io.leme.gateway.meta.status.GoText;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.ResourceDefinition.Subresource;
 import io.leme.gateway.registry.SubresourceAction;
@@ -150,9 +152,7 @@ public final class TokenRequests implements SubresourceAction {
         String name = reference.path("name").asText("");
         GroupVersionResource resource =
                 boundResource(reference.path("apiVersion").asText(""), kind);
-        if (name.isEmpty()) {
-            throw ApiErrors.badRequest("Name parameter required.");
-        }
+        requireObjectName(name);
         String place = kind.equals("Node") ? "" : account.namespace();
         ObjectNode object =
                 objects.find(resource, new NamespacedName(place, name))
@@ -178,6 +178,20 @@ public final class TokenRequests implements SubresourceAction {
         var bound = new ServiceAccountClaims.Bound(kind, name, uid);
         String node = object.at("/spec/nodeName").asText("");
         return kind.equals("Pod") && !node.isEmpty() ? List.of(node(node), bound) : List.of(bound);
+    }
+
+    private static void requireObjectName(String name) {
+        if (name.isEmpty()) {
+            throw ApiErrors.badRequest("Name parameter required.");
+        }
+        List<String> problems = NameRules.pathSegment(name);
+        if (!problems.isEmpty()) {
+            throw ApiErrors.badRequest(
+                    "Name parameter invalid: "
+                            + GoText.quoted(name)
+                            + ": "
+                            + String.join(";", problems));
+        }
     }
 
     /// The node of a pod, of which its token tells. It may be gone already.

@@ -115,6 +115,10 @@ class TokenRequestsTest extends EngineFixture {
 
     @Test
     void aTokenIsBoundToNothingOfOtherKindsOrWithoutAName() {
+        assertRefused(
+                400,
+                "Name parameter invalid: \"a/b\": may not contain '/'",
+                () -> request(bound("v1", "Node", "a/b")));
         assertRefused(400, "Name parameter required.", () -> request(bound("v1", "Pod", "")));
         assertRefused(
                 400,
