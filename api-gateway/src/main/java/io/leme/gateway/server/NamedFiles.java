@@ -21,6 +21,7 @@ import io.leme.gateway.server.access.WebhookKubeconfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.Collections;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -63,6 +64,27 @@ public final class NamedFiles {
         read(settings.kubelets().authority(), PemFiles::certificates);
         settings.frontProxy().map(FrontProxySettings::identity).ifPresent(NamedFiles::checkPair);
         read(settings.frontProxy().map(FrontProxySettings::authority), PemFiles::certificates);
+        settings.frontProxy()
+                .filter(proxy -> proxy.names().isEmpty())
+                .ifPresent(proxy ->
+                        read(
+                                settings.clientAuthority(),
+                                file -> requireDisjoint(file, proxy.authority())));
+    }
+
+    /// Aggregated servers believe every holder of a certificate of the front proxy's authority, so
+    /// that must not be the authority of ordinary users, unless the names are limited.
+    private static void requireDisjoint(Path clients, Path proxies) {
+        if (Files.isRegularFile(proxies)
+                && !Collections.disjoint(
+                        PemFiles.certificates(clients), PemFiles.certificates(proxies))) {
+            throw new PkiException(
+                    clients
+                            + " and "
+                            + proxies
+                            + " have a certificate in common: without"
+                            + " --requestheader-allowed-names, any user could speak for any other");
+        }
     }
 
     private static void checkPair(KubeletSettings.ClientFiles files) {

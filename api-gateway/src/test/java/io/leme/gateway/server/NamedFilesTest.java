@@ -40,6 +40,7 @@ class NamedFilesTest {
             --kubelet-certificate-authority=@ca.crt --proxy-client-cert-file=@a.crt \
             --proxy-client-key-file=@a.key --requestheader-client-ca-file=@ca.crt \
             --service-account-signing-key-file=@a.key --service-account-key-file=@a.crt \
+            --requestheader-allowed-names=a \
             --oidc-issuer-url=https://127.0.0.1:1 --oidc-client-id=c --oidc-ca-file=@ca.crt\
             """;
     private static final String KUBECONFIG =
@@ -121,6 +122,17 @@ class NamedFilesTest {
         }
     }
 
+    @Test
+    void theAuthorityOfUsersIsNotThatOfAllProxies() {
+        String anyName = ALL_FILES.replace(" --requestheader-allowed-names=a", "");
+        String ownAuthority =
+                anyName.replace("header-client-ca-file=@ca.crt", "header-client-ca-file=@a.crt");
+
+        assertThat(failureOfGateway(anyName)).contains("have a certificate in common");
+        assertThatCode(() -> NamedFiles.check(settings(words(ownAuthority))))
+                .doesNotThrowAnyException();
+    }
+
     @ParameterizedTest
     @CsvSource({
         "--tls-private-key-file, b.key, does not belong to",
@@ -149,6 +161,8 @@ class NamedFilesTest {
                     token: t | client-key-data: $= | line 10: users[0].user.client-key-data: Invalid
                     token: t | client-key: text | line 10: users[0].user.client-key: Invalid
                     https:// | https://me:$ @ | line 6: clusters[0].cluster.server: Invalid value
+                    token: t | {token: $x, password: $x} | line 10: users[0].user.token: Forbidden
+                    token: t | {client-key: a.key, client-key-data: $x} | line 10: users[0].user.cl
                     server | sever | line 5: clusters[0].cluster.server: Required value
                     user: u} | user: v} | line 2: contexts[0].context.user: Invalid value
                     """)

@@ -145,11 +145,15 @@ public final class WebhookKubeconfig {
         return identity;
     }
 
-    /// Reads the field `NAME-data`, or else the file in the field `NAME`.
+    /// Reads the field `NAME-data` or the file in the field `NAME`.
     private <T> Optional<T> pem(
             ConfigField parent, String name, BiFunction<String, String, T> parser) {
         ConfigField data = parent.at(name + "-data");
         ConfigField field = data.hasText() ? data : parent.at(name);
+        if (data.hasText() && parent.at(name).hasText()) {
+            data.forbidden("may not be specified together with " + name);
+            return Optional.empty();
+        }
         try {
             if (data.hasText()) {
                 byte[] text = Base64.getMimeDecoder().decode(data.text());
@@ -165,6 +169,10 @@ public final class WebhookKubeconfig {
     }
 
     private WebhookClient.AuthorizationHeader authorization() {
+        if (user.at("token").hasText()
+                && (user.at("username").hasText() || user.at("password").hasText())) {
+            user.at("token").forbidden("may not be specified together with username or password");
+        }
         Optional<Path> tokenFile = path(user.at("tokenFile"));
         if (tokenFile.isPresent()) {
             return rotated(tokenFile.get());
