@@ -81,6 +81,7 @@ public final class UpCommand implements CommandRunner.Command {
             progress.stage("starting the store");
             var store = EmbeddedStore.start(settings, keys, url(settings, settings.clientPort()));
             closer.add(store);
+            systemd.watch(store::stall);
             progress.stage("starting the gateway");
             var gateway =
                     GatewayServer.open(
