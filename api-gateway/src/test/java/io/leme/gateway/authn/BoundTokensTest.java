@@ -39,10 +39,15 @@ class BoundTokensTest {
         assertThat(isKnown(token)).isTrue();
 
         objects.add(resource, name, "u3");
-        assertThat(isKnown(token)).as("another object of the same name").isFalse();
+        assertThat(((AuthenticationResult.Refused) verdict(token)).reason())
+                .as("another object of the same name")
+                .contains("UID (u3) does not match");
 
         objects.add(resource, name, "u2");
         assertThat(isKnown(token)).isTrue();
+        objects.deleteAt(resource, name, NOW.minusSeconds(61));
+        assertThat(isKnown(token)).isFalse();
+
         objects.delete(resource, name);
         assertThat(isKnown(token)).isFalse();
     }

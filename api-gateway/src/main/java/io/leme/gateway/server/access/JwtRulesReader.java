@@ -1,6 +1,7 @@
 package io.leme.gateway.server.access;
 
 import io.leme.gateway.admission.AdmissionExpressions.ResultType;
+import io.leme.gateway.authn.AccessExpression;
 import io.leme.gateway.authn.openid.OpenIdClaims;
 import io.leme.gateway.authn.openid.TokenRule;
 import io.leme.gateway.authn.openid.UserMapping;
@@ -88,9 +89,14 @@ final class JwtRulesReader {
     private static TokenRule rule(ConfigField rule, AccessExpressions language, Set<String> seen) {
         ConfigField expression = rule.at(EXPRESSION);
         return new TokenRule(
-                expression.expression(language, ResultType.BOOLEAN),
+                compile(expression, language, ResultType.BOOLEAN),
                 "validation expression '%s' failed: %s"
                         .formatted(expression.uniqueText(seen), rule.at(MESSAGE).text()));
+    }
+
+    private static AccessExpression compile(
+            ConfigField field, AccessExpressions language, ResultType type) {
+        return EscapedNames.in(field.text(), field.expression(language, type));
     }
 
     private UserMapping mapping(ConfigField mappings) {
@@ -127,7 +133,7 @@ final class JwtRulesReader {
                     Attribute.ofClaim(mapping.at(CLAIM).text(), mapping.at(PREFIX).text()));
         }
         return expression.hasText()
-                ? Optional.of(new Attribute(expression.expression(ofClaims, type), ""))
+                ? Optional.of(new Attribute(compile(expression, ofClaims, type), ""))
                 : Optional.empty();
     }
 
@@ -149,7 +155,7 @@ final class JwtRulesReader {
             extra.put(
                     key.text(),
                     new Attribute(
-                            each.at("valueExpression").expression(ofClaims, ResultType.ANY), ""));
+                            compile(each.at("valueExpression"), ofClaims, ResultType.ANY), ""));
         }
         return extra;
     }

@@ -110,6 +110,11 @@ class AuthenticationFileTest {
                     $URL/b | $URL/a | line 21: jwt[1].issuer.url: Duplicate
                     $URL/b | http://127.0.0.1 | must be https
                     $URL/about/b | $URL/b/ | must be different
+                    $URL/about/b | $URL/about?b | query or fragment
+                    $URL/b | https://kubernetes.default.svc.cluster.local | disallowed issuers
+                    [web, kube] | [web, web] | audiences[1]: Duplicate
+                    requiredValue: acme | message: m | may not be specified when claim is set
+                    {claim: hd} | {claim: hd, expression: claims.hd} | uid.expression: Invalid
                     *ca | text | certificates in PEM
                     [kube] | kube | line 24: jwt[1].issuer.audiences: Invalid value: must be a list
                     MatchAny | '' | must be MatchAny
@@ -127,6 +132,33 @@ class AuthenticationFileTest {
         assertThatThrownBy(() -> open(FILE.replace(right, wrong)))
                 .isInstanceOf(AccessFileException.class)
                 .hasMessageContaining(error);
+    }
+
+    @Test
+    void rulesCanRevokeATokenPinItsAudiencesAndUseEscapedNames() throws Exception {
+        String rules =
+                """
+                  claimValidationRules:
+                  - expression: sets.equivalent(claims.aud, ['kube', 'web'])
+                  - expression: '!has(claims.acme__dot__io[0].on__dash__leave)'
+                  userValidationRules:
+                  - expression: >-
+                      user.extra[?'authentication.kubernetes.io/credential-id'][0].orValue('')
+                      != 'JTI=stolen'
+                """;
+        AuthenticationFile file = open(FILE + rules);
+        String good = "sub: jo, aud: [web, kube], acme.io: [{}]";
+
+        assertThat(user(file, "/b", good).name()).isEqualTo("b-jo");
+        assertThat(user(file, "/b", good + ", jti: own").name()).isEqualTo("b-jo");
+        for (String bad :
+                List.of(
+                        good + ", jti: stolen",
+                        good.replace("web, ", ""),
+                        good.replace("{}", "{on-leave: 1}"))) {
+            assertThat(((AuthenticationResult.Refused) result(file, "/b", bad)).reason())
+                    .contains("failed");
+        }
     }
 
     @Test
