@@ -139,7 +139,7 @@ final class NamespaceReconciler {
     /// @return the objects that are left, because they wait for their finalizers
     private NamespaceConditionUpdater deleteContent(String namespace) {
         NamespaceConditionUpdater remains = new NamespaceConditionUpdater();
-        deleteContent(namespace, ensuring.resource(PODS), remains);
+        catalogs.get().find(PODS).ifPresent(pods -> deleteContent(namespace, pods, remains));
         if (!remains.isEmpty()) {
             return remains;
         }
