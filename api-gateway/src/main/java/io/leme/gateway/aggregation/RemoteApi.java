@@ -3,7 +3,7 @@ package io.leme.gateway.aggregation;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.meta.GroupVersion;
-import io.leme.gateway.meta.NamespacedName;
+import io.leme.gateway.webhook.ServiceReference;
 import java.util.Optional;
 
 /// A group and version that another server serves.
@@ -15,12 +15,9 @@ import java.util.Optional;
 record RemoteApi(
         String name,
         GroupVersion groupVersion,
-        NamespacedName service,
-        int port,
+        ServiceReference service,
         String caBundle,
         boolean insecure) {
-    private static final int HTTPS = 443;
-
     /// Reads an `APIService`; empty if the gateway serves the group itself.
     static Optional<RemoteApi> of(ObjectNode object) {
         JsonNode spec = object.path("spec");
@@ -33,17 +30,9 @@ record RemoteApi(
                         object.at("/metadata/name").asText(""),
                         new GroupVersion(
                                 spec.path("group").asText(""), spec.path("version").asText("")),
-                        new NamespacedName(
-                                service.path("namespace").asText(""),
-                                service.path("name").asText("")),
-                        service.path("port").asInt(HTTPS),
+                        ServiceReference.of(service),
                         spec.path("caBundle").asText(""),
                         spec.path("insecureSkipTLSVerify").asBoolean(false)));
-    }
-
-    /// The beginning of all URLs. The host is the name in the server's certificate.
-    String root() {
-        return "https://%s.%s.svc:%d".formatted(service.name(), service.namespace(), port);
     }
 
     /// The path of the group and version, where each server lists its resources.

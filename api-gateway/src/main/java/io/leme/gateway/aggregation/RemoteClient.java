@@ -1,28 +1,28 @@
 package io.leme.gateway.aggregation;
 
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
+import java.net.InetSocketAddress;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Supplier;
 
 /// Sends the gateway's own requests to an aggregated API server. Each response is limited in size,
 /// and in the time until its last byte.
-///
-/// @param clients supplies the client with the current certificates
-record RemoteClient(RemoteApi api, Supplier<HttpClient> clients) {
+record RemoteClient(RemoteApi api, RemoteConnections connections) {
     static final int MAX_DOCUMENT_BYTES = 16 << 20;
 
     private static final int MAX_SECONDS = 5;
     private static final int SUCCESS = 2;
 
     /// @param target path and query, encoded
-    HttpRequest.Builder request(String target) {
-        return HttpRequest.newBuilder(URI.create(api.root() + target))
+    HttpRequest.Builder request(String target) throws IOException {
+        return request(connections.address(), target);
+    }
+
+    HttpRequest.Builder request(InetSocketAddress address, String target) {
+        return HttpRequest.newBuilder(RemoteConnections.uri(address, target))
                 .header("accept", "application/json")
                 .header("x-remote-user", "system:kube-aggregator")
                 .header("x-remote-group", "system:masters");
@@ -33,7 +33,7 @@ record RemoteClient(RemoteApi api, Supplier<HttpClient> clients) {
         var body =
                 HttpResponse.BodyHandlers.limiting(
                         HttpResponse.BodyHandlers.ofByteArray(), maxBytes);
-        var answer = clients.get().sendAsync(request.build(), body);
+        var answer = connections.client().sendAsync(request.build(), body);
         try {
             return answer.get(MAX_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException failure) {

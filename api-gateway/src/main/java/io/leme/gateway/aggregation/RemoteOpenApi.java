@@ -35,9 +35,9 @@ final class RemoteOpenApi {
     ///
     /// @return `paths` and `definitions`; not to be changed
     ObjectNode refresh() throws InterruptedException {
-        HttpRequest.Builder request = client.request("/openapi/v2");
-        tag.ifPresent(value -> request.header("if-none-match", value));
         try {
+            HttpRequest.Builder request = client.request("/openapi/v2");
+            tag.ifPresent(value -> request.header("if-none-match", value));
             HttpResponse<byte[]> answer = client.send(request, RemoteClient.MAX_DOCUMENT_BYTES);
             if (answer.statusCode() != NOT_MODIFIED) {
                 known =

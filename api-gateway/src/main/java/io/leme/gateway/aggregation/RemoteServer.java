@@ -2,22 +2,17 @@ package io.leme.gateway.aggregation;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.JsonText;
-import io.leme.gateway.pki.PkiException;
 import io.leme.gateway.registry.Resource;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
+import java.net.InetSocketAddress;
 import java.net.http.HttpResponse;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,12 +24,14 @@ public final class RemoteServer implements AutoCloseable {
 
     private static final Duration WHILE_AVAILABLE = Duration.ofSeconds(30);
     private static final Duration WHILE_MISSING = Duration.ofSeconds(1);
-    private static final Duration SHORTEST_CLIENT = Duration.ofMinutes(1);
     private static final Logger LOG = LoggerFactory.getLogger(RemoteServer.class);
     private static final int MAX_RESOURCE_LIST_BYTES = 1 << 20;
 
+    /// How often a check asks for an address, so that one broken endpoint does not fail it.
+    private static final int ADDRESS_DRAWS = 5;
+
     private final RemoteApi api;
-    private final Connector connector;
+    private final RemoteConnections connections;
     private final ServiceCheck service;
     private final Consumer<RemoteServer> checked;
     private final Thread checks;
@@ -44,27 +41,19 @@ public final class RemoteServer implements AutoCloseable {
             Availability.missing("NotChecked", "the server has not been asked yet");
     private volatile List<Resource> resources = List.of();
     private volatile boolean closed;
-    private volatile @Nullable HttpClient client;
-    private Instant connected = Instant.EPOCH;
-
-    /// Makes a client with the certificates that are valid now.
-    @FunctionalInterface
-    interface Connector {
-        HttpClient connect() throws GeneralSecurityException, IOException;
-    }
 
     /// @param checked called after each check by its thread
     RemoteServer(
             RemoteApi api,
-            Connector connector,
+            RemoteConnections connections,
             ServiceCheck service,
             Consumer<RemoteServer> checked) {
         this.api = api;
-        this.connector = connector;
+        this.connections = connections;
 
         this.service = service;
         this.checked = checked;
-        this.requests = new RemoteClient(api, this::client);
+        this.requests = new RemoteClient(api, connections);
         this.openApi = new RemoteOpenApi(requests);
         this.checks = Thread.ofVirtual().name("api-" + api.name()).unstarted(this::checkRepeatedly);
     }
@@ -90,15 +79,9 @@ public final class RemoteServer implements AutoCloseable {
         return resources;
     }
 
-    /// Sends a request of a caller. The server must have been available.
-    ///
-    /// @param target path and query, encoded
-    /// @param request everything but the address
-    public HttpResponse<InputStream> send(String target, HttpRequest.Builder request)
-            throws IOException, InterruptedException {
-        return client().send(
-                        request.uri(URI.create(api.root() + target)).build(),
-                        HttpResponse.BodyHandlers.ofInputStream());
+    /// For the requests of callers. The server must have been available.
+    public RemoteConnections connections() {
+        return connections;
     }
 
     @Override
@@ -110,9 +93,7 @@ public final class RemoteServer implements AutoCloseable {
     private void checkRepeatedly() {
         try {
             while (!closed) {
-                boolean passed = check();
-                renewClient();
-                Thread.sleep(passed ? WHILE_AVAILABLE : WHILE_MISSING);
+                Thread.sleep(check() ? WHILE_AVAILABLE : WHILE_MISSING);
             }
         } catch (InterruptedException _) {
             // The server is not served any more, or the gateway stops.
@@ -124,7 +105,7 @@ public final class RemoteServer implements AutoCloseable {
     /// @return whether the server has answered
     private boolean check() throws InterruptedException {
         try {
-            Optional<Availability> fault = service.fault(api);
+            Optional<Availability> fault = service.fault(api.service());
             availability = fault.isPresent() ? fault.get() : discover();
             checked.accept(this);
             return isAvailable();
@@ -134,46 +115,47 @@ public final class RemoteServer implements AutoCloseable {
         }
     }
 
-    /// The gateway's certificate may have been renewed since the client was made.
-    private void renewClient() {
-        if (client == null
-                || isAvailable()
-                || connected.plus(SHORTEST_CLIENT).isAfter(Instant.now())) {
-            return;
-        }
-        try {
-            client = connector.connect();
-            connected = Instant.now();
-        } catch (GeneralSecurityException | IOException | PkiException e) {
-            LOG.warn("Keeping the certificate for {}: {}", api.name(), e.toString());
-        }
-    }
-
-    private HttpClient client() {
-        return Objects.requireNonNull(client, "the server has never been asked");
-    }
-
     /// The first call makes the client, which is slow and not needed while the service is missing.
     private Availability discover() throws InterruptedException {
-        if (client == null) {
-            try {
-                client = connector.connect();
-                connected = Instant.now();
-            } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
-                return Availability.missing("FailedDiscoveryCheck", "its caBundle: " + e);
+        Set<InetSocketAddress> addresses = new LinkedHashSet<>();
+        try {
+            for (int i = 0; i < ADDRESS_DRAWS; i++) {
+                addresses.add(connections.address());
+            }
+            connections.renew();
+        } catch (IOException unresolved) {
+            return failed(String.valueOf(unresolved.getMessage()));
+        } catch (GeneralSecurityException | IllegalArgumentException e) {
+            return failed("its caBundle: " + e);
+        }
+
+        Availability last = availability;
+        for (InetSocketAddress address : addresses) {
+            last = discoverAt(address);
+            if (last.available()) {
+                break;
             }
         }
+        return last;
+    }
+
+    private Availability discoverAt(InetSocketAddress address) throws InterruptedException {
         try {
             HttpResponse<byte[]> answer =
-                    requests.send(requests.request(api.path()), MAX_RESOURCE_LIST_BYTES);
+                    requests.send(requests.request(address, api.path()), MAX_RESOURCE_LIST_BYTES);
             ObjectNode list = JsonText.parseStored(RemoteClient.body(answer));
             resources = RemoteResource.read(list, requests, openApi.refresh());
             return Availability.PASSED;
         } catch (IOException failure) {
-            return Availability.missing(
-                    "FailedDiscoveryCheck",
-                    "failing or missing response from %s%s: %s"
-                            .formatted(api.root(), api.path(), failure.getMessage()));
+            return failed(
+                    "failing or missing response from %s: %s"
+                            .formatted(
+                                    RemoteConnections.uri(address, api.path()),
+                                    failure.getMessage()));
         }
+    }
+
+    private static Availability failed(String why) {
+        return Availability.missing("FailedDiscoveryCheck", why);
     }
 }

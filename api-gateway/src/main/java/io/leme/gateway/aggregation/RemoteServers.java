@@ -8,17 +8,10 @@ import io.leme.gateway.meta.GroupVersion;
 import io.leme.gateway.meta.GroupVersionResource;
 import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.status.ApiException;
-import io.leme.gateway.pki.ClientTls;
 import io.leme.gateway.pki.Identity;
 import io.leme.gateway.registry.Resource;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.net.http.HttpClient;
-import java.security.GeneralSecurityException;
-import java.security.cert.CertificateFactory;
-import java.time.Duration;
+import io.leme.gateway.webhook.ServiceResolver;
 import java.time.InstantSource;
-import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +19,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,9 +30,9 @@ public final class RemoteServers implements RuleSink, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteServers.class);
     private static final GroupVersionResource APIS =
             new GroupVersionResource("apiregistration.k8s.io", "v1", "apiservices");
-    private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
 
     private final ServiceCheck services;
+    private final ServiceResolver resolver;
     private final StatusEditor statuses;
     private final Supplier<Optional<Identity>> identity;
     private final InstantSource clock;
@@ -54,11 +46,13 @@ public final class RemoteServers implements RuleSink, AutoCloseable {
     /// @param changed receives the resources of all servers when they have changed
     public RemoteServers(
             ObjectLookup objects,
+            ServiceResolver resolver,
             StatusEditor statuses,
             Supplier<Optional<Identity>> identity,
             InstantSource clock,
             Consumer<List<Resource>> changed) {
-        this.services = new ServiceCheck(objects);
+        this.services = new ServiceCheck(new ServiceEndpoints(objects));
+        this.resolver = resolver;
         this.statuses = statuses;
         this.identity = identity;
         this.clock = clock;
@@ -101,27 +95,15 @@ public final class RemoteServers implements RuleSink, AutoCloseable {
     }
 
     private void start(RemoteApi api) {
-        var server = new RemoteServer(api, () -> connect(api), services, this::checked);
+        var server =
+                new RemoteServer(
+                        api,
+                        new RemoteConnections(api, resolver, identity),
+                        services,
+                        this::checked);
         servers.put(api.name(), server);
         publish();
         server.start();
-    }
-
-    private HttpClient connect(RemoteApi api) throws GeneralSecurityException, IOException {
-        return HttpClient.newBuilder()
-                .connectTimeout(CONNECT_LIMIT)
-                .sslContext(context(api))
-                .build();
-    }
-
-    private SSLContext context(RemoteApi api) throws GeneralSecurityException, IOException {
-        if (api.insecure()) {
-            return ClientTls.trustingAll(identity.get());
-        }
-        var authorities = new ByteArrayInputStream(Base64.getMimeDecoder().decode(api.caBundle()));
-        return ClientTls.trusting(
-                CertificateFactory.getInstance("X.509").generateCertificates(authorities),
-                identity.get());
     }
 
     private void checked(RemoteServer server) {

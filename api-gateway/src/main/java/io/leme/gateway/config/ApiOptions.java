@@ -49,8 +49,32 @@ final class ApiOptions {
     private static final Option PRIVILEGED =
             Option.ofSwitch("--allow-privileged", "true", "Whether containers may be privileged.");
 
+    private static final Option ENDPOINTS =
+            Option.ofSwitch(
+                    "--enable-aggregator-routing",
+                    "false",
+                    "Reach the services of webhooks and aggregated API servers at their"
+                            + " endpoints, not at their cluster IPs.");
+    private static final Option DNS_FIRST =
+            Option.ofSwitch(
+                    "--resolve-services-by-dns",
+                    "false",
+                    "Ask this machine's DNS for those services first. Not inside another"
+                            + " cluster, whose services it knows.");
+
+    /// Those that `leme up` has too.
+    static final List<Option> ROUTING = List.of(ENDPOINTS, DNS_FIRST);
+
     static final List<Option> ALL =
-            List.of(ADVERTISED, SERVICES, ANONYMOUS, ENABLED, DISABLED, PRIVILEGED);
+            List.of(
+                    ADVERTISED,
+                    SERVICES,
+                    ANONYMOUS,
+                    ENABLED,
+                    DISABLED,
+                    PRIVILEGED,
+                    ENDPOINTS,
+                    DNS_FIRST);
 
     private ApiOptions() {}
 
@@ -67,7 +91,12 @@ final class ApiOptions {
                 values.isOn(PRIVILEGED),
                 tokens,
                 TokenOptions.bootstrap(values),
-                AccessOptions.providers(values, checks, tokens.issuers()));
+                AccessOptions.providers(values, checks, tokens.issuers()),
+                routing(values));
+    }
+
+    static ApiSettings.ServiceRouting routing(OptionValues values) {
+        return new ApiSettings.ServiceRouting(values.isOn(ENDPOINTS), values.isOn(DNS_FIRST));
     }
 
     private static Optional<String> advertisedAddress(OptionValues values, List<String> problems) {

@@ -37,16 +37,18 @@ final class UpOptions {
                             + " dies.");
 
     static final List<Option> ALL =
-            Stream.concat(
-                            Stream.of(
+            Stream.of(
+                            List.of(
                                     DATA_DIR,
                                     GATEWAY_PORT,
                                     CLIENT_PORT,
                                     PEER_PORT,
                                     IN_MEMORY,
                                     EXIT_ON_STDIN_CLOSE),
-                            Stream.concat(
-                                    SimulationOptions.ALL.stream(), ServingOptions.ALL.stream()))
+                            SimulationOptions.ALL,
+                            ServingOptions.ALL,
+                            ApiOptions.ROUTING)
+                    .flatMap(List::stream)
                     .toList();
 
     private UpOptions() {}
@@ -80,6 +82,7 @@ final class UpOptions {
                 ServingOptions.controllers(values, checks),
                 inMemory,
                 values.isOn(EXIT_ON_STDIN_CLOSE),
-                SimulationOptions.settings(values, checks.problems()));
+                SimulationOptions.settings(values, checks.problems()),
+                ApiOptions.routing(values));
     }
 }

@@ -21,6 +21,7 @@ import java.util.Set;
 /// @param inMemory whether the data is in memory and ends with the process
 /// @param exitsWithInput whether the process ends with its standard input
 /// @param cluster controllers, scheduler and simulated nodes; empty to run none
+/// @param routing to the services of webhooks and aggregated API servers
 public record UpSettings(
         UpDataDirectory data,
         boolean dataDirectoryGiven,
@@ -32,13 +33,15 @@ public record UpSettings(
         Set<BuiltInController> controllers,
         boolean inMemory,
         boolean exitsWithInput,
-        Optional<SimulationSettings> cluster) {
+        Optional<SimulationSettings> cluster,
+        ApiSettings.ServiceRouting routing) {
     public UpSettings {
         controllers = Set.copyOf(controllers);
     }
 
     public ApiSettings api() {
-        return cluster.isPresent() ? ApiSettings.CLUSTER_WITH_NODES : ApiSettings.CLUSTER;
+        return (cluster.isPresent() ? ApiSettings.CLUSTER_WITH_NODES : ApiSettings.CLUSTER)
+                .with(routing);
     }
 
     /// These settings with another data directory, which `leme env` has to be told, and another
@@ -55,7 +58,8 @@ public record UpSettings(
                 controllers,
                 inMemory,
                 exitsWithInput,
-                cluster);
+                cluster,
+                routing);
     }
 
     /// The request of a command line.

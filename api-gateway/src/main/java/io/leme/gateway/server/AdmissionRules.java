@@ -11,25 +11,21 @@ import io.leme.gateway.admission.webhook.ValidatingWebhooks;
 import io.leme.gateway.admission.webhook.WebhookContext;
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.meta.GroupVersionResource;
-import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.registry.CatalogLookup;
 import io.leme.gateway.registry.CatalogTypes;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceInformer;
 import io.leme.gateway.registry.RuleListener;
 import io.leme.gateway.registry.cel.RequestExpressions;
-import io.leme.gateway.webhook.ClusterServiceResolver;
+import io.leme.gateway.webhook.ServiceResolver;
 import io.leme.gateway.webhook.WebhookConnections;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.random.RandomGenerator;
 
 /// The admission plugins whose rules are objects, and the watches that keep these rules up to date.
 final class AdmissionRules implements AutoCloseable {
     private static final String GROUP = "admissionregistration.k8s.io";
-    private static final GroupVersionResource SERVICES =
-            new GroupVersionResource("", "v1", "services");
 
     private final PolicyExpressionCheck expressions;
     private final ParameterPermissions parameters;
@@ -44,13 +40,18 @@ final class AdmissionRules implements AutoCloseable {
             CatalogLookup lookup,
             CatalogTypes types,
             Authorizer authorizer,
+            ServiceResolver services,
             RandomGenerator random) {
-        ClusterServiceResolver.use((namespace, name) -> address(lookup, namespace, name));
         var language = new RequestExpressions(System::nanoTime);
         var permissions = new AuthorizerCheck(authorizer);
         var ofWebhooks =
                 new WebhookContext(
-                        lookup, types, language, permissions, new WebhookConnections(), random);
+                        lookup,
+                        types,
+                        language,
+                        permissions,
+                        new WebhookConnections(services),
+                        random);
         var ofPolicies = new PolicyContext(lookup, types, language, permissions);
         this.expressions = new PolicyExpressionCheck(language);
         this.parameters = new ParameterPermissions(ofPolicies);
@@ -58,15 +59,6 @@ final class AdmissionRules implements AutoCloseable {
         this.mutatingWebhooks = new MutatingWebhooks(ofWebhooks);
         this.validatingPolicies = new ValidatingPolicies(ofPolicies);
         this.validatingWebhooks = new ValidatingWebhooks(ofWebhooks);
-    }
-
-    private static Optional<String> address(CatalogLookup lookup, String namespace, String name) {
-        return lookup.find(SERVICES, new NamespacedName(namespace, name))
-                .map(service ->
-                        service.at("/spec/type").asText("").equals("ExternalName")
-                                ? service.at("/spec/externalName").asText("")
-                                : service.at("/spec/clusterIP").asText(""))
-                .filter(address -> !address.isEmpty() && !address.equals("None"));
     }
 
     /// Checks the expressions of the rules themselves.

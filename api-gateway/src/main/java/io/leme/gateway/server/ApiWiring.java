@@ -11,20 +11,16 @@ import io.leme.gateway.authz.rbac.BootstrapRoles;
 import io.leme.gateway.cache.CacheSettings;
 import io.leme.gateway.cache.CachedObjectStores;
 import io.leme.gateway.codec.schema.KindSchemas;
-import io.leme.gateway.config.FrontProxySettings;
-import io.leme.gateway.controller.LocalApiServices;
 import io.leme.gateway.controller.ResourceQuotaController;
 import io.leme.gateway.controller.SystemObjectsBootstrap;
 import io.leme.gateway.memory.MemoryBudget;
 import io.leme.gateway.meta.GroupVersion;
 import io.leme.gateway.meta.status.ApiException;
-import io.leme.gateway.pki.IdentityFiles;
 import io.leme.gateway.registry.CatalogLookup;
 import io.leme.gateway.registry.CatalogTypes;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceInformer;
-import io.leme.gateway.registry.RuleListener;
 import io.leme.gateway.registry.SubresourceAction;
 import io.leme.gateway.registry.computed.ComponentStatuses;
 import io.leme.gateway.registry.generic.ResourceDependencies;
@@ -146,8 +142,9 @@ final class ApiWiring implements AutoCloseable {
         Authorizer authorizer = authorization.authorizer();
         var services = new ServiceNetwork(settings.api().serviceNetwork());
         var random = new SecureRandom();
-        var rules =
-                new AdmissionRules(lookup, new CatalogTypes(catalog, schemas), authorizer, random);
+        var aggregation = new AggregationWiring(settings, catalog, closer);
+        var types = new CatalogTypes(catalog, schemas);
+        var rules = new AdmissionRules(lookup, types, authorizer, aggregation.services(), random);
         closer.add(rules);
         AdmissionChain admission =
                 AdmissionWiring.chain(settings.api(), lookup, quotas, authorizer, rules, random);
@@ -169,17 +166,17 @@ final class ApiWiring implements AutoCloseable {
         var controllers = new ControllerWiring(settings, stored, catalog, closer);
         controllers.publishGateway(services);
         deciding.addAll(rules.follow(stored.catalog()));
-        RemoteServers remote = remoteServers(settings, lookup, catalog, closer);
-        deciding.add(followApiServices(catalog, remote, closer));
         BootstrapRoles roles = authorization.startRoles(settings.controllers(), stored.catalog());
-        controllers.start(stores, quotas);
+        controllers.start(stores, quotas, aggregation.services());
+        deciding.add(aggregation.follow());
+        deciding.addAll(authorization.followNodes(stored.catalog()));
         // The custom kinds, which may be those of parameters, are served by now. Namespaces, quotas
         // and all else that plugins look up are refused by their caches until these are filled.
         gate.openWhen(() -> deciding.stream().allMatch(ResourceInformer::isSynced));
         return new ApiWiring(
                 closer,
                 catalog,
-                remote,
+                aggregation.servers(),
                 callers,
                 authorizer,
                 store,
@@ -187,35 +184,6 @@ final class ApiWiring implements AutoCloseable {
                 roles,
                 gate,
                 stored.dependencies());
-    }
-
-    private static ResourceInformer followApiServices(
-            ServedCatalog catalog, RemoteServers remote, Closer closer) {
-        Resource services = catalog.local().find(LocalApiServices.RESOURCE).orElseThrow();
-        var informer = ResourceInformer.start(services, new RuleListener(remote));
-        closer.add(informer);
-        return informer;
-    }
-
-    private static RemoteServers remoteServers(
-            GatewayServer.Settings settings,
-            CatalogLookup lookup,
-            ServedCatalog catalog,
-            Closer closer) {
-        Optional<IdentityFiles> identity =
-                settings.trust()
-                        .frontProxy()
-                        .map(FrontProxySettings::identity)
-                        .map(files -> new IdentityFiles(files.certificate(), files.key()));
-        var remote =
-                new RemoteServers(
-                        lookup,
-                        lookup,
-                        () -> identity.map(IdentityFiles::read),
-                        Clock.systemUTC(),
-                        catalog::setRemote);
-        closer.add(remote);
-        return remote;
     }
 
     private static Map<String, SubresourceAction> accountActions(

@@ -19,6 +19,7 @@ import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.custom.CustomResourceDefinitionController;
 import io.leme.gateway.registry.kind.BuiltInKinds;
 import io.leme.gateway.registry.kind.network.ServiceNetwork;
+import io.leme.gateway.webhook.ServiceResolver;
 import java.time.Clock;
 import java.time.InstantSource;
 import java.util.List;
@@ -58,8 +59,9 @@ record ControllerWiring(
 
     /// Returns when the stored custom kinds are served. They come first, because a controller that
     /// does not know a kind would count none of its objects, and leave them in a deleted namespace.
-    void start(CachedObjectStores stores, ResourceQuotaController quotas) {
-        serveCustomKinds(stores, quotas);
+    void start(
+            CachedObjectStores stores, ResourceQuotaController quotas, ServiceResolver services) {
+        serveCustomKinds(stores, quotas, services);
         if (isEnabled(BuiltInController.QUOTAS)) {
             quotas.start();
         }
@@ -75,7 +77,8 @@ record ControllerWiring(
         }
     }
 
-    private void serveCustomKinds(CachedObjectStores stores, ResourceQuotaController quotas) {
+    private void serveCustomKinds(
+            CachedObjectStores stores, ResourceQuotaController quotas, ServiceResolver services) {
         var local = LocalApiServices.start(catalog.local());
         closer.add(local);
         Consumer<ResourceCatalog> published =
@@ -91,7 +94,7 @@ record ControllerWiring(
         }
         closer.add(
                 CustomResourceDefinitionController.start(
-                        stored.catalog(), stored.dependencies(), stores, published));
+                        stored.catalog(), stored.dependencies(), stores, services, published));
     }
 
     private NamespaceControllerSettings namespaceChores() {

@@ -112,7 +112,11 @@ final class GatewayRoutes {
                 new ConnectHandler(
                         api::catalog, api.admission(), backends, simulation, memory, resources);
         return Routes.belowRoot(
-                new ForwardingHandler(api.remote(), api::isLocal, new Routes(connections, others)));
+                new ForwardingHandler(
+                        api.remote(),
+                        api::isLocal,
+                        connections::charged,
+                        new Routes(connections, others)));
     }
 
     /// The roots of the handlers, and the single health checks below them.

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.JsonText;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -20,10 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Posts reviews to one webhook over HTTPS.
-///
-/// A reference to a service is called by its cluster DNS name, see [ClusterServiceResolver].
 public final class WebhookClient {
-    private static final int SERVICE_PORT = 443;
     private static final int OK = 200;
     private static final int LAST_SUCCESS = 206;
     private static final Set<Integer> TEMPORARY = Set.of(429, 500, 504);
@@ -32,12 +30,19 @@ public final class WebhookClient {
 
     private final Connector connector;
     private final String address;
+    private final Route route;
     private final AuthorizationHeader authorization;
     private final long maxAnswerBytes;
 
     @FunctionalInterface
     private interface Connector {
         HttpClient client() throws GeneralSecurityException, IOException;
+    }
+
+    /// Begins a request for a URL, which may be sent to another address than that of its host.
+    @FunctionalInterface
+    private interface Route {
+        HttpRequest.Builder request(URI target) throws IOException;
     }
 
     /// The credentials that the gateway sends with each call.
@@ -54,6 +59,7 @@ public final class WebhookClient {
             HttpClient client, String url, AuthorizationHeader authorization, long maxAnswerBytes) {
         this.connector = () -> client;
         this.address = withoutDoubledSlashes(url);
+        this.route = HttpRequest::newBuilder;
         this.authorization = authorization;
         this.maxAnswerBytes = maxAnswerBytes;
     }
@@ -64,23 +70,33 @@ public final class WebhookClient {
     public WebhookClient(
             WebhookConnections connections, JsonNode clientConfig, long maxAnswerBytes) {
         String authority = clientConfig.path("caBundle").asText("");
-        this.connector = () -> connections.trusting(authority);
-        this.address = address(clientConfig);
+        Optional<ServiceReference> service =
+                Optional.of(clientConfig.path("service"))
+                        .filter(JsonNode::isObject)
+                        .map(ServiceReference::of);
+        String path = clientConfig.at("/service/path").asText("").replaceFirst("^/", "");
+        this.connector = () -> connections.client(authority, service);
+        this.address =
+                service.map(each -> "https://" + each.authority() + "/" + path)
+                        .orElseGet(
+                                () -> withoutDoubledSlashes(clientConfig.path("url").asText("")));
+        this.route =
+                service.isEmpty()
+                        ? HttpRequest::newBuilder
+                        : target ->
+                                toService(target, connections.services().resolve(service.get()));
         this.authorization = () -> "";
         this.maxAnswerBytes = maxAnswerBytes;
     }
 
-    private static String address(JsonNode clientConfig) {
-        JsonNode service = clientConfig.path("service");
-        if (!service.isObject()) {
-            return withoutDoubledSlashes(clientConfig.path("url").asText(""));
-        }
-        return "https://%s.%s.svc:%d/%s"
-                .formatted(
-                        service.path("name").asText(""),
-                        service.path("namespace").asText(""),
-                        service.path("port").asInt(SERVICE_PORT),
-                        service.path("path").asText("").replaceFirst("^/", ""));
+    private static HttpRequest.Builder toService(URI target, InetSocketAddress address) {
+        String query = target.getRawQuery() == null ? "" : "?" + target.getRawQuery();
+        return HttpRequest.newBuilder(
+                URI.create(
+                        "https://"
+                                + ServiceReference.authority(address)
+                                + target.getRawPath()
+                                + query));
     }
 
     /// As in Kubernetes, because Go's servers answer other paths with a redirection.
@@ -103,7 +119,7 @@ public final class WebhookClient {
         HttpResponse<byte[]> answer;
         try {
             HttpRequest.Builder request =
-                    HttpRequest.newBuilder(URI.create(target))
+                    route.request(URI.create(target))
                             .timeout(timeout)
                             .header("content-type", "application/json")
                             .header("accept", "application/json")

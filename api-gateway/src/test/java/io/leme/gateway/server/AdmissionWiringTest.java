@@ -36,6 +36,7 @@ import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.generic.ResourceDependencies;
 import io.leme.gateway.registry.kind.BuiltInKinds;
 import io.leme.gateway.registry.kind.EngineFixture;
+import io.leme.gateway.webhook.ServiceResolver;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
@@ -80,6 +81,7 @@ class AdmissionWiringTest extends EngineFixture {
                     lookup,
                     new CatalogTypes(current::get, new KindSchemas(schemas)),
                     PrivilegedGroupAuthorizer.ALWAYS_ALLOW,
+                    ServiceResolver.NONE,
                     new Random(7));
     private String nodeUid = "";
 

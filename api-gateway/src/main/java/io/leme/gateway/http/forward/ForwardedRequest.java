@@ -2,15 +2,18 @@ package io.leme.gateway.http.forward;
 
 import io.leme.gateway.authn.User;
 import io.leme.gateway.http.Exchange;
+import io.leme.gateway.http.HttpField;
 import io.leme.gateway.http.Request;
-import java.net.URI;
-import java.net.URISyntaxException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublisher;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A request as an aggregated API server receives it: without the credentials of the caller, whose
 /// name stands in headers.
@@ -19,81 +22,89 @@ import java.util.Set;
 record ForwardedRequest(Exchange exchange) {
     private static final String EXTRA = "x-remote-extra-";
 
-    /// Fields that describe one connection. The body comes uncompressed, because the gateway
-    /// compresses it for the caller.
-    private static final Set<String> DROPPED =
-            Set.of(
-                    "accept-encoding",
-                    "authorization",
-                    "connection",
-                    "content-length",
-                    "expect",
-                    "host",
-                    "http2-settings",
-                    "keep-alive",
-                    "te",
-                    "transfer-encoding",
-                    "upgrade");
+    private static final String FORWARDED_FOR = "x-forwarded-for";
+
+    /// Fields that describe one connection, credentials, and what the gateway sets. A browser's
+    /// token is among the subprotocols of WebSocket. The body comes uncompressed, because the
+    /// gateway compresses it for the caller.
+    private static final Pattern DROPPED =
+            Pattern.compile(
+                    ":.*|accept-encoding|authorization|connection|content-length|expect|host"
+                            + "|http2-settings|impersonate-.*|keep-alive|proxy-.*|te|trailer"
+                            + "|transfer-encoding|upgrade|sec-websocket-(key|protocol|version)"
+                            + "|x-forwarded-(for|uri)|x-remote-.*|x-stream-protocol-version");
+
+    /// The address in the text of a socket address, such as `/10.0.0.1:443` or `/[::1]:443`.
+    private static final Pattern CALLER = Pattern.compile(".*/\\[?([^\\[\\]]+)]?:\\d+");
 
     /// Path and query, encoded.
     String target() {
-        Request request = exchange.request();
-        try {
-            String path = new URI(null, null, request.path(), null).getRawPath();
-            String query = request.query().encoded();
-            return query.isEmpty() ? path : path + "?" + query;
-        } catch (URISyntaxException e) {
-            throw new IllegalArgumentException(e);
-        }
+        String query = exchange.request().query().encoded();
+        return query.isEmpty() ? path() : path() + "?" + query;
     }
 
-    HttpRequest.Builder build() {
+    private String path() {
+        return escaped(exchange.request().path(), "/-._~$&+,:;=@");
+    }
+
+    /// The header fields, but those of the connection.
+    List<HttpField> fields() {
         Request request = exchange.request();
-        byte[] body = request.body().get();
-        BodyPublisher content =
-                body.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body);
-        HttpRequest.Builder forwarded = HttpRequest.newBuilder().method(request.method(), content);
+        Set<String> ofConnection =
+                request.headers("connection").stream()
+                        .flatMap(value -> Stream.of(value.split(",")))
+                        .map(name -> name.strip().toLowerCase(Locale.ROOT))
+                        .collect(Collectors.toSet());
+        List<HttpField> fields = new ArrayList<>();
         for (String name : request.headerNames().get()) {
-            boolean kept =
-                    !DROPPED.contains(name)
-                            && !name.startsWith(":")
-                            && !name.startsWith("x-remote-")
-                            && !name.startsWith("impersonate-");
-            if (kept) {
-                request.headers(name).forEach(value -> forwarded.header(name, value));
+            if (!DROPPED.matcher(name).matches() && !ofConnection.contains(name)) {
+                request.headers(name).forEach(value -> fields.add(new HttpField(name, value)));
             }
         }
-        addUser(forwarded);
-        return forwarded;
+        fields.add(new HttpField("x-forwarded-uri", path()));
+        addCaller(fields);
+        addUser(fields);
+        return fields;
     }
 
-    private void addUser(HttpRequest.Builder forwarded) {
-        User user = exchange.user();
-        forwarded.header("x-remote-user", user.name());
-        if (!user.uid().isEmpty()) {
-            forwarded.header("x-remote-uid", user.uid());
+    private void addCaller(List<HttpField> fields) {
+        Matcher caller = CALLER.matcher(exchange.request().remote());
+        if (caller.matches()) {
+            List<String> hops = new ArrayList<>(exchange.request().headers(FORWARDED_FOR));
+            hops.add(caller.group(1));
+            fields.add(new HttpField(FORWARDED_FOR, String.join(", ", hops)));
         }
-        user.groups().forEach(group -> forwarded.header("x-remote-group", group));
-        user.extra()
-                .forEach((key, values) ->
-                        values.forEach(value -> forwarded.header(EXTRA + escaped(key), value)));
     }
 
-    /// Writes a key as the name of a header, in which few characters are allowed.
-    private static String escaped(String key) {
-        var name = new StringBuilder();
-        for (byte each : key.getBytes(StandardCharsets.UTF_8)) {
+    private void addUser(List<HttpField> fields) {
+        User user = exchange.user();
+        fields.add(new HttpField("x-remote-user", user.name()));
+        if (!user.uid().isEmpty()) {
+            fields.add(new HttpField("x-remote-uid", user.uid()));
+        }
+        user.groups().forEach(group -> fields.add(new HttpField("x-remote-group", group)));
+        user.extra()
+                .forEach((key, values) -> {
+                    String name = EXTRA + escaped(key, "!#$&'*+-.^_`|~");
+                    values.forEach(value -> fields.add(new HttpField(name, value)));
+                });
+    }
+
+    /// Percent-encodes all but letters, digits and some other characters.
+    private static String escaped(String text, String others) {
+        var encoded = new StringBuilder();
+        for (byte each : text.getBytes(StandardCharsets.UTF_8)) {
             boolean allowed =
                     (each >= 'a' && each <= 'z')
                             || (each >= 'A' && each <= 'Z')
                             || (each >= '0' && each <= '9')
-                            || "!#$&'*+-.^_`|~".indexOf(each) >= 0;
+                            || others.indexOf(each) >= 0;
             if (allowed) {
-                name.append((char) each);
+                encoded.append((char) each);
             } else {
-                name.append('%').append(HexFormat.of().withUpperCase().toHexDigits(each));
+                encoded.append('%').append(HexFormat.of().withUpperCase().toHexDigits(each));
             }
         }
-        return name.toString();
+        return encoded.toString();
     }
 }

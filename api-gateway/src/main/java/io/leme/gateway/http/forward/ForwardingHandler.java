@@ -4,20 +4,16 @@ import io.leme.gateway.aggregation.RemoteServer;
 import io.leme.gateway.aggregation.RemoteServers;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
-import io.leme.gateway.http.HttpField;
 import io.leme.gateway.http.Reply;
+import io.leme.gateway.http.Request;
 import io.leme.gateway.http.request.RequestInfo;
+import io.leme.gateway.http.wire.UpgradeRequest;
 import io.leme.gateway.meta.GroupVersion;
 import io.leme.gateway.meta.status.ApiErrors;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.http.HttpResponse;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -25,33 +21,30 @@ import java.util.regex.Pattern;
 public final class ForwardingHandler implements Handler {
     private static final Pattern PATH =
             Pattern.compile("(?:/openapi/v3)?/apis/([^/]+)/([^/]+)(?:/.*)?");
-    private static final int REDIRECTION = 3;
-    private static final int BAD_GATEWAY = 502;
     private static final int UNAVAILABLE = 503;
-
-    /// Fields of a reply that describe one connection, or that the gateway sets itself.
-    private static final Set<String> OWN_FIELDS =
-            Set.of(
-                    "audit-id",
-                    "cache-control",
-                    "connection",
-                    "content-length",
-                    "date",
-                    "keep-alive",
-                    "transfer-encoding",
-                    "upgrade");
 
     private final RemoteServers servers;
     private final Predicate<GroupVersion> isLocal;
+    private final StreamCharges streams;
     private final Handler local;
+
+    /// Charges the memory of a connection for as long as it stays open.
+    @FunctionalInterface
+    public interface StreamCharges {
+        Reply charged(Request request, Supplier<Reply> connect);
+    }
 
     /// @param isLocal whether the gateway serves a group and version itself, which nobody can
     ///   change
     /// @param local handles everything that is not forwarded
     public ForwardingHandler(
-            RemoteServers servers, Predicate<GroupVersion> isLocal, Handler local) {
+            RemoteServers servers,
+            Predicate<GroupVersion> isLocal,
+            StreamCharges streams,
+            Handler local) {
         this.servers = servers;
         this.isLocal = isLocal;
+        this.streams = streams;
         this.local = local;
     }
 
@@ -76,45 +69,32 @@ public final class ForwardingHandler implements Handler {
                 : Optional.empty();
     }
 
-    private static Reply forward(Exchange exchange, RemoteServer server) {
+    private Reply forward(Exchange exchange, RemoteServer server) {
         exchange.markServed();
         if (!server.isAvailable()) {
             return Reply.text(UNAVAILABLE, "service unavailable\n");
         }
-        var request = new ForwardedRequest(exchange);
+        var call = new ForwardedCall(exchange, server.connections());
+        Optional<UpgradeRequest> upgrade = UpgradeRequest.of(exchange.request());
+        return upgrade.isPresent()
+                ? streams.charged(
+                        exchange.request(), () -> attempt(() -> call.upgrade(upgrade.get())))
+                : attempt(call::send);
+    }
+
+    @FunctionalInterface
+    private interface Attempt {
+        Reply run() throws IOException, InterruptedException;
+    }
+
+    private static Reply attempt(Attempt call) {
         try {
-            HttpResponse<InputStream> answer = server.send(request.target(), request.build());
-            var body = new ForwardedBody(answer.body());
-            if (answer.statusCode() / 100 == REDIRECTION
-                    && answer.headers().firstValue("location").isPresent()) {
-                body.stop();
-                return Reply.text(
-                        BAD_GATEWAY,
-                        "the backend attempted to redirect this request, which is not"
-                                + " permitted\n");
-            }
-            List<HttpField> fields = fields(answer);
-            return exchange.info().isLongRunning()
-                    ? new Reply.Stream(answer.statusCode(), fields, body)
-                    : new Reply.Chunked(answer.statusCode(), fields, body);
+            return call.run();
         } catch (IOException | IllegalArgumentException failure) {
             return Reply.text(UNAVAILABLE, "error trying to reach service: " + failure + "\n");
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw ApiErrors.timeout("the aggregated API server did not answer in time");
         }
-    }
-
-    private static List<HttpField> fields(HttpResponse<?> answer) {
-        List<HttpField> fields = new ArrayList<>();
-        answer.headers()
-                .map()
-                .forEach((name, values) -> {
-                    String lower = name.toLowerCase(Locale.ROOT);
-                    if (!lower.startsWith(":") && !OWN_FIELDS.contains(lower)) {
-                        values.forEach(value -> fields.add(new HttpField(lower, value)));
-                    }
-                });
-        return fields;
     }
 }

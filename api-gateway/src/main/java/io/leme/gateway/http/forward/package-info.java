@@ -1,4 +1,6 @@
-/// Forwards requests to aggregated API servers.
+/// Forwards requests to aggregated API servers, also those that upgrade their connection.
+///
+/// Invariants: the caller's credentials never reach a server, and only the gateway names the user.
 ///
 /// Called by the routes. Threads: that of the request.
 @NullMarked

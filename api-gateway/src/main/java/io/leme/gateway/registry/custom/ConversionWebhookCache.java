@@ -2,6 +2,7 @@ package io.leme.gateway.registry.custom;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.gateway.meta.GroupVersionKind;
+import io.leme.gateway.webhook.ServiceResolver;
 import io.leme.gateway.webhook.WebhookConnections;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,14 +17,15 @@ import java.util.random.RandomGenerator;
 /// Threads: the one that builds the catalogs.
 final class ConversionWebhookCache {
     private final RandomGenerator random;
-    private final WebhookConnections connections = new WebhookConnections();
+    private final WebhookConnections connections;
     private Map<Key, ConversionWebhookClient> current = new HashMap<>();
     private Map<Key, ConversionWebhookClient> previous = Map.of();
 
     private record Key(GroupVersionKind kind, JsonNode conversion) {}
 
     /// @param random generates request UIDs
-    ConversionWebhookCache(RandomGenerator random) {
+    ConversionWebhookCache(ServiceResolver services, RandomGenerator random) {
+        this.connections = new WebhookConnections(services);
         this.random = random;
     }
 

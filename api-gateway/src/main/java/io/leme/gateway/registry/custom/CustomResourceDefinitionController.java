@@ -20,6 +20,7 @@ import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.ObjectStores;
 import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.WatchSignal;
+import io.leme.gateway.webhook.ServiceResolver;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -62,13 +63,14 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
             ResourceCatalog builtIn,
             ResourceDependencies parts,
             ObjectStores stores,
+            ServiceResolver services,
             Consumer<ResourceCatalog> published) {
         this.builtIn = builtIn;
         this.parts = parts;
         this.stores = new CustomResourceStores(stores);
         this.published = published;
         this.definitions = builtIn.find(DEFINITIONS).orElseThrow();
-        this.webhooks = new ConversionWebhookCache(parts.random());
+        this.webhooks = new ConversionWebhookCache(services, parts.random());
         this.metadata = parts.schemas().find(METADATA).orElseThrow();
         this.finalizer =
                 new CustomResourceDefinitionFinalizer(
@@ -85,19 +87,30 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
     /// Publishes the first catalog with the present definitions, and watches them from then on.
     ///
     /// @param builtIn the built-in kinds
+    /// @param services finds those of conversion webhooks
     /// @param published receives each new catalog of built-in and custom kinds
     /// @throws io.leme.gateway.meta.status.ApiException if the store can't be reached
     public static CustomResourceDefinitionController start(
             ResourceCatalog builtIn,
             ResourceDependencies parts,
             ObjectStores stores,
+            ServiceResolver services,
             Consumer<ResourceCatalog> published) {
         CustomResourceDefinitionController kinds =
-                new CustomResourceDefinitionController(builtIn, parts, stores, published);
+                new CustomResourceDefinitionController(builtIn, parts, stores, services, published);
         kinds.publish(
                 DefinitionStatuses.read(kinds.definitions, parts.clock().instant()).decided());
         kinds.follower.start();
         return kinds;
+    }
+
+    /// Starts a controller whose conversion webhooks need URLs.
+    public static CustomResourceDefinitionController start(
+            ResourceCatalog builtIn,
+            ResourceDependencies parts,
+            ObjectStores stores,
+            Consumer<ResourceCatalog> published) {
+        return start(builtIn, parts, stores, ServiceResolver.NONE, published);
     }
 
     @Override

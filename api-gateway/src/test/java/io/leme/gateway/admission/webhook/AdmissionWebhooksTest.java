@@ -9,6 +9,7 @@ import io.leme.gateway.admission.OnlyPods;
 import io.leme.gateway.admission.plugin.LimitRanger;
 import io.leme.gateway.codec.ApiObject;
 import io.leme.gateway.registry.cel.RequestExpressions;
+import io.leme.gateway.webhook.ServiceResolver;
 import io.leme.gateway.webhook.WebhookConnections;
 import java.io.IOException;
 import java.util.List;
@@ -36,7 +37,7 @@ class AdmissionWebhooksTest extends AdmissionFixture {
                     types,
                     new RequestExpressions(System::nanoTime),
                     new OnlyPods(),
-                    new WebhookConnections(),
+                    new WebhookConnections(ServiceResolver.NONE),
                     new Random(7));
     private final MutatingWebhooks mutating = new MutatingWebhooks(context);
     private final ValidatingWebhooks validating = new ValidatingWebhooks(context);

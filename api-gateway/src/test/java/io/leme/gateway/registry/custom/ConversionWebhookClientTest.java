@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.meta.status.ApiException;
+import io.leme.gateway.webhook.ServiceResolver;
 import io.leme.gateway.webhook.WebhookConnections;
 import java.util.List;
 import java.util.Random;
@@ -29,7 +30,7 @@ class ConversionWebhookClientTest {
         var webhook =
                 new ConversionWebhookClient(
                         "a.example/v1, Kind=A",
-                        new WebhookConnections(),
+                        new WebhookConnections(ServiceResolver.NONE),
                         JSON.createObjectNode()
                                 .set(
                                         "clientConfig",

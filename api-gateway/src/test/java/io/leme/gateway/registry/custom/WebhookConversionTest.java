@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.leme.gateway.codec.ApiObject;
+import io.leme.gateway.webhook.ServiceResolver;
 import io.leme.gateway.webhook.WebhookConnections;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -44,7 +45,7 @@ class WebhookConversionTest {
                 new WebhookConversion(
                         new ConversionWebhookClient(
                                 "a.example/v2, Kind=A",
-                                new WebhookConnections(),
+                                new WebhookConnections(ServiceResolver.NONE),
                                 config,
                                 new Random(7)),
                         "a.example/v1",
