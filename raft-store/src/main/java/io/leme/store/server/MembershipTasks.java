@@ -42,6 +42,7 @@ public final class MembershipTasks {
     private final StatusExchange exchange;
     private final RaftMembershipReconciler reconciler;
     private final SelfRemoval removal;
+    private final FirstStartCheck firstStart;
 
     public MembershipTasks(
             StoreSettings settings,
@@ -63,6 +64,8 @@ public final class MembershipTasks {
         exchange = new StatusExchange(leadership, node.voter(), log, peers, known, addresses);
         reconciler = new RaftMembershipReconciler(members, state::members, log, leadership);
         removal = new SelfRemoval(leadership, members, state::members, log, reconciler, peers);
+        firstStart =
+                new FirstStartCheck(leadership.self(), node.voter(), log, peers, threads.disks);
     }
 
     /// Completes when this member was removed from its cluster and should stop.
@@ -71,6 +74,7 @@ public final class MembershipTasks {
         tasks.submit(removal::run);
         members.refresh();
         addresses.run();
+        firstStart.start();
         tasks.schedule(CHECK, addresses::run);
         tasks.schedule(CHECK, reconciler::run);
         tasks.schedule(CHECK, removal::run);
@@ -84,9 +88,8 @@ public final class MembershipTasks {
     /// because it has applied an entry that it has proposed since its start.
     public CompletableFuture<Void> publish(Proposer proposer, PublishMember self) {
         Voter voter = node.voter();
-        return new FirstStartCheck(
-                        self.id(), voter, node.membership(), node.peerCalls(), threads.disks)
-                .run()
+        return firstStart
+                .known()
                 .thenCompose(_ -> new MemberPublisher(proposer, threads.timers).publish(self))
                 .thenCompose(_ ->
                         voter.history() == Voter.History.LOST

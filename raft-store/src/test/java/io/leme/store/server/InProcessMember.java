@@ -70,6 +70,19 @@ final class InProcessMember implements AutoCloseable {
         var _ = KVGrpc.newBlockingStub(channel).put(put);
     }
 
+    /// Writes a value of so many bytes, and returns the size of the one that is read back.
+    int putAndGet(int bytes) {
+        var key = ByteString.copyFromUtf8("large");
+        var kv = KVGrpc.newBlockingStub(channel);
+        var _ =
+                kv.put(
+                        PutRequest.newBuilder()
+                                .setKey(key)
+                                .setValue(ByteString.copyFrom(new byte[bytes]))
+                                .build());
+        return kv.range(RangeRequest.newBuilder().setKey(key).build()).getKvs(0).getValue().size();
+    }
+
     RangeResponse all() {
         return KVGrpc.newBlockingStub(channel)
                 .range(RangeRequest.newBuilder().setKey(ZERO).setRangeEnd(ZERO).build());

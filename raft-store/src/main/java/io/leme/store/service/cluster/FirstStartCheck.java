@@ -45,14 +45,17 @@ public final class FirstStartCheck {
         this.disk = disk;
     }
 
-    /// Completes when the history is known. The member must not publish itself before, because the
-    /// others would report that as an earlier start.
-    public CompletableFuture<Void> run() {
+    public void start() {
         if (voter.history() == Voter.History.UNKNOWN) {
             askAll();
         } else {
             known.complete(null);
         }
+    }
+
+    /// Completes when the history is known. The member must not publish itself before, because the
+    /// others would report that as an earlier start.
+    public CompletableFuture<Void> known() {
         return known.copy();
     }
 

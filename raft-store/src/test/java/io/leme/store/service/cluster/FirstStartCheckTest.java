@@ -72,7 +72,9 @@ class FirstStartCheckTest {
     }
 
     private CompletableFuture<Void> check() {
-        return new FirstStartCheck(1, voter, log, calls.of(1), disk).run();
+        var check = new FirstStartCheck(1, voter, log, calls.of(1), disk);
+        check.start();
+        return check.known();
     }
 
     private void answer(long member, boolean knows) {
