@@ -1,12 +1,17 @@
 package io.leme.gateway.http;
 
 import io.leme.gateway.http.request.RequestInfo;
+import io.leme.gateway.meta.GroupVersionResource;
 import io.leme.gateway.meta.format.NameRules;
 import io.leme.gateway.meta.status.ApiErrors;
+import io.leme.gateway.meta.status.FieldError;
 import io.leme.gateway.meta.status.GoText;
 import io.leme.gateway.meta.status.RouteErrors;
+import io.leme.gateway.registry.Resource;
+import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceDefinition;
 import java.util.List;
+import java.util.Optional;
 
 /// The paths and methods that a resource has. They are those of kube-apiserver, which has a fixed
 /// list of routes for a built-in resource and serves a custom one by the verb.
@@ -23,6 +28,12 @@ public final class ResourceRoutes {
 
     private ResourceRoutes() {}
 
+    /// The resource that a request names.
+    public static Optional<Resource> find(ResourceCatalog catalog, RequestInfo.OfResource info) {
+        return catalog.find(
+                new GroupVersionResource(info.group(), info.version(), info.resource()));
+    }
+
     /// Checks the path and method of a built-in resource. Fails with NotFound if there is no such
     /// path, MethodNotAllowed if it has no such method, and BadRequest if it lacks a name or a
     /// namespace.
@@ -33,12 +44,21 @@ public final class ResourceRoutes {
                     ? RouteErrors.methodNotAllowed()
                     : RouteErrors.notFound();
         }
+        if (info.verb().equals("watch") && !definition.verbs().contains("watch")) {
+            throw ApiErrors.methodNotSupported(definition.resource().groupResource(), "watch");
+        }
         if (info.depth() > COLLECTION) {
             requireName(info.shape().segments().get(1));
         }
         if (definition.namespaced() && info.namespace().isEmpty() && !readsCollection(info)) {
-            throw ApiErrors.badRequest("Namespace parameter required.");
+            throw info.verb().equals("create") && info.depth() == COLLECTION
+                    ? ApiErrors.invalid(
+                            definition.kind().groupKind(),
+                            "",
+                            List.of(FieldError.required("metadata.namespace", "")))
+                    : ApiErrors.badRequest("Namespace parameter required.");
         }
+        requireStorableNamespace(info, definition);
     }
 
     /// Whether a custom resource exists in the scope of the path.
@@ -49,20 +69,20 @@ public final class ResourceRoutes {
     }
 
     /// Checks the path and verb of a custom resource that [is in scope][#isInScope], with the same
-    /// errors. Unlike kube-apiserver, it refuses a creation at the path of an object, because that
-    /// would be authorized for one name and create another.
+    /// errors.
     public static void requireCustom(RequestInfo.OfResource info, ResourceDefinition definition) {
         var resource = definition.resource().groupResource();
         if (!info.subresource().isEmpty() && definition.subresource(info.subresource()).isEmpty()) {
             throw ApiErrors.notFound(resource, info.name());
         }
         boolean creates = info.verb().equals("create");
-        if (!verbs(info, definition).contains(info.verb()) || (creates && !info.name().isEmpty())) {
+        if (!verbs(info, definition).contains(info.verb())) {
             throw ApiErrors.methodNotSupported(resource, info.verb());
         }
         if (!creates && !readsCollection(info) && !info.verb().equals("deletecollection")) {
             requireName(info.name());
         }
+        requireStorableNamespace(info, definition);
     }
 
     private static boolean readsCollection(RequestInfo.OfResource info) {
@@ -109,6 +129,17 @@ public final class ResourceRoutes {
                         .subresource(info.subresource())
                         .map(ResourceDefinition.Subresource::verbs)
                         .orElse(List.of());
+    }
+
+    /// The storage of kube-apiserver refuses a key with a `.` segment. A creation is refused before
+    /// that, because there is no such namespace.
+    private static void requireStorableNamespace(
+            RequestInfo.OfResource info, ResourceDefinition definition) {
+        if (definition.namespaced()
+                && info.namespace().equals(".")
+                && !info.verb().equals("create")) {
+            throw ApiErrors.unknown("invalid key: the namespace may not be '.'");
+        }
     }
 
     private static void requireName(String name) {

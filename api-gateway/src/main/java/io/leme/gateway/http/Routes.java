@@ -1,6 +1,7 @@
 package io.leme.gateway.http;
 
 import io.leme.gateway.http.request.RequestInfo;
+import io.leme.gateway.meta.status.RouteErrors;
 import java.util.Map;
 
 /// The end of the handler chain: selects the handler for a path.
@@ -20,13 +21,26 @@ public final class Routes implements Handler {
         this.handlersByRoot = Map.copyOf(handlersByRoot);
     }
 
-    /// Answers paths that begin with two slashes with 404. kube-apiserver authorizes them like
-    /// those with one, and has no route for them.
+    /// Answers 404 if a path begins with two slashes or has an empty group. kube-apiserver
+    /// authorizes these like the plain paths, and has no route for them.
     public static Handler belowRoot(Handler routes) {
-        return exchange ->
-                exchange.info().path().startsWith("//")
-                        ? NotFoundPage.reply()
-                        : routes.handle(exchange);
+        return exchange -> {
+            String path = exchange.info().path();
+            return path.startsWith("//") || path.startsWith("/apis//")
+                    ? NotFoundPage.reply()
+                    : routes.handle(exchange);
+        };
+    }
+
+    /// Refuses all but a GET of one path, which may end with a slash. The paths below it are not
+    /// served, because policies grant each of those by itself.
+    public static void requireDocument(String path, RequestInfo info) {
+        if (!info.path().equals(path) && !info.path().equals(path + "/")) {
+            throw RouteErrors.notFound();
+        }
+        if (!info.verb().equals("get")) {
+            throw RouteErrors.methodNotAllowed();
+        }
     }
 
     @Override

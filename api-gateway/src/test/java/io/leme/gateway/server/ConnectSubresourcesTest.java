@@ -34,6 +34,12 @@ class ConnectSubresourcesTest extends StreamingFixture {
                     web/log/more              | 404 the server could not find
                     web/exec?stdout=true      | 400 Upgrade request required
                     web/portforward?ports=0   | 400 unable to parse "0" as a port
+                    web/exec?dryRun=All       | 400 dryRun is not supported
+                    web//log                  | 404 the server could not find
+                    web;more/log              | 404 pods "web;more" not found
+                    web%2Flog?tailLines=1     | 200 two
+                    /log?fieldSelector=metadata.name=web | 400 name must be provided
+                    web/proxy/..%2F           | 400 Invalid request path
                     web/proxy/                | 200 home
                     web/proxy                 | 301
                     web/proxy/other           | 404 404 page not found
@@ -132,6 +138,24 @@ class ConnectSubresourcesTest extends StreamingFixture {
                 };
         assertThat(ChannelClient.refusal(gateway, target, "admin", V4)).contains("not exec");
         assertThat(gateway.get(PODS + "web/proxy/")).isEqualTo("400 not proxy");
+    }
+
+    @Test
+    void admissionSeesThePathThatTheTargetOfAProxyGets() throws Exception {
+        gateway.admission =
+                request -> {
+                    throw ApiErrors.badRequest(request.object().path("path").asText());
+                };
+
+        assertThat(gateway.get(PODS + "web/proxy/.//a%2F./b;c/?path=/d")).isEqualTo("400 /a/b;c/");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"watch", "proxy"})
+    void aVerbInThePathReachesNoKubelet(String verb) throws Exception {
+        assertThat(gateway.get("/api/v1/" + verb + "/namespaces/default/pods/real/log"))
+                .startsWith("404");
+        assertThat(kubelet.requests).isEmpty();
     }
 
     @Test

@@ -56,9 +56,8 @@ public final class ConnectHandler implements Handler {
         if (!(exchange.info() instanceof RequestInfo.OfResource info) || !info.isConnect()) {
             return others.handle(exchange);
         }
-        var resource = new GroupVersionResource(info.group(), info.version(), info.resource());
         Optional<ResourceDefinition> definition =
-                catalog.get().find(resource).map(Resource::definition);
+                ResourceRoutes.find(catalog.get(), info).map(Resource::definition);
         Optional<ResourceDefinition.Subresource> served =
                 definition.flatMap(each -> each.subresource(info.subresource()));
         if (served.isEmpty()) {
@@ -66,6 +65,7 @@ public final class ConnectHandler implements Handler {
         }
         exchange.markServed();
         ResourceRoutes.requireBuiltIn(exchange.request().method(), info, definition.get());
+        GroupVersionResource resource = definition.get().resource();
         var name = new NamespacedName(info.namespace(), info.name());
         return switch (info.subresource()) {
             case "log" -> streams.log(name, exchange.request());

@@ -16,8 +16,10 @@ import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.meta.status.RouteErrors;
 import io.leme.gateway.registry.ResourceCatalog;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// Serves `/api`, `/apis` and the paths below them, down to each group version.
 ///
@@ -37,6 +39,9 @@ public final class DiscoveryHandler implements Handler {
     /// The unaggregated documents by path, for the rare requests for another format than JSON.
     private final Map<String, ObjectNode> trees = new HashMap<>();
 
+    /// kube-apiserver serves `/api` and the versions of built-in groups only to GET.
+    private final Set<String> onlyForGet = new HashSet<>(Set.of("/api"));
+
     private final ProtobufWriter protobuf;
 
     /// @param serverAddress address of this server for clients, `host:port`
@@ -50,6 +55,9 @@ public final class DiscoveryHandler implements Handler {
         for (GroupVersion each : catalog.groupVersions()) {
             String root = each.group().isEmpty() ? "/api/" : "/apis/";
             add(root + each, plain.resources(each));
+            if (protobuf.supports(catalog.of(each).getFirst().definition().kind())) {
+                onlyForGet.add(root + each);
+            }
         }
 
         var aggregated = new AggregatedDiscovery(catalog);
@@ -72,6 +80,9 @@ public final class DiscoveryHandler implements Handler {
             return NotFoundPage.reply();
         }
 
+        if (onlyForGet.contains(path) && !exchange.request().method().equals("GET")) {
+            throw RouteErrors.methodNotAllowed();
+        }
         for (MediaRange range : MediaRange.parse(exchange.request().header("accept"))) {
             ETagDocument document = documents.get(path + dialect(range));
             if (document != null && range.accepts(JSON)) {
@@ -100,12 +111,14 @@ public final class DiscoveryHandler implements Handler {
 
     private void add(String path, ObjectNode document) {
         trees.put(path, document);
-        documents.put(path, new ETagDocument(JSON, JsonText.compact(document)));
+        documents.put(path, new ETagDocument(JSON, JsonText.line(JsonText.compact(document))));
     }
 
     private void addAggregated(String path, String version, ObjectNode document) {
         String type = "%s;g=%s;v=%s;as=%s".formatted(JSON, GROUP, version, KIND);
-        documents.put(path + "#" + version, new ETagDocument(type, JsonText.compact(document)));
+        documents.put(
+                path + "#" + version,
+                new ETagDocument(type, JsonText.line(JsonText.compact(document))));
     }
 
     private static String withoutTrailingSlash(String path) {

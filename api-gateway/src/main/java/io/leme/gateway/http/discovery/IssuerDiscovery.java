@@ -7,6 +7,7 @@ import io.leme.gateway.codec.JsonText;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.HttpField;
 import io.leme.gateway.http.Reply;
+import io.leme.gateway.http.Routes;
 import java.util.List;
 import java.util.Map;
 
@@ -15,6 +16,8 @@ import java.util.Map;
 public final class IssuerDiscovery {
     /// The path of the public keys.
     public static final String KEYS_PATH = "/openid/v1/jwks";
+
+    private static final String ISSUER_PATH = "/.well-known/openid-configuration";
 
     private IssuerDiscovery() {}
 
@@ -32,18 +35,21 @@ public final class IssuerDiscovery {
         issuer.putArray("subject_types_supported").add("public");
         tokens.algorithms().forEach(issuer.putArray("id_token_signing_alg_values_supported")::add);
         return Map.of(
-                "/.well-known/openid-configuration",
-                document("application/json", issuer),
+                ISSUER_PATH,
+                document(ISSUER_PATH, "application/json", issuer),
                 KEYS_PATH,
-                document("application/jwk-set+json", tokens.publicKeys()));
+                document(KEYS_PATH, "application/jwk-set+json", tokens.publicKeys()));
     }
 
-    private static Handler document(String contentType, ObjectNode content) {
+    private static Handler document(String path, String contentType, ObjectNode content) {
         List<HttpField> fields =
                 List.of(
                         new HttpField("content-type", contentType),
                         new HttpField("cache-control", "public, max-age=3600"));
         byte[] body = JsonText.compact(content);
-        return _ -> new Reply.Full(200, fields, body);
+        return exchange -> {
+            Routes.requireDocument(path, exchange.info());
+            return new Reply.Full(200, fields, body);
+        };
     }
 }

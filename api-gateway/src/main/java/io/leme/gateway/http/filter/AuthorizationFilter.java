@@ -85,24 +85,26 @@ public final class AuthorizationFilter implements Filter {
 
     static ApiException forbidden(String user, Action action, String reason) {
         String because = reason.isEmpty() ? "" : ": " + reason;
+        String message = "User " + quoted(user) + " cannot " + describe(action) + because;
+        // A doubled slash leaves the name of the resource empty.
+        return action instanceof Action.OnResource resource && !resource.resource().isEmpty()
+                ? ApiErrors.forbidden(
+                        new GroupResource(resource.group(), resource.resource()),
+                        resource.name(),
+                        message)
+                : ApiErrors.of(StatusReason.FORBIDDEN, "forbidden: " + message);
+    }
+
+    private static String describe(Action action) {
         return switch (action) {
-            case Action.OnPath(String verb, String path) ->
-                    ApiErrors.of(
-                            StatusReason.FORBIDDEN,
-                            "forbidden: User %s cannot %s path %s%s"
-                                    .formatted(quoted(user), verb, quoted(path), because));
+            case Action.OnPath(String verb, String path) -> verb + " path " + quoted(path);
             case Action.OnResource resource ->
-                    ApiErrors.forbidden(
-                            new GroupResource(resource.group(), resource.resource()),
-                            resource.name(),
-                            "User %s cannot %s resource %s in API group %s %s%s"
-                                    .formatted(
-                                            quoted(user),
-                                            resource.verb(),
-                                            quoted(withSubresource(resource)),
-                                            quoted(resource.group()),
-                                            scope(resource.namespace()),
-                                            because));
+                    "%s resource %s in API group %s %s"
+                            .formatted(
+                                    resource.verb(),
+                                    quoted(withSubresource(resource)),
+                                    quoted(resource.group()),
+                                    scope(resource.namespace()));
         };
     }
 

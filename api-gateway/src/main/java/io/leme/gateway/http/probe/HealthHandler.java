@@ -36,9 +36,8 @@ public final class HealthHandler implements Handler {
     @Override
     public Reply handle(Exchange exchange) {
         String path = exchange.request().path();
-        String only = path.length() > name.length() + 2 ? path.substring(name.length() + 2) : "";
-        if (!only.isEmpty()) {
-            return one(only);
+        if (path.length() > name.length() + 1) {
+            return one(path.substring(name.length() + 2));
         }
 
         List<String> excluded = exchange.request().query().all("exclude");

@@ -3,6 +3,7 @@ package io.leme.gateway.http.probe;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.HttpField;
+import io.leme.gateway.http.NotFoundPage;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.telemetry.RequestMetrics;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +22,9 @@ public final class MetricsHandler implements Handler {
 
     @Override
     public Reply handle(Exchange exchange) {
+        if (!exchange.request().path().equals("/metrics")) {
+            return NotFoundPage.reply();
+        }
         byte[] body = metrics.scrape().getBytes(StandardCharsets.UTF_8);
         return new Reply.Full(OK, List.of(new HttpField("content-type", TYPE)), body);
     }

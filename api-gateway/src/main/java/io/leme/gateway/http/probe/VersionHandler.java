@@ -6,8 +6,7 @@ import io.leme.gateway.codec.JsonText;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
-import io.leme.gateway.meta.status.RouteErrors;
-import java.util.List;
+import io.leme.gateway.http.Routes;
 import java.util.Locale;
 
 /// Serves `/version`: the version of the Kubernetes API that the gateway implements, with the
@@ -26,7 +25,7 @@ public final class VersionHandler implements Handler {
     public VersionHandler() {
         ObjectNode version = info();
         this.pretty = JsonText.pretty(version);
-        this.compact = JsonText.compact(version);
+        this.compact = JsonText.line(JsonText.compact(version));
     }
 
     /// The content of the response.
@@ -45,9 +44,7 @@ public final class VersionHandler implements Handler {
 
     @Override
     public Reply handle(Exchange exchange) {
-        if (!List.of("GET", "HEAD").contains(exchange.request().method())) {
-            throw RouteErrors.methodNotAllowed();
-        }
+        Routes.requireDocument("/version", exchange.info());
         boolean wanted = exchange.request().query().flag("pretty").orElse(true);
         return Reply.json(200, wanted ? pretty : compact);
     }

@@ -3,6 +3,8 @@ package io.leme.gateway.http.resource;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.request.NegotiatedMediaType;
+import io.leme.gateway.meta.ObjectMeta;
+import io.leme.gateway.meta.status.ApiErrors;
 
 /// Creates an object; responds with 201 and the stored object.
 final class CreateHandler implements VerbHandler {
@@ -33,7 +35,18 @@ final class CreateHandler implements VerbHandler {
                     call.resource().act(call.context(), call.name(), subresource, object, options);
             return responses.tree(call, negotiated, ResponseEncoder.CREATED, done);
         }
+        requireAuthorizedName(call.info().name(), ObjectMeta.of(object).name());
         var created = call.resource().create(call.context(), call.namespace(), object, options);
         return responses.object(call, negotiated, ResponseEncoder.CREATED, created);
+    }
+
+    /// A custom resource can be created at the path of an object, and the request is then
+    /// authorized for that name. kube-apiserver creates any other name there as well.
+    private static void requireAuthorizedName(String inPath, String inBody) {
+        if (!inPath.isEmpty() && !inPath.equals(inBody)) {
+            throw ApiErrors.badRequest(
+                    "the name of the object (%s) does not match the name on the URL (%s)"
+                            .formatted(inBody, inPath));
+        }
     }
 }

@@ -10,7 +10,6 @@ import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.ResourceRoutes;
 import io.leme.gateway.http.request.RequestInfo;
 import io.leme.gateway.meta.GroupVersion;
-import io.leme.gateway.meta.GroupVersionResource;
 import io.leme.gateway.meta.status.RouteErrors;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
@@ -56,11 +55,7 @@ public final class ResourceHandler implements Handler {
         if (!(exchange.info() instanceof RequestInfo.OfResource info)) {
             return NotFoundPage.reply();
         }
-        Optional<Resource> resource =
-                catalogs.get()
-                        .find(
-                                new GroupVersionResource(
-                                        info.group(), info.version(), info.resource()));
+        Optional<Resource> resource = ResourceRoutes.find(catalogs.get(), info);
         if (resource.isEmpty()) {
             return notFound(info);
         }

@@ -89,9 +89,18 @@ final class ReadOperations {
 
     private void requireSelectable(FieldRequirement requirement) {
         String label = requirement.field();
+        // kube-apiserver has one rule for all built-in kinds without fields of their own.
+        boolean byDefaultRule =
+                resource.definition().selectableFields().isEmpty()
+                        && resource.dependencies()
+                                .schemas()
+                                .builtIn()
+                                .find(resource.definition().kind())
+                                .isPresent();
         boolean known =
                 label.equals("metadata.name")
-                        || label.equals("metadata.namespace")
+                        || (label.equals("metadata.namespace")
+                                && (byDefaultRule || resource.definition().namespaced()))
                         || resource.definition().selectableFields().stream()
                                 .anyMatch(field -> field.label().equals(label));
         if (known) {
@@ -99,7 +108,7 @@ final class ReadOperations {
         }
 
         throw ApiErrors.badRequest(
-                resource.definition().selectableFields().isEmpty()
+                byDefaultRule
                         ? "\""
                                 + label
                                 + "\" is not a known field selector: only \"metadata.name\","
