@@ -3,7 +3,12 @@ package io.leme.store.rpc.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.leme.store.base.BytePool;
+import io.leme.store.rpc.RawConnection;
 import io.leme.store.rpc.call.InboundMemory;
 import io.leme.store.rpc.limit.ConnectionLimit;
 import io.leme.store.service.BoundedExecutor;
@@ -37,6 +42,7 @@ class Http1HandlerTest {
     private final Queue<Runnable> reads = new ArrayDeque<>();
     private final BytePool pool = new BytePool(8 << 20);
     private final ConnectionLimit limit = new ConnectionLimit(1, 5 << 20);
+    private Optional<JsonGateway> gateway = Optional.empty();
     private EmbeddedChannel connection = connect(1 << 20);
 
     private EmbeddedChannel connect(int maxMessageBytes) {
@@ -45,7 +51,7 @@ class Http1HandlerTest {
                         new MemberHealth(null, null, null, null, null),
                         () -> "metrics " + reads.size(),
                         new BoundedExecutor(reads::add),
-                        Optional.empty(),
+                        gateway,
                         HttpAccessRules.OPEN);
         var memory =
                 new InboundMemory(
@@ -226,6 +232,23 @@ class Http1HandlerTest {
         assertThat(staysOpenFor(Http1Handler.IDLE_TIMEOUT)).isFalse();
     }
 
+    static Stream<String> aQuietStreamOrWebSocketIsNotIdle() {
+        return Stream.of(
+                RawConnection.post("/v3/watch", "", "{}"), RawConnection.upgrade("/v3/watch", ""));
+    }
+
+    @ParameterizedTest
+    @MethodSource
+    void aQuietStreamOrWebSocketIsNotIdle(String request) {
+        var _ = connection.close();
+        gateway = Optional.of(new JsonGateway(new SilentServices(), () -> false));
+        connection = connect(1 << 20);
+
+        send(request);
+
+        assertThat(staysOpenFor(Duration.ofHours(1))).isTrue();
+    }
+
     @Test
     void aConnectionBeyondTheLimitServesHealthChecksOnly() {
         EmbeddedChannel first = connection;
@@ -261,5 +284,32 @@ class Http1HandlerTest {
 
     private static List<String> statuses(String answers) {
         return STATUS.matcher(answers).results().map(status -> status.group(1)).toList();
+    }
+
+    private static final class SilentServices extends io.grpc.Channel {
+        @Override
+        public <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> method, CallOptions options) {
+            return new ClientCall<>() {
+                @Override
+                public void start(Listener<A> listener, Metadata headers) {}
+
+                @Override
+                public void request(int messages) {}
+
+                @Override
+                public void cancel(String message, Throwable cause) {}
+
+                @Override
+                public void halfClose() {}
+
+                @Override
+                public void sendMessage(Q message) {}
+            };
+        }
+
+        @Override
+        public String authority() {
+            return "silent";
+        }
     }
 }
