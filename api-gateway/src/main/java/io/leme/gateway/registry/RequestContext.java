@@ -1,6 +1,8 @@
 package io.leme.gateway.registry;
 
 import io.leme.gateway.admission.Requester;
+import io.leme.gateway.meta.GroupVersionResource;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /// Properties of a request beside its object and options.
@@ -9,7 +11,13 @@ import java.util.function.Consumer;
 /// @param warnings takes texts for `Warning` headers
 /// @param creation runs before an update or a server-side apply creates an object, and throws
 ///   Forbidden when the requester may not create it
-public record RequestContext(Requester requester, Consumer<String> warnings, Runnable creation) {
+/// @param alias the resource of the URL, if that stands for the action of a subresource, as
+///   `bindings` does; admission sees it in place of the subresource
+public record RequestContext(
+        Requester requester,
+        Consumer<String> warnings,
+        Runnable creation,
+        Optional<GroupVersionResource> alias) {
     /// For writes of the gateway itself; their warnings are dropped.
     public static final RequestContext GATEWAY =
             new RequestContext(Requester.GATEWAY, warning -> {});
@@ -24,5 +32,15 @@ public record RequestContext(Requester requester, Consumer<String> warnings, Run
     /// A request whose requester may create every object that it may update.
     public RequestContext(Requester requester, Consumer<String> warnings) {
         this(requester, warnings, () -> {});
+    }
+
+    /// A request for the resource that handles it.
+    public RequestContext(Requester requester, Consumer<String> warnings, Runnable creation) {
+        this(requester, warnings, creation, Optional.empty());
+    }
+
+    /// The same request, which has named an action by a resource of its own.
+    public RequestContext through(GroupVersionResource resource) {
+        return new RequestContext(requester, warnings, creation, Optional.of(resource));
     }
 }

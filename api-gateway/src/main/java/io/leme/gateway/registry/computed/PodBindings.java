@@ -49,6 +49,8 @@ public record PodBindings(Resource pods) implements Resource {
                             .formatted(name, String.join(";", mistakes)));
         }
         var pod = new NamespacedName(namespace, name);
-        return ApiObject.own(pods.act(context, pod, "binding", object, options), 0);
+        return ApiObject.own(
+                pods.act(context.through(DEFINITION.resource()), pod, "binding", object, options),
+                0);
     }
 }

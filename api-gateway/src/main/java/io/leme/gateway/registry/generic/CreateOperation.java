@@ -262,11 +262,11 @@ final class CreateOperation {
         var request =
                 new AdmissionRequest(
                         AdmissionRequest.Operation.CREATE,
-                        resource.definition().resource(),
+                        context.alias().orElse(resource.definition().resource()),
                         resource.definition().subresource(subresource).orElseThrow().kind(),
                         name.namespace(),
                         name.name(),
-                        subresource,
+                        context.alias().isPresent() ? "" : subresource,
                         body,
                         null,
                         context.requester(),

@@ -8,7 +8,9 @@ import io.leme.gateway.admission.OnlyPods;
 import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.option.WriteOptions;
 import io.leme.gateway.registry.cel.RequestExpressions;
+import io.leme.gateway.registry.computed.PodBindings;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -77,6 +79,19 @@ class SubresourceAdmissionTest extends AdmissionFixture {
         find("pods").act(anna, name, subresource, body, WriteOptions.DEFAULT);
 
         assertThat(warnings).singleElement().asString().endsWith(": CREATE" + kind + kind);
+    }
+
+    @Test
+    void aBindingThatIsCreatedAsAResourceIsSeenAsThat() {
+        create("pods", "{'metadata':{'name':'a'}," + POD + "}");
+        warnOf("bindings", "request.resource.resource + object.target.name");
+        String body =
+                "{'apiVersion':'v1','kind':'Binding','metadata':{'name':'a'},"
+                        + "'target':{'name':'n'}}";
+
+        new PodBindings(find("pods")).create(anna, "default", tree(body), WriteOptions.DEFAULT);
+
+        assertThat(warnings).singleElement().asString().endsWith(": bindingsn");
     }
 
     private void warnOf(String resource, String message) {
