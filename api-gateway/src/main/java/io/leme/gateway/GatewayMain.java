@@ -5,6 +5,7 @@ import ch.qos.logback.classic.Logger;
 import io.leme.gateway.cli.CommandRunner;
 import io.leme.gateway.cli.StandaloneGateway;
 import io.leme.gateway.config.GatewaySettings;
+import io.leme.gateway.webhook.WebhookClient;
 import io.leme.store.cli.MemoryWatchdog;
 import io.leme.store.cli.StopSignals;
 import java.io.IOException;
@@ -17,6 +18,7 @@ public final class GatewayMain {
 
     public static void main(String[] arguments) {
         StopSignals.exitWithZero();
+        WebhookClient.allowHostField();
         int code =
                 new CommandRunner("leme gateway", System.err)
                         .run(GatewayMain::run, List.of(arguments));

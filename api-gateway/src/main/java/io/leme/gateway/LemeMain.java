@@ -3,6 +3,7 @@ package io.leme.gateway;
 import io.leme.gateway.cli.CommandRunner;
 import io.leme.gateway.cli.EnvCommand;
 import io.leme.gateway.cli.UpCommand;
+import io.leme.gateway.webhook.WebhookClient;
 import io.leme.store.base.StoreBudget;
 import io.leme.store.cli.MemoryWatchdog;
 import io.leme.store.cli.StopSignals;
@@ -14,6 +15,7 @@ public final class LemeMain {
 
     public static void main(String[] arguments) {
         StopSignals.exitWithZero();
+        WebhookClient.allowHostField();
         System.setProperty(StoreBudget.SHARED_HEAP, "true");
         MemoryWatchdog.start();
         List<String> words = List.of(arguments);

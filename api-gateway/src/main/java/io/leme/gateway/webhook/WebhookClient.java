@@ -91,12 +91,20 @@ public final class WebhookClient {
 
     private static HttpRequest.Builder toService(URI target, InetSocketAddress address) {
         String query = target.getRawQuery() == null ? "" : "?" + target.getRawQuery();
-        return HttpRequest.newBuilder(
-                URI.create(
-                        "https://"
-                                + ServiceReference.authority(address)
-                                + target.getRawPath()
-                                + query));
+        String url = "https://" + ServiceReference.authority(address) + target.getRawPath() + query;
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url));
+        try {
+            return request.header("host", target.getRawAuthority());
+        } catch (IllegalArgumentException _) {
+            // The process has not called allowHostField, so the field has the address.
+            return request;
+        }
+    }
+
+    /// Lets the calls of a service have its name in `Host`, as those of kube-apiserver do. The JDK
+    /// reads this setting once, so it has to precede the first HTTP client of the process.
+    public static void allowHostField() {
+        System.getProperties().putIfAbsent("jdk.httpclient.allowRestrictedHeaders", "host");
     }
 
     /// As in Kubernetes, because Go's servers answer other paths with a redirection.
