@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dev.cel.bundle.Cel;
 import dev.cel.bundle.CelBuilder;
+import dev.cel.common.CelAbstractSyntaxTree;
 import dev.cel.common.CelValidationException;
 import dev.cel.common.types.CelType;
 import dev.cel.common.types.CelTypeProvider;
@@ -60,19 +61,30 @@ final class PolicyScope implements AdmissionExpressions.Scope {
 
     @Override
     public void check(String expression, ResultType required) throws EvaluationException {
-        CelType actual;
+        CelAbstractSyntaxTree tree;
         try {
-            actual = type(expression);
+            tree = compile(expression);
         } catch (EvaluationException wrong) {
             throw new EvaluationException("compilation failed: " + wrong.getMessage());
         }
-        RequestExpressions.requireType(actual, required);
+        // As in Kubernetes, a message can't ask the authorizer.
+        if (required == ResultType.TEXT
+                && tree.getReferenceMap().values().stream()
+                        .anyMatch(each -> each.name().matches("authorizer(\\.requestResource)?"))) {
+            throw new EvaluationException(
+                    "compilation failed: undeclared reference to 'authorizer'");
+        }
+        RequestExpressions.requireType(tree.getResultType(), required);
     }
 
     /// @throws EvaluationException with the errors of the compiler
     CelType type(String expression) throws EvaluationException {
+        return compile(expression).getResultType();
+    }
+
+    private CelAbstractSyntaxTree compile(String expression) throws EvaluationException {
         try {
-            return language.compile(expression).getAst().getResultType();
+            return language.compile(expression).getAst();
         } catch (CelValidationException wrong) {
             throw new EvaluationException(CelLanguage.problem(language, expression, wrong));
         }

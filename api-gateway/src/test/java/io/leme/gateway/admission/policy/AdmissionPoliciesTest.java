@@ -239,6 +239,11 @@ class AdmissionPoliciesTest extends AdmissionFixture {
                         + "|spec.validations[0].expression",
                 "validatingadmissionpolicies|'validations':[{'expression':'nobody.x == 1'}]"
                         + "|spec.validations[0].expression",
+                "validatingadmissionpolicies|'validations':[{'expression':'true',"
+                        + "'messageExpression':'authorizer.requestResource.check(request.name)"
+                        + ".reason()'}]|spec.validations[0].messageExpression",
+                "validatingadmissionpolicies|'auditAnnotations':[{'key':'k','valueExpression':'1'}]"
+                        + "|spec.auditAnnotations[0].valueExpression",
                 "mutatingadmissionpolicies|'reinvocationPolicy':'Never','mutations':[{"
                         + "'patchType':'JSONPatch','jsonPatch':{'expression':'\\\"a\\\"'}}]"
                         + "|spec.mutations[0].jsonPatch.expression"
