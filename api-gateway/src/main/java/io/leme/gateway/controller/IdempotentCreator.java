@@ -15,7 +15,12 @@ import io.leme.gateway.registry.ResourceCatalog;
 /// so at once.
 ///
 /// @param catalog the served resources
-record IdempotentCreator(ResourceCatalog catalog, WriteOptions options) {
+/// @param context as whom it creates them
+record IdempotentCreator(ResourceCatalog catalog, WriteOptions options, RequestContext context) {
+    IdempotentCreator(ResourceCatalog catalog, WriteOptions options) {
+        this(catalog, options, RequestContext.GATEWAY);
+    }
+
     IdempotentCreator(ResourceCatalog catalog) {
         this(catalog, WriteOptions.DEFAULT);
     }
@@ -41,7 +46,7 @@ record IdempotentCreator(ResourceCatalog catalog, WriteOptions options) {
             return;
         }
         try {
-            resource(resource).create(RequestContext.GATEWAY, namespace, object, options);
+            resource(resource).create(context, namespace, object, options);
         } catch (ApiException failure) {
             // Another gateway may have created the object in the meantime. The create can then fail
             // for another reason than its name: an address that it asks for is no longer free.
