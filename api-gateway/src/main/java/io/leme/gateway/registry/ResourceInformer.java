@@ -166,10 +166,11 @@ public final class ResourceInformer implements AutoCloseable {
                 }
             }
             WatchSignal next = open.poll();
+            // The first state counts at once, because changes may follow it without a pause.
+            if (stateComplete && (next == null || !isSynced())) {
+                markProcessed();
+            }
             if (next == null) {
-                if (stateComplete) {
-                    markProcessed();
-                }
                 next = open.next();
                 slice = new TimeSlice();
             }
