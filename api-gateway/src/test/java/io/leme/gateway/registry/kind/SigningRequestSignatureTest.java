@@ -49,6 +49,25 @@ class SigningRequestSignatureTest extends EngineFixture {
         assertThatThrownBy(() -> submit("both", both)).hasMessageContaining("only one PEM block");
     }
 
+    @Test
+    void theNameOfASignerIsBounded() throws IOException {
+        String pem = pemOf("ed25519");
+        String labels = "a.".repeat(126) + "a";
+
+        submit("longest", pem, labels + "/" + labels + "." + "a".repeat(63));
+        assertThatThrownBy(() -> submit("domain", pem, labels + "a/s"))
+                .hasMessageEndingWith("spec.signerName: Too long: may not be more than 253 bytes");
+        assertThatThrownBy(() -> submit("all", pem, labels + "/" + labels + "." + "a".repeat(64)))
+                .hasMessageEndingWith("spec.signerName: Too long: may not be more than 571 bytes");
+    }
+
+    @Test
+    void aRequestMayHaveTheNameThatAKubeletGivesIt() throws IOException {
+        submit("node-csr-Ab_9-", pemOf("ed25519"));
+
+        assertThat(requests.list("", ListOptions.ALL).items()).hasSize(1);
+    }
+
     private void assertInvalid(String der, String problem) {
         assertThatThrownBy(() -> submit("invalid", pem(der)))
                 .hasMessageContaining("is invalid: spec.request: Invalid value: ")
@@ -56,15 +75,19 @@ class SigningRequestSignatureTest extends EngineFixture {
     }
 
     private void submit(String name, String text) {
+        submit(name, text, "a.example/s");
+    }
+
+    private void submit(String name, String text, String signer) {
         byte[] pem = text.getBytes(StandardCharsets.US_ASCII);
         createIn(
                 requests,
                 "",
                 """
                 {'metadata':{'name':'%s'},
-                 'spec':{'request':'%s','signerName':'a.example/s','usages':['client auth']}}
+                 'spec':{'request':'%s','signerName':'%s','usages':['client auth']}}
                 """
-                        .formatted(name, Base64.getEncoder().encodeToString(pem)));
+                        .formatted(name, Base64.getEncoder().encodeToString(pem), signer));
     }
 
     private static String pem(String der) {

@@ -13,6 +13,8 @@ import java.util.List;
 /// checks what it asks for.
 public final class CertificateSigningRequestRules implements KindRules {
     private static final String LEGACY_SIGNER = "kubernetes.io/legacy-unknown";
+    private static final int MAX_SIGNER_DOMAIN_BYTES = 253;
+    private static final int MAX_SIGNER_BYTES = 571;
 
     private final InstantSource clock;
 
@@ -56,10 +58,19 @@ public final class CertificateSigningRequestRules implements KindRules {
         }
     }
 
-    /// The request is checked only once, because it never changes.
+    /// These are checked only once, because `spec` never changes.
     @Override
     public void validateCreate(ObjectNode request, List<FieldError> errors) {
-        ValidatedField content = ValidatedField.root(request, errors).at("spec").at("request");
+        ValidatedField spec = ValidatedField.root(request, errors).at("spec");
+        ValidatedField content = spec.at("request");
         CertificateRequest.problem(content.text()).ifPresent(content::invalid);
+
+        ValidatedField signer = spec.at("signerName");
+        if (signer.text().indexOf('/') > MAX_SIGNER_DOMAIN_BYTES) {
+            errors.add(FieldError.tooLong(signer.path(), MAX_SIGNER_DOMAIN_BYTES));
+        }
+        if (signer.text().length() > MAX_SIGNER_BYTES) {
+            errors.add(FieldError.tooLong(signer.path(), MAX_SIGNER_BYTES));
+        }
     }
 }
