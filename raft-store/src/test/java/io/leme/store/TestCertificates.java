@@ -142,7 +142,7 @@ public final class TestCertificates {
                             AUTHORITY,
                             BigInteger.valueOf(serial.getAndIncrement()),
                             Date.from(now.minus(1, ChronoUnit.HOURS)),
-                            Date.from(now.plus(1, ChronoUnit.DAYS)),
+                            Date.from(now.plus(30, ChronoUnit.DAYS)),
                             subject,
                             keys.getPublic());
             certificate.addExtension(

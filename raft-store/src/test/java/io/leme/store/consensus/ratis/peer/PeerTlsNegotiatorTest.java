@@ -46,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("server")
 class PeerTlsNegotiatorTest {
     private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
-    private static final Duration AFTER_EXPIRY = Duration.ofDays(2);
+    private static final Duration AFTER_EXPIRY = Duration.ofDays(31);
 
     @TempDir Path directory;
 
