@@ -47,11 +47,8 @@ public final class Quantity {
         boolean hasDigits = parts.group(1).chars().anyMatch(Character::isDigit);
         BigDecimal number = hasDigits ? new BigDecimal(parts.group(1)) : BigDecimal.ZERO;
         String suffix = parts.group(2);
-        String exponent = parts.group(3);
-        if (!exponent.isEmpty()) {
-            return suffix.equals("e") || suffix.equals("E")
-                    ? ofExponent(number, exponent)
-                    : Optional.empty();
+        if (!parts.group(3).isEmpty()) {
+            return hasExponent(parts) ? ofExponent(number, parts.group(3)) : Optional.empty();
         }
         int binary = BINARY.indexOf(suffix);
         if (binary > 0) {
@@ -63,9 +60,16 @@ public final class Quantity {
                 : Optional.of(decimal(number.scaleByPowerOfTen(3 * (decimal - DECIMAL_ONE))));
     }
 
-    /// The error of Kubernetes for a text that is no quantity.
+    /// The error for a text that is no quantity. It is that of Kubernetes, unless the text is
+    /// beyond the limits here.
     public static String problem(String text) {
-        return !text.isEmpty() && FORM.matcher(text).matches()
+        Matcher parts = FORM.matcher(text);
+        boolean wellFormed = !text.isEmpty() && parts.matches();
+        if (text.length() > MAX_LENGTH || (wellFormed && hasExponent(parts))) {
+            return "quantities must have at most %d characters, and an exponent from -%d to %d"
+                    .formatted(MAX_LENGTH, MAX_EXPONENT, MAX_EXPONENT);
+        }
+        return wellFormed
                 ? "unable to parse quantity's suffix"
                 : "quantities must match the regular expression"
                         + " '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
@@ -107,6 +111,10 @@ public final class Quantity {
                             ? number.multiply(new BigDecimal(STEP.pow(binary)))
                             : number.scaleByPowerOfTen(3 * (DECIMAL.indexOf(suffix) - DECIMAL_ONE));
                 });
+    }
+
+    private static boolean hasExponent(Matcher parts) {
+        return parts.group(2).equalsIgnoreCase("e") && !parts.group(3).isEmpty();
     }
 
     private static Optional<String> ofExponent(BigDecimal number, String written) {
