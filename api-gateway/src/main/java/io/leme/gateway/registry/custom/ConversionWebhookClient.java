@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.meta.format.NameRules;
 import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.meta.status.ApiException;
 import io.leme.gateway.webhook.WebhookCallException;
@@ -12,6 +13,8 @@ import io.leme.gateway.webhook.WebhookConnections;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
 
@@ -68,7 +71,8 @@ final class ConversionWebhookClient {
         objects.forEach(sent::add);
 
         JsonNode response = post(review).path("response");
-        if (!response.path("uid").asText("").equals(uid)) {
+        // Answers of v1beta1 need no uid.
+        if (reviewVersion.equals("v1") && !response.path("uid").asText("").equals(uid)) {
             throw failed("it answered another request");
         }
         JsonNode result = response.path("result");
@@ -110,6 +114,7 @@ final class ConversionWebhookClient {
         ObjectNode metadata = before.deepCopy();
         for (String field : List.of("labels", "annotations")) {
             if (after.path(field).isObject()) {
+                requireValidChanges(field, before.path(field), after.get(field));
                 metadata.set(field, after.get(field));
             } else {
                 metadata.remove(field);
@@ -117,6 +122,25 @@ final class ConversionWebhookClient {
         }
         object.set("metadata", metadata);
         return object;
+    }
+
+    /// Validation does not see what a conversion adds to the labels or annotations.
+    private void requireValidChanges(String field, JsonNode before, JsonNode after) {
+        boolean labels = field.equals("labels");
+        for (Map.Entry<String, JsonNode> each : after.properties()) {
+            String key = each.getKey();
+            JsonNode value = each.getValue();
+            boolean valid =
+                    value.equals(before.get(key))
+                            || (value.isTextual()
+                                    && NameRules.qualifiedName(
+                                                    labels ? key : key.toLowerCase(Locale.ROOT))
+                                            .isEmpty()
+                                    && (!labels || NameRules.labelValue(value.asText()).isEmpty()));
+            if (!valid) {
+                throw failed("webhook returned invalid metadata." + field + "[" + key + "]");
+            }
+        }
     }
 
     private JsonNode post(ObjectNode review) {

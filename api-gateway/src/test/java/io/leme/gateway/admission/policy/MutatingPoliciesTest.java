@@ -66,6 +66,26 @@ class MutatingPoliciesTest extends PolicyFixture {
                 .startsWith("403 policy \"m\" denied request: failed to configure policy");
     }
 
+    @Test
+    void aPolicyThatHasNotMatchedIsNotCalledInTheSecondRound() {
+        String again = "'reinvocationPolicy':'IfNeeded',";
+        mutate(
+                "configmaps",
+                again + "'matchConditions':[{'expression':'object.data.k != `v`'}],",
+                APPEND);
+        String later =
+                "{'spec':{'matchConstraints':{'resourceRules':[{'apiGroups':[''],"
+                        + "'apiVersions':['v1'],"
+                        + "'operations':['CREATE'],'resources':['configmaps']}]},'mutations':"
+                        + "[{'patchType':'JSONPatch','jsonPatch':{'expression':'["
+                        + add("/data/k", "`w`")
+                        + "]'}}]}}";
+        mutating.policies().put("z", json(later));
+        mutating.bindings().put("z", json("{'spec':{'policyName':'z'}}"));
+
+        assertThat(value()).isEqualTo("w");
+    }
+
     private String value() {
         return create("configmaps", "{'metadata':{'name':'a'},'data':{'k':'v'}}", DRY_RUN)
                 .tree()

@@ -1,0 +1,50 @@
+package io.leme.gateway.aggregation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.leme.gateway.meta.GroupVersion;
+import io.leme.gateway.pki.CertificateProfile;
+import io.leme.gateway.pki.PkiDirectory;
+import io.leme.gateway.webhook.ServiceReference;
+import io.leme.gateway.webhook.ServiceResolver;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RemoteConnectionsTest {
+    private static final RemoteApi API =
+            new RemoteApi(
+                    "v1.a.example",
+                    new GroupVersion("a.example", "v1"),
+                    new ServiceReference("default", "s", 443),
+                    "",
+                    true);
+
+    @Test
+    void aRenewedCertificateIsUsedAndAnUnreadableOneIsNot(@TempDir Path folder) throws Exception {
+        var pki = PkiDirectory.open(folder, Clock.systemUTC(), new SecureRandom());
+        var files = new AtomicReference<>(pki.identity("old", CertificateProfile.client("front")));
+        var connections =
+                new RemoteConnections(
+                        API, ServiceResolver.NONE, () -> Optional.of(files.get().read()));
+        connections.renew();
+        SSLContext first = connections.tls();
+
+        connections.renew();
+        assertThat(connections.tls()).isSameAs(first);
+
+        Files.delete(files.get().key());
+        connections.renew();
+        assertThat(connections.tls()).isSameAs(first);
+
+        files.set(pki.identity("new", CertificateProfile.client("front")));
+        connections.renew();
+        assertThat(connections.tls()).isNotSameAs(first);
+    }
+}
