@@ -32,7 +32,8 @@ record ForwardedRequest(Exchange exchange) {
                     ":.*|accept-encoding|authorization|connection|content-length|expect|host"
                             + "|http2-settings|impersonate-.*|keep-alive|proxy-.*|te|trailer"
                             + "|transfer-encoding|upgrade|sec-websocket-(key|protocol|version)"
-                            + "|x-forwarded-(for|uri)|x-remote-.*|x-stream-protocol-version");
+                            + "|x-forwarded-(for|host|proto|uri)"
+                            + "|x-remote-.*|x-stream-protocol-version");
 
     /// The address in the text of a socket address, such as `/10.0.0.1:443` or `/[::1]:443`.
     private static final Pattern CALLER = Pattern.compile(".*/\\[?([^\\[\\]]+)]?:\\d+");
@@ -62,6 +63,7 @@ record ForwardedRequest(Exchange exchange) {
             }
         }
         fields.add(new HttpField("x-forwarded-uri", path()));
+        fields.add(new HttpField("x-forwarded-proto", "https"));
         addCaller(fields);
         addUser(fields);
         return fields;

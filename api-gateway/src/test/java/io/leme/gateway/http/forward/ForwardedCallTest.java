@@ -78,14 +78,24 @@ class ForwardedCallTest extends AggregatedServerFixture {
         user = new User(name, "7", List.of("a"), new TreeMap<>(Map.of("a.b/c", List.of("d"))));
         Map<String, String> headers =
                 Map.of(
-                        "connection", "x-hop, x-remote-group",
-                        "x-hop", "secret",
-                        "proxy-authorization", "secret",
-                        "impersonate-user", "secret",
-                        "x-remote-extra-scopes", "secret",
-                        "sec-websocket-protocol", "secret",
-                        "x-forwarded-for", "192.0.2.1",
-                        "accept", "a/b");
+                        "connection",
+                        "x-hop, x-remote-group",
+                        "x-hop",
+                        "secret",
+                        "x-forwarded-host",
+                        "secret",
+                        "proxy-authorization",
+                        "secret",
+                        "impersonate-user",
+                        "secret",
+                        "x-remote-extra-scopes",
+                        "secret",
+                        "sec-websocket-protocol",
+                        "secret",
+                        "x-forwarded-for",
+                        "192.0.2.1",
+                        "accept",
+                        "a/b");
         String answer =
                 String.join(
                         "\r\n",
@@ -106,6 +116,7 @@ class ForwardedCallTest extends AggregatedServerFixture {
                     .contains(
                             "x-remote-user: " + name,
                             "x-remote-uid: 7",
+                            "x-forwarded-proto: https",
                             "x-remote-group: a",
                             "x-remote-extra-a.b%2Fc: d",
                             "x-forwarded-for: 192.0.2.1, 127.0.0.7",
