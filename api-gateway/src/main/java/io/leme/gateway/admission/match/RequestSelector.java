@@ -51,7 +51,7 @@ public record RequestSelector(
         if (request.subresource().equals("binding") && request.oldObject() != null) {
             return Optional.empty();
         }
-        if (!matchesLabels(request.object()) && !matchesLabels(request.oldObject())) {
+        if (!matchesObjects(request)) {
             return Optional.empty();
         }
         Optional<ServedType> type = type(rules, request, types);
@@ -66,7 +66,7 @@ public record RequestSelector(
     /// Whether the labels of the objects and their namespace are selected, and no rule excludes the
     /// request; the other rules are not looked at.
     public boolean matchesLabels(AdmissionRequest request, ServedTypes types, ObjectLookup lookup) {
-        return (matchesLabels(request.object()) || matchesLabels(request.oldObject()))
+        return matchesObjects(request)
                 && type(excluded, request, types).isEmpty()
                 && matchesNamespace(request, lookup);
     }
@@ -100,8 +100,15 @@ public record RequestSelector(
         return rules.stream().anyMatch(rule -> rule.matches(request, type.resource()));
     }
 
-    private boolean matchesLabels(@Nullable ObjectNode object) {
-        return objects.isEverything() || (object != null && objects.matches(object));
+    /// The options of a connection can't have labels, so no selector but the empty one matches.
+    private boolean matchesObjects(AdmissionRequest request) {
+        return objects.isEverything()
+                || (request.operation() != AdmissionRequest.Operation.CONNECT
+                        && (isSelected(request.object()) || isSelected(request.oldObject())));
+    }
+
+    private boolean isSelected(@Nullable ObjectNode object) {
+        return object != null && objects.matches(object);
     }
 
     private boolean matchesNamespace(AdmissionRequest request, ObjectLookup lookup) {

@@ -54,7 +54,10 @@ record PolicyValidation(
     /// Empty if the expression fails, or its result is not a single line.
     private static Optional<String> computedMessage(Expression expression, PolicyInput input) {
         try {
-            return Optional.of(String.valueOf(input.evaluate(expression, "")).strip())
+            return Optional.of(
+                            input.evaluate(expression, "") instanceof String text
+                                    ? text.strip()
+                                    : "")
                     .filter(each -> !each.isEmpty() && each.indexOf('\n') < 0)
                     .filter(each ->
                             each.getBytes(StandardCharsets.UTF_8).length <= MAX_MESSAGE_BYTES);

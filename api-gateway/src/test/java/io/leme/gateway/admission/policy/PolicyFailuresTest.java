@@ -210,6 +210,55 @@ class PolicyFailuresTest extends PolicyFixture {
                 .isFalse();
     }
 
+    @Test
+    void aMessageThatIsNoSingleLineGivesWayToTheFixedOne() {
+        for (String message : List.of("` `", "dyn(null)", "`a` + object.data.v")) {
+            validate(
+                    "configmaps",
+                    "'validations':[{'expression':'false','message':'fixed',"
+                            + "'messageExpression':'"
+                            + message
+                            + "'}]",
+                    DENY);
+            for (String value : List.of("b\\nc", "x".repeat(5 * 1024))) {
+                String object = "{'metadata':{'name':'a'},'data':{'v':'" + value + "'}}";
+                assertThat(outcome(() -> create("configmaps", object))).endsWith(": fixed");
+            }
+        }
+    }
+
+    @Test
+    void eachSelectedParameterOfTheNamespaceIsEvaluated() {
+        for (String namespace : List.of("default", "kube-system")) {
+            for (String name : List.of("a", "b", "c")) {
+                createIn(
+                        secrets,
+                        namespace,
+                        "{'metadata':{'name':'%s','labels':{'n':'%s'}}}".formatted(name, name));
+            }
+        }
+        String spec =
+                PARAMETERS
+                        + "'validations':[{'expression':'false','messageExpression':"
+                        + "'params.metadata.namespace + params.metadata.name'}]";
+        String binding =
+                "'validationActions':['Warn'],'paramRef':{'selector':{'matchExpressions':"
+                        + "[{'key':'n','operator':'NotIn','values':['c']}]}";
+
+        validate("*", spec, binding + "}");
+        assertThat(dryRun()).isEqualTo("ok");
+        assertThat(outcome(() -> create("nodes", "{'metadata':{'name':'n'}}")))
+                .contains("cannot use namespaced paramRef");
+        validate("*", spec, binding + ",'namespace':'kube-system'}");
+        assertThat(dryRun()).isEqualTo("ok");
+        validate("*", spec, binding + ",'namespace':'kube-public'}");
+        assertThat(dryRun()).isEqualTo("ok");
+
+        assertThat(warnings)
+                .map(each -> each.replaceFirst(".*: ", ""))
+                .containsExactly("defaulta", "defaultb", "kube-systema", "kube-systemb");
+    }
+
     private String dryRun() {
         return outcome(() -> create("configmaps", "{'metadata':{'name':'a'}}", DRY_RUN));
     }

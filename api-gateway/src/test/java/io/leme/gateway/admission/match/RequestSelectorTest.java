@@ -1,0 +1,83 @@
+package io.leme.gateway.admission.match;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.admission.AdmissionFixture;
+import io.leme.gateway.admission.AdmissionRequest;
+import io.leme.gateway.admission.AdmissionRequest.Operation;
+import io.leme.gateway.meta.GroupVersionKind;
+import io.leme.gateway.meta.GroupVersionResource;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class RequestSelectorTest extends AdmissionFixture {
+    private static final String ANY = "'apiGroups':['*'],'apiVersions':['*'],'operations':['*']";
+    private static final String UNLABELLED =
+            "'objectSelector':{'matchExpressions':[{'key':'a','operator':'DoesNotExist'}]}";
+
+    @Test
+    void aPatternNamesResourcesAndSubresources() {
+        Map<String, List<String>> matched =
+                Map.of(
+                        "*", List.of(""),
+                        "pods", List.of(""),
+                        "pods/*", List.of("", "exec", "status"),
+                        "*/exec", List.of("exec"),
+                        "*/*", List.of("", "exec", "status"),
+                        "nodes/*", List.of());
+
+        matched.forEach((pattern, expected) ->
+                assertThat(List.of("", "exec", "status"))
+                        .filteredOn(each -> matches(ANY, pattern, "", Operation.CREATE, each))
+                        .isEqualTo(expected));
+    }
+
+    @Test
+    void everyPartOfARuleHasToMatch() {
+        for (String part :
+                List.of(
+                        "'apiGroups':['apps']",
+                        "'apiVersions':['v2']",
+                        "'operations':['UPDATE','DELETE']",
+                        "'scope':'Cluster'")) {
+            assertThat(matches(ANY + "," + part, "*", "", Operation.CREATE, "")).as(part).isFalse();
+        }
+        assertThat(matches(ANY + ",'scope':'Namespaced'", "*", "", Operation.CREATE, "")).isTrue();
+    }
+
+    @Test
+    void anObjectSelectorSeesTheOldObjectButNoOptionsOfAConnection() {
+        assertThat(matches(ANY, "*/*", UNLABELLED, Operation.CREATE, "")).isTrue();
+        assertThat(matches(ANY, "*/*", UNLABELLED, Operation.DELETE, "")).isTrue();
+        assertThat(matches(ANY, "*/*", UNLABELLED, Operation.CONNECT, "exec")).isFalse();
+        assertThat(matches(ANY, "*/*", "", Operation.CONNECT, "exec")).isTrue();
+    }
+
+    private boolean matches(
+            String rule,
+            String resources,
+            String selectors,
+            Operation operation,
+            String subresource) {
+        ObjectNode holder = tree("{" + selectors + "}");
+        holder.putArray("rules").add(tree("{%s,'resources':['%s']}".formatted(rule, resources)));
+        boolean deletes = operation == Operation.DELETE;
+        var request =
+                new AdmissionRequest(
+                        operation,
+                        new GroupVersionResource("", "v1", "pods"),
+                        new GroupVersionKind("", "v1", "Pod"),
+                        "default",
+                        "a",
+                        subresource,
+                        deletes ? null : tree("{}"),
+                        deletes ? tree("{}") : null,
+                        anna.requester(),
+                        false);
+        return RequestSelector.of(holder.path("rules"), holder.path("none"), holder)
+                .match(request, types, lookup)
+                .isPresent();
+    }
+}
