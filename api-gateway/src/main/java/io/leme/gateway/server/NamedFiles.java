@@ -39,6 +39,7 @@ public final class NamedFiles {
     public static void check(GatewaySettings settings) {
         try {
             checkTokens(settings.tokens());
+            checkStore(settings.store());
             checkCertificates(settings);
             settings.tokenKeys().ifPresent(NamedFiles::checkTokenKeys);
             checkProviders(settings.api());
@@ -55,11 +56,18 @@ public final class NamedFiles {
         read(tokens, file -> AuthenticationWiring.tokenFile(file, TokenScope.STANDARD));
     }
 
+    private static void checkStore(GatewaySettings.StoreAccess store) {
+        try {
+            store.identity().ifPresent(NamedFiles::checkPair);
+            read(store.authority(), PemFiles::certificates);
+        } catch (PkiException e) {
+            throw new StartupException("the store can't be used: " + e.getMessage(), e);
+        }
+    }
+
     private static void checkCertificates(GatewaySettings settings) {
         settings.identity().ifPresent(NamedFiles::checkPair);
         read(settings.clientAuthority(), PemFiles::certificates);
-        settings.store().identity().ifPresent(NamedFiles::checkPair);
-        read(settings.store().authority(), PemFiles::certificates);
         settings.kubelets().identity().map(Supplier::get).ifPresent(NamedFiles::checkPair);
         read(settings.kubelets().authority(), PemFiles::certificates);
         settings.frontProxy().map(FrontProxySettings::identity).ifPresent(NamedFiles::checkPair);
