@@ -18,13 +18,14 @@ import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertPathValidatorException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 
 /// Posts reviews to one webhook over HTTPS.
 public final class WebhookClient {
     private static final int OK = 200;
     private static final int LAST_SUCCESS = 206;
-    private static final Set<Integer> TEMPORARY = Set.of(429, 500, 504);
+    private static final int TOO_MANY_REQUESTS = 429;
+    private static final int FIRST_SERVER_ERROR = 500;
+    private static final int UNAVAILABLE = 503;
     private static final int NOT_FOUND = 404;
     private static final int PREFIX = 200;
 
@@ -174,13 +175,21 @@ public final class WebhookClient {
                                     + text(answer.body())
                                     + "\") has prevented the request from succeeding: status "
                                     + answer.statusCode(),
-                    TEMPORARY.contains(answer.statusCode()));
+                    isTemporary(answer));
         }
         try {
             return JsonText.parseStored(answer.body());
         } catch (IOException broken) {
             throw new WebhookCallException("its answer is no JSON object", broken);
         }
+    }
+
+    /// Whether kube-apiserver would send a review again.
+    private static boolean isTemporary(HttpResponse<?> answer) {
+        int status = answer.statusCode();
+        return status == TOO_MANY_REQUESTS
+                || (status >= FIRST_SERVER_ERROR && status != UNAVAILABLE)
+                || answer.headers().firstValue("retry-after").orElse("").matches("0*[1-9][0-9]*");
     }
 
     /// The beginning of a body that says what is wrong.

@@ -1,5 +1,6 @@
 package io.leme.gateway.webhook;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -35,6 +36,34 @@ class WebhookClientTest {
         try {
             assertThatThrownBy(() -> client.post(config.objectNode(), "", Duration.ofMillis(150)))
                     .hasMessageEndingWith("context deadline exceeded");
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"502,0,true", "429,0,true", "503,0,false", "503,2,true", "403,0,false"})
+    void someFailuresAreWorthAnotherAttempt(int status, String retryAfter, boolean temporary)
+            throws IOException {
+        var server =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext(
+                "/",
+                exchange -> {
+                    exchange.getResponseHeaders().add("retry-after", retryAfter);
+                    exchange.sendResponseHeaders(status, -1);
+                    exchange.close();
+                });
+        server.start();
+        ObjectNode config = JsonNodeFactory.instance.objectNode();
+        config.put("url", "http://127.0.0.1:" + server.getAddress().getPort());
+        var client = new WebhookClient(new WebhookConnections(ServiceResolver.NONE), config, 100);
+
+        try {
+            assertThatThrownBy(() -> client.post(config.objectNode(), "", Duration.ofMinutes(1)))
+                    .isInstanceOfSatisfying(
+                            WebhookCallException.class,
+                            failure -> assertThat(failure.isTemporary()).isEqualTo(temporary));
         } finally {
             server.stop(0);
         }
