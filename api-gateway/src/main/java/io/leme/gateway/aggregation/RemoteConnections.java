@@ -12,6 +12,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.Objects;
 import java.util.Optional;
@@ -27,13 +28,15 @@ import org.slf4j.LoggerFactory;
 public final class RemoteConnections {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteConnections.class);
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
+    private static final Duration SHORTEST_CLIENT = Duration.ofMinutes(1);
 
     private final RemoteApi api;
     private final ServiceResolver services;
     private final Supplier<Optional<Identity>> identity;
     private volatile @Nullable Prepared prepared;
 
-    private record Prepared(Optional<Identity> identity, SSLContext tls, HttpClient client) {}
+    private record Prepared(
+            Optional<Identity> identity, SSLContext tls, HttpClient client, Instant made) {}
 
     /// @param identity reads the certificate of the front proxy
     RemoteConnections(
@@ -46,9 +49,11 @@ public final class RemoteConnections {
     /// Makes the client, and a new one if the certificate has changed. While its files can't be
     /// read, the previous one stays.
     ///
+    /// @param failing whether the server has not answered. The client is then replaced from time to
+    ///   time, because its connection may lead to a pod that is gone
     /// @throws GeneralSecurityException if the `caBundle` can't be read
     /// @throws PkiException if there is no previous certificate
-    void renew() throws GeneralSecurityException, IOException {
+    void renew(boolean failing, Instant now) throws GeneralSecurityException, IOException {
         Prepared before = prepared;
         Optional<Identity> present;
         try {
@@ -60,13 +65,16 @@ public final class RemoteConnections {
             LOG.warn("Keeping the certificate for {}: {}", api.name(), unreadable.getMessage());
             return;
         }
-        if (before == null || !before.identity().equals(present)) {
+        if (before == null
+                || !before.identity().equals(present)
+                || (failing && now.isAfter(before.made().plus(SHORTEST_CLIENT)))) {
             SSLContext tls = context(present);
             prepared =
                     new Prepared(
                             present,
                             tls,
-                            api.service().client(tls).connectTimeout(CONNECT_LIMIT).build());
+                            api.service().client(tls).connectTimeout(CONNECT_LIMIT).build(),
+                            now);
         }
     }
 

@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.net.http.HttpResponse;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -122,7 +123,7 @@ public final class RemoteServer implements AutoCloseable {
             for (int i = 0; i < ADDRESS_DRAWS; i++) {
                 addresses.add(connections.address());
             }
-            connections.renew();
+            connections.renew(!isAvailable(), Instant.now());
         } catch (IOException unresolved) {
             return failed(String.valueOf(unresolved.getMessage()));
         } catch (GeneralSecurityException | IllegalArgumentException e) {

@@ -7,10 +7,12 @@ import io.leme.gateway.pki.CertificateProfile;
 import io.leme.gateway.pki.PkiDirectory;
 import io.leme.gateway.webhook.ServiceReference;
 import io.leme.gateway.webhook.ServiceResolver;
+import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLContext;
@@ -33,18 +35,32 @@ class RemoteConnectionsTest {
         var connections =
                 new RemoteConnections(
                         API, ServiceResolver.NONE, () -> Optional.of(files.get().read()));
-        connections.renew();
+        connections.renew(false, Instant.EPOCH);
         SSLContext first = connections.tls();
 
-        connections.renew();
+        connections.renew(false, Instant.EPOCH);
         assertThat(connections.tls()).isSameAs(first);
 
         Files.delete(files.get().key());
-        connections.renew();
+        connections.renew(false, Instant.EPOCH);
         assertThat(connections.tls()).isSameAs(first);
 
         files.set(pki.identity("new", CertificateProfile.client("front")));
-        connections.renew();
+        connections.renew(false, Instant.EPOCH);
         assertThat(connections.tls()).isNotSameAs(first);
+    }
+
+    @Test
+    void theClientOfAServerThatDoesNotAnswerIsReplacedAfterAWhile() throws Exception {
+        var connections = new RemoteConnections(API, ServiceResolver.NONE, Optional::empty);
+        connections.renew(true, Instant.EPOCH);
+        HttpClient first = connections.client();
+
+        connections.renew(true, Instant.ofEpochSecond(1));
+        connections.renew(false, Instant.ofEpochSecond(100));
+        assertThat(connections.client()).isSameAs(first);
+
+        connections.renew(true, Instant.ofEpochSecond(100));
+        assertThat(connections.client()).isNotSameAs(first);
     }
 }
