@@ -10,7 +10,9 @@ import io.leme.gateway.meta.GroupResource;
 import io.leme.gateway.meta.GroupVersionResource;
 import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.status.ApiErrors;
+import io.leme.gateway.meta.status.ApiException;
 import io.leme.gateway.meta.status.GoText;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -102,11 +104,19 @@ public final class PodSecurityAdmission implements AdmissionPlugin {
             return;
         }
         CheckedPod checked = new CheckedPod(template);
-        standards(request.namespace())
+        standardsIfReadable(request.namespace())
                 .ifPresent(standards -> {
                     audit(request, standards.audit(), checked);
                     warn(request, standards.warn(), checked);
                 });
+    }
+
+    private Optional<NamespaceStandards> standardsIfReadable(String namespace) {
+        try {
+            return standards(namespace);
+        } catch (ApiException _) {
+            return Optional.empty();
+        }
     }
 
     private Optional<NamespaceStandards> standards(String namespace) {
@@ -152,10 +162,18 @@ public final class PodSecurityAdmission implements AdmissionPlugin {
             throw ApiErrors.invalid(request.kind().groupKind(), request.name(), standards.errors());
         }
         if (old != null && standards.enforce().mayForbidMoreThan(old.enforce())) {
-            var pods = objects.all(PODS, request.name());
-            new ExistingPods(request.name(), pods, nanoTime)
-                    .warnings(standards.enforce())
-                    .forEach(request.warnings());
+            warningsOfPods(request.name(), standards.enforce()).forEach(request.warnings());
         }
+    }
+
+    /// Pods that can't be read don't keep a namespace from becoming stricter.
+    private List<String> warningsOfPods(String namespace, SecurityStandard standard) {
+        List<ObjectNode> pods;
+        try {
+            pods = objects.all(PODS, namespace);
+        } catch (ApiException _) {
+            return List.of("failed to list pods while checking new PodSecurity enforce level");
+        }
+        return new ExistingPods(namespace, pods, nanoTime).warnings(standard);
     }
 }

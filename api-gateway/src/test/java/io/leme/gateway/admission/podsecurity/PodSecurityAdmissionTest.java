@@ -2,6 +2,7 @@ package io.leme.gateway.admission.podsecurity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.admission.ClientRequests;
 import io.leme.gateway.admission.Requester;
@@ -11,6 +12,7 @@ import io.leme.gateway.codec.schema.KindSchemas;
 import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.option.ListOptions;
 import io.leme.gateway.meta.option.WriteOptions;
+import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.registry.CatalogLookup;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
@@ -21,6 +23,7 @@ import io.leme.gateway.registry.kind.EngineFixture;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
@@ -43,6 +46,7 @@ class PodSecurityAdmissionTest extends EngineFixture {
                     + " securityContext.allowPrivilegeEscalation=false), runAsNonRoot != true"
                     + " (pod or container \"a\" must set securityContext.runAsNonRoot=true)";
 
+    private boolean lookupsFail;
     private final AtomicLong nanoTime = new AtomicLong();
     private final List<String> warnings = new ArrayList<>();
     private final RequestContext anna =
@@ -55,7 +59,7 @@ class PodSecurityAdmissionTest extends EngineFixture {
                                     List.of(
                                             new ClientRequests(
                                                     new PodSecurityAdmission(
-                                                            new CatalogLookup(() -> catalog),
+                                                            new CatalogLookup(this::readable),
                                                             nanoTime::get)))),
                             InstantSource.fixed(NOW),
                             new Random(7)),
@@ -264,6 +268,46 @@ class PodSecurityAdmissionTest extends EngineFixture {
     }
 
     @Test
+    void theFirstPodOfEachControllerIsCheckedBeforeTheOthers() {
+        String pod =
+                "{'metadata':{'name':'%s','ownerReferences':[{'uid':'%<s','controller':true}]},"
+                        + "'spec':%s}";
+        List<ObjectNode> pods =
+                new ArrayList<>(Collections.nCopies(3000, tree(pod.formatted("many", "{}"))));
+        pods.add(tree(pod.formatted("last", ON_HOST)));
+
+        assertThat(
+                        new ExistingPods("n", pods, () -> 0)
+                                .warnings(new SecurityStandard(SecurityLevel.BASELINE, 0)))
+                .startsWith(
+                        "new PodSecurity enforce level only checked against the first 3000 of 3001"
+                                + " existing pods")
+                .endsWith("last: host namespaces");
+    }
+
+    @Test
+    void aLookupThatFailsRefusesPodsAlone() {
+        lookupsFail = true;
+
+        label("'enforce':'baseline'");
+        send("podtemplates", "n", "{'metadata':{'name':'t'},'template':{'spec':" + ON_HOST + "}}");
+
+        assertRefused(503, "unreadable", () -> pod("p", PLAIN));
+        assertThat(warnings)
+                .containsExactly(
+                        "failed to list pods while checking new PodSecurity enforce level");
+    }
+
+    @Test
+    void aPodTemplateObjectIsWarnedOfToo() {
+        label("'warn':'baseline'");
+
+        send("podtemplates", "n", "{'metadata':{'name':'t'},'template':{'spec':" + ON_HOST + "}}");
+
+        assertThat(warnings).singleElement().asString().endsWith("(hostNetwork=true)");
+    }
+
+    @Test
     void invalidLabelsAreRefused() {
         String level = "must be one of privileged, baseline, restricted";
         String version = "must be \"latest\" or \"v1.x\"";
@@ -314,6 +358,13 @@ class PodSecurityAdmissionTest extends EngineFixture {
                             "{'metadata':{'labels':{" + labels("'enforce-version':'v1.7'") + "}}}");
                     send("pods", "old", "{'metadata':{'name':'p'},'spec':" + PLAIN + "}");
                 });
+    }
+
+    private ResourceCatalog readable() {
+        if (lookupsFail) {
+            throw ApiErrors.serviceUnavailable("unreadable");
+        }
+        return catalog;
     }
 
     private void label(String labels) {
