@@ -37,8 +37,7 @@ record Subject(Kind kind, String name) {
             case "User" -> Optional.of(new Subject(Kind.USER, name));
             case "Group" -> Optional.of(new Subject(Kind.GROUP, name));
             case "ServiceAccount" -> {
-                String home = json.path("namespace").asText(namespace);
-                var account = new NamespacedName(home, name);
+                var account = new NamespacedName(home(json, namespace), name);
                 yield Optional.of(new Subject(Kind.USER, ServiceAccountTokens.userName(account)));
             }
             default -> Optional.empty();
@@ -49,10 +48,12 @@ record Subject(Kind kind, String name) {
     static String describe(JsonNode json, String namespace) {
         String kind = json.path("kind").asText("");
         String name = json.path("name").asText("");
-        String fullName =
-                kind.equals("ServiceAccount")
-                        ? name + "/" + json.path("namespace").asText(namespace)
-                        : name;
+        String fullName = kind.equals("ServiceAccount") ? name + "/" + home(json, namespace) : name;
         return "%s \"%s\"".formatted(kind, fullName);
+    }
+
+    private static String home(JsonNode account, String ofBinding) {
+        String named = account.path("namespace").asText("");
+        return named.isEmpty() ? ofBinding : named;
     }
 }

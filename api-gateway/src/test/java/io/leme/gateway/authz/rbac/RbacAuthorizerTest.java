@@ -85,6 +85,31 @@ class RbacAuthorizerTest {
     }
 
     @Test
+    void aSubjectIsMatchedByItsKindAndItsExactName() {
+        cluster.create("{'kind':'ClusterRole','metadata':{'name':'r'}," + READS_PODS);
+        cluster.create(
+                """
+                {'kind':'RoleBinding','metadata':{'name':'b','namespace':'kube-system'},
+                'roleRef':{'kind':'ClusterRole','name':'r'},
+                'subjects':[{'kind':'User','name':'*'},{'kind':'Group','name':'*'},
+                  {'kind':'User','name':'team'},{'kind':'Group','name':'jane'},
+                  {'kind':'ServiceAccount','name':'reader','namespace':'default'},
+                  {'kind':'ServiceAccount','name':'writer','namespace':''}]}
+                """);
+        eventually(() -> cluster.may(ACCOUNT, "list", "pods", "kube-system"));
+
+        assertThat(
+                        List.of(
+                                JANE,
+                                ServiceAccountTokens.user(
+                                        new NamespacedName("kube-system", "reader"), ""),
+                                ServiceAccountTokens.user(
+                                        new NamespacedName("kube-system", "writer"), "")))
+                .map(user -> cluster.may(user, "list", "pods", "kube-system"))
+                .containsExactly(false, false, true);
+    }
+
+    @Test
     void aRoleThatIsNotThereGrantsNothingAndIsNamed() {
         cluster.create(
                 """
