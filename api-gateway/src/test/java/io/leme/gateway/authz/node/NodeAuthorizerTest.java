@@ -72,6 +72,12 @@ class NodeAuthorizerTest extends EngineFixture {
             watch nodes /n1
             patch nodes/status /n1
             list services /
+            create pods/eviction default/n2
+            patch pods/status default/n2
+            create leases.coordination.k8s.io kube-node-lease/
+            delete csinodes.storage.k8s.io /n1
+            create resourceslices.resource.k8s.io /
+            watch resourceslices.resource.k8s.io / spec.nodeName==n1
             """;
     private static final String REFUSED =
             """
@@ -98,6 +104,25 @@ class NodeAuthorizerTest extends EngineFixture {
             get csinodes.storage.k8s.io /n2: can only access CSINode with the same name
             list nodes /: node 'n1' cannot read all nodes
             delete nodes /n1:
+            get nodes /n2: node 'n1' cannot read 'n2'
+            get nodes/proxy /n1:
+            get pods/status default/p:
+            create pods/exec default/p:
+            update pods default/p:
+            watch pods default/n2: no relationship
+            get secrets/status default/pull: cannot read subresource
+            get persistentvolumes/status /pv: cannot get subresource
+            patch persistentvolumeclaims default/data: can only get individual
+            patch persistentvolumeclaims/status default/other: no relationship
+            list serviceaccounts default/sa: can only create tokens
+            create serviceaccounts default/sa: can only create token subresource
+            update serviceaccounts/token default/sa: can only create tokens
+            patch leases.coordination.k8s.io kube-node-lease/n2: can only access node lease with
+            watch leases.coordination.k8s.io kube-node-lease/n1: can only get, create, update
+            list csinodes.storage.k8s.io /: can only get, create, update
+            get csinodes.storage.k8s.io/status /n1: cannot authorize CSINode subresources
+            get resourceslices.resource.k8s.io/status /n1: cannot authorize ResourceSlice
+            create podcertificaterequests.certificates.k8s.io default/:
             """;
 
     private final NodeAuthorizer authorizer = new NodeAuthorizer();
