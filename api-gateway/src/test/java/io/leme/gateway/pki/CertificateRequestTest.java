@@ -10,6 +10,7 @@ import static io.leme.gateway.pki.SampleRequest.pem;
 import static io.leme.gateway.pki.SampleRequest.signed;
 import static io.leme.gateway.pki.SampleRequest.string;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.bouncycastle.util.Arrays.concatenate;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -21,6 +22,8 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -150,6 +153,29 @@ class CertificateRequestTest {
                 .contains("found CERTIFICATE PEM block containing 0 certificates");
         assertThat(IssuedCertificates.problem(field(empty.replaceFirst("\n", "\nAAAA\n"))))
                 .contains("x509: malformed certificate");
+    }
+
+    @Test
+    void aCertificateEndsWithItsAuthorityWhichSignsNothingAfterThat() throws Exception {
+        var request = CertificateRequest.parse(field(pem(signed(EVE))));
+        var signer = new RequestSigner(AUTHORITY, new SecureRandom());
+        Instant end = AUTHORITY.certificate().getNotAfter().toInstant();
+        List<String> usages = List.of("client auth");
+
+        assertThat(
+                        signer.sign(request, usages, end.minusSeconds(1), Duration.ofDays(1))
+                                .getNotAfter())
+                .isEqualTo(end);
+        assertThatThrownBy(() -> signer.sign(request, usages, end, Duration.ofDays(1)))
+                .hasMessageStartingWith("the authority expired");
+    }
+
+    @Test
+    void aCertificateNamesTheKeyOfItsAuthorityAndNotItsSerialNumber() throws Exception {
+        var issued = new JcaX509CertificateHolder(sign(field(pem(signed(EVE)))));
+
+        assertThat(AuthorityKeyIdentifier.fromExtensions(issued.getExtensions()))
+                .isEqualTo(new AuthorityKeyIdentifier(IssuerCheck.ownKey(AUTHORITY.certificate())));
     }
 
     private static void assertRefused(byte[] der, String problem) {
