@@ -34,10 +34,10 @@ import org.slf4j.event.Level;
 /// Also ensures that a founder starts without data only once (etcd: `isMemberBootstrapped`).
 public final class ClusterBootstrap {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterBootstrap.class);
-    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration RESTART_TIMEOUT = Duration.ofSeconds(3);
 
-    /// Long, because a member whose first call is slow must not begin as if it were new. Members
-    /// that don't run refuse at once.
+    /// Long, because a member whose first call is slow must not begin as if it were new, or fail to
+    /// join. Members that don't run refuse at once.
     private static final Duration FIRST_START_TIMEOUT = Duration.ofSeconds(10);
 
     private final StoreSettings settings;
@@ -94,7 +94,7 @@ public final class ClusterBootstrap {
 
     private StoreSettings join() {
         ClusterDescription known =
-                describeCluster()
+                describeCluster(FIRST_START_TIMEOUT)
                         .orElseThrow(() ->
                                 problem(
                                         "cannot fetch cluster info from peer urls: no member"
@@ -120,7 +120,7 @@ public final class ClusterBootstrap {
             return settings.asFounder(owner.memberId(), owner.clusterId(), owner.founders());
         }
         List<MemberAddress> known =
-                describeCluster()
+                describeCluster(RESTART_TIMEOUT)
                         .map(this::addresses)
                         .filter(all -> all.stream().anyMatch(m -> m.id() == owner.memberId()))
                         .orElse(List.of(self(owner.memberId())));
@@ -131,8 +131,8 @@ public final class ClusterBootstrap {
         return id == settings.member().id() && clusterId == settings.cluster().clusterId();
     }
 
-    private Optional<ClusterDescription> describeCluster() {
-        return descriptions(TIMEOUT).findFirst();
+    private Optional<ClusterDescription> describeCluster(Duration timeout) {
+        return descriptions(timeout).findFirst();
     }
 
     /// Asks the other members, one after the other, until the caller has enough answers.
