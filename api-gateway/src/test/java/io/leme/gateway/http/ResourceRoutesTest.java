@@ -7,12 +7,14 @@ import io.leme.gateway.http.request.RequestInfo;
 import io.leme.gateway.http.request.RequestInfoParser;
 import io.leme.gateway.meta.GroupVersionKind;
 import io.leme.gateway.meta.GroupVersionResource;
+import io.leme.gateway.meta.option.ListOptions;
 import io.leme.gateway.registry.ResourceDefinition;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -108,6 +110,12 @@ class ResourceRoutesTest {
 
         assertThat(ResourceRoutes.isInScope((RequestInfo.OfResource) info, definition))
                 .isEqualTo(inScope);
+    }
+
+    @Test
+    void theNameOfAWatchedObjectIsNotReadAsASelector() {
+        assertThat(ListOptions.ALL.named("a,").fieldSelector().matches(_ -> "a")).isFalse();
+        assertThat(ListOptions.ALL.named("a,b=c").fieldSelector().matches(_ -> "a,b=c")).isTrue();
     }
 
     private static int code(String method, String path) {

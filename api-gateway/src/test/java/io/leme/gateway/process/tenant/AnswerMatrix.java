@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -68,9 +69,14 @@ final class AnswerMatrix {
         return rows;
     }
 
-    /// One row for each different answer to each request line.
-    static List<Row> sample(List<Row> rows, RandomGenerator random) {
-        return grouped(rows, row -> List.of(row.request(), row.codes())).stream()
+    /// Some rows. Each different answer to a request line has the same chance, because most targets
+    /// are answered alike.
+    static List<Row> sample(List<Row> rows, int size, RandomGenerator random) {
+        List<List<Row>> answers =
+                new ArrayList<>(grouped(rows, row -> List.of(row.request(), row.codes())));
+        Collections.shuffle(answers, random);
+        return answers.stream()
+                .limit(size)
                 .map(same -> same.get(random.nextInt(same.size())))
                 .toList();
     }

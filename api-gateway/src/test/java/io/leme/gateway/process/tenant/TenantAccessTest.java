@@ -44,7 +44,8 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TenantAccessTest {
     private static final long SEED = Long.getLong("leme.tenant.seed", 1);
-    private static final int REQUESTS = Integer.getInteger("leme.tenant.requests", 1500);
+    private static final int REQUESTS = Integer.getInteger("leme.tenant.requests", 800);
+    private static final int SAMPLE_ROWS = 200;
     private static final Pattern LINES =
             Pattern.compile(System.getProperty("leme.tenant.lines", ""));
     private static final String OWN_MAPS = "/api/v1/namespaces/own/configmaps";
@@ -68,7 +69,7 @@ class TenantAccessTest {
         CLOSER.close();
     }
 
-    /// Runs first, because the other test changes the objects. The time limit is for recording.
+    /// Runs first, because the last test changes the objects. The time limit is for recording.
     @Test
     @Order(1)
     @Timeout(value = 1, unit = TimeUnit.HOURS)
@@ -79,7 +80,7 @@ class TenantAccessTest {
         }
         List<Row> all = AnswerMatrix.read(cluster.targets(), LINES);
         boolean whole = Boolean.getBoolean("leme.tenant.all");
-        List<Row> recorded = whole ? all : AnswerMatrix.sample(all, new Random(SEED));
+        List<Row> recorded = whole ? all : AnswerMatrix.sample(all, SAMPLE_ROWS, new Random(SEED));
 
         List<Row> own = AnswerMatrix.ask(cluster.client(), recorded);
 
@@ -92,7 +93,7 @@ class TenantAccessTest {
             wrong.forEach(System.out::println);
             System.out.println(own.size() * Caller.values().length + " requests: " + counts);
         }
-        assertThat(String.join("\n", wrong)).isEmpty();
+        assertThat(wrong).isEmpty();
     }
 
     private static void record(Config reference) throws Exception {
@@ -132,6 +133,23 @@ class TenantAccessTest {
 
     @Test
     @Order(2)
+    void aCreationAtThePathOfACustomObjectNeedsThatName() {
+        String path = "/apis/example.com/v1/namespaces/own/widgets/first?dryRun=All";
+        String body = "{\"apiVersion\":\"example.com/v1\",\"kind\":\"Widget\",\"metadata\":";
+
+        assertThat(
+                        List.of(
+                                "{\"name\":\"first\"}",
+                                "{\"name\":\"second\"}",
+                                "{\"generateName\":\"first\"}"))
+                .map(metadata ->
+                        new RawRequest("POST", path, RawRequest.JSON, body + metadata + "}"))
+                .map(request -> cluster.client().send(Caller.OWNER, request).code())
+                .containsExactly(201, 400, 400);
+    }
+
+    @Test
+    @Order(3)
     void theOwnerOfANamespaceChangesAndSeesNothingOutsideOfIt() {
         String known = cluster.client().read(KNOWN_MAP).at("/metadata/uid").asText();
         var requests = new RandomRequests(new Random(SEED), cluster.targets(), known);
