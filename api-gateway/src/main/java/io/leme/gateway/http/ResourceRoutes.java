@@ -48,7 +48,7 @@ public final class ResourceRoutes {
             throw ApiErrors.methodNotSupported(definition.resource().groupResource(), "watch");
         }
         if (info.depth() > COLLECTION) {
-            requireName(info.shape().segments().get(1));
+            requireName(info.shape().segments().get(1), definition);
         }
         if (definition.namespaced() && info.namespace().isEmpty() && !readsCollection(info)) {
             throw info.verb().equals("create") && info.depth() == COLLECTION
@@ -80,7 +80,7 @@ public final class ResourceRoutes {
             throw ApiErrors.methodNotSupported(resource, info.verb());
         }
         if (!creates && !readsCollection(info) && !info.verb().equals("deletecollection")) {
-            requireName(info.name());
+            requireName(info.name(), definition);
         }
         requireStorableNamespace(info, definition);
     }
@@ -142,12 +142,13 @@ public final class ResourceRoutes {
         }
     }
 
-    private static void requireName(String name) {
+    /// Only a stored resource, which is one that can be created, needs a name that fits a key.
+    private static void requireName(String name, ResourceDefinition definition) {
         if (name.isEmpty()) {
             throw ApiErrors.badRequest("name must be provided");
         }
         List<String> problems = NameRules.pathSegment(name);
-        if (!problems.isEmpty()) {
+        if (!problems.isEmpty() && definition.verbs().contains("create")) {
             throw ApiErrors.badRequest(
                     "Name parameter invalid: %s: %s"
                             .formatted(GoText.quoted(name), String.join(";", problems)));

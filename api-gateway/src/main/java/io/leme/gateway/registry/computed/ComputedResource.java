@@ -81,12 +81,19 @@ final class ComputedResource implements Resource {
 
     private List<ApiObject> selected(ListOptions options) {
         FieldSelector fields = options.fieldSelector();
+        fields.requirements().forEach(each -> requireSelectable(each.field()));
         return objects.get().stream()
                 .map(each -> ApiObject.own(each, VERSION))
                 .filter(each ->
                         options.labelSelector().matches(each::label)
                                 && fields.matches(field -> text(each.tree(), field)))
                 .toList();
+    }
+
+    private static void requireSelectable(String field) {
+        if (!field.equals("metadata.name") && !field.equals("metadata.namespace")) {
+            throw ApiErrors.badRequest("field label not supported: " + field);
+        }
     }
 
     private String text(ObjectNode object, String field) {

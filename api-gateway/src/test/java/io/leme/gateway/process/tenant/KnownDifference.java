@@ -11,23 +11,31 @@ enum KnownDifference {
     /// A field selector does not stand in for the empty name before a subresource.
     EMPTY_NAME,
 
-    /// A pod or an eviction in the empty namespace is refused before admission, which refuses it in
+    /// A pod, a binding or an eviction in the empty namespace is refused earlier than in
     /// kube-apiserver.
-    EMPTY_NAMESPACE;
+    EMPTY_NAMESPACE,
+
+    /// The system's priority classes can't be deleted with their collection either.
+    SYSTEM_PRIORITY_CLASSES;
 
     /// @param own the gateway's status; only a refusal can be explained
     static Optional<KnownDifference> explain(AnswerMatrix.Row row, int own) {
-        String path = row.request().path(row.target());
-        return Arrays.stream(values()).filter(each -> each.explains(path, own)).findFirst();
+        String request =
+                row.request().method(row.target()) + " " + row.request().path(row.target());
+        return Arrays.stream(values()).filter(each -> each.explains(request, own)).findFirst();
     }
 
-    private boolean explains(String path, int own) {
+    private boolean explains(String request, int own) {
         return switch (this) {
-            case PARENT_SEGMENT -> own == 400 && (path.contains("/../") || path.contains("%2e%2e"));
-            case EMPTY_NAME -> own == 400 && path.matches(".*//\\w+\\?fieldSelector=.*");
+            case SYSTEM_PRIORITY_CLASSES ->
+                    own == 403
+                            && request.equals("DELETE /apis/scheduling.k8s.io/v1/priorityclasses");
+            case PARENT_SEGMENT ->
+                    own == 400 && (request.contains("/../") || request.contains("%2e%2e"));
+            case EMPTY_NAME -> own == 400 && request.matches(".*//\\w+\\?fieldSelector=.*");
             case EMPTY_NAMESPACE ->
-                    (own == 422 && path.endsWith("/namespaces//pods"))
-                            || (own == 400 && path.endsWith("/namespaces//pods/own/eviction"));
+                    (own == 422 && request.matches(".*/namespaces//(pods|bindings)"))
+                            || (own == 400 && request.endsWith("/namespaces//pods/own/eviction"));
         };
     }
 }
