@@ -78,8 +78,10 @@ public final class LimitRanger implements AdmissionPlugin {
         if (isOfPodResources(request)) {
             validatePod(request.namespace(), object.path("spec"), errors);
         } else if (resource.equals(CLAIMS)) {
+            // The limits of a claim have no effect, so only its requests are bounded.
             Map<String, LimitRangeItem.ResourceRequirement> requirements =
-                    requirements(object.path("spec"));
+                    requirements(
+                            ResourceAmounts.all(object.at("/spec/resources/requests")), Map.of());
             ranges(request.namespace(), LimitRangeItem.CLAIM)
                     .forEach(range -> range.validate(requirements, errors));
         }

@@ -4,17 +4,25 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
+import io.leme.gateway.admission.node.MirrorPodCredentials;
 import io.leme.gateway.admission.optional.AlwaysPullImages;
 import io.leme.gateway.admission.optional.PodNodeSelector;
 import io.leme.gateway.admission.optional.PodTolerationRestriction;
 import java.util.Objects;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// What the plugins for priorities, images, tolerations and resizes refuse.
+/// What the plugins for accounts, priorities, images, tolerations, limits and resizes refuse.
 class PluginRefusalsTest extends PluginFixture {
     private static final String BOUND = "'spec':{'nodeName':'n'," + container("1") + "}";
+    private static final String MIRROR =
+            "'metadata':{'annotations':{'kubernetes.io/config.mirror':''}},"
+                    + "'spec':{'nodeName':'n',%s,"
+                    + container("1")
+                    + "}";
 
     @Test
     void thereIsOneDefaultPriorityClass() {
@@ -28,6 +36,67 @@ class PluginRefusalsTest extends PluginFixture {
         assertThatThrownBy(() -> change("priorityclasses/b", "'globalDefault':true"))
                 .hasMessageContaining("already marked");
         change("priorityclasses/a", "'description':'still the default'");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "'serviceAccountName':'a'|reference service accounts",
+                "'serviceAccount':'a'|reference service accounts",
+                "'volumes':[{'name':'v','projected':{'sources':[{'serviceAccountToken':"
+                        + "{'path':'t'}}]}}]|use ServiceAccountToken volume projections",
+                "'imagePullSecrets':[{'name':'s'}]|reference secrets",
+                "'volumes':[{'name':'v','secret':{'secretName':'s'}}]|reference secrets",
+                "'initContainers':[{'name':'i','image':'i','envFrom':[{'secretRef':{'name':'s'}}]}]"
+                        + "|reference secrets"
+            })
+    void aMirrorPodGetsNoCredentials(String field, String what) {
+        enable(new ServiceAccountAdmission(lookup, () -> {}, new Random(7)));
+        enable(new MirrorPodCredentials());
+
+        assertThatThrownBy(() -> add("pods", "p", MIRROR.formatted(field)))
+                .hasMessageEndingWith("a mirror pod may not " + what);
+    }
+
+    @Test
+    void aMirrorPodNeedsNoAccountAndTakesNoEphemeralContainer() {
+        enable(new ServiceAccountAdmission(lookup, () -> {}, new Random(7)));
+        enable(new MirrorPodCredentials());
+        add("pods", "p", MIRROR.formatted("'hostNetwork':true"));
+        String debugger = "'spec':{'ephemeralContainers':[{'name':'e','image':'i'}]}";
+
+        assertThatThrownBy(() -> change("pods/p/ephemeralcontainers", debugger))
+                .hasMessageContaining("static pods do not support ephemeral containers");
+    }
+
+    @Test
+    void aPodPreemptsAsItsClassSays() {
+        enable(new PodPriority(lookup));
+        add("priorityclasses", "a", "'value':1,'preemptionPolicy':'Never'");
+        String pod =
+                "'spec':{'priorityClassName':'a','preemptionPolicy':'%s'," + container("1") + "}";
+
+        add("pods", "p", pod.formatted("Never"));
+        assertThatThrownBy(() -> add("pods", "q", pod.formatted("PreemptLowerPriority")))
+                .hasMessageContaining("priority admission controller computed Never");
+    }
+
+    @Test
+    void onlyTheRequestOfAClaimIsBounded() {
+        enable(new LimitRanger(lookup));
+        add(
+                "limitranges",
+                "r",
+                "'spec':{'limits':[{'type':'PersistentVolumeClaim','max':{'storage':'2Gi'}}]}");
+        String claim =
+                "'spec':{'accessModes':['ReadWriteOnce'],'resources':"
+                        + "{'requests':{'storage':'%s'},'limits':{'storage':'9Gi'}}}";
+
+        add("persistentvolumeclaims", "a", claim.formatted("2Gi"));
+        assertThatThrownBy(() -> add("persistentvolumeclaims", "b", claim.formatted("3Gi")))
+                .hasMessageEndingWith("is 2Gi, but request is 3Gi");
     }
 
     @Test

@@ -1,0 +1,40 @@
+package io.leme.gateway.admission.node;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.admission.AdmissionPlugin;
+import io.leme.gateway.admission.AdmissionRequest;
+import io.leme.gateway.admission.plugin.PodAdmission;
+
+/// The part of the plugin `ServiceAccount` for mirror pods: they get no account, secret or token,
+/// because anybody can mark a pod as a mirror, and the limits of accounts don't apply to it then.
+public final class MirrorPodCredentials implements AdmissionPlugin {
+    @Override
+    public void mutate(AdmissionRequest request) {
+        validate(request);
+    }
+
+    @Override
+    public void validate(AdmissionRequest request) {
+        ObjectNode pod = request.object();
+        if (pod == null || !PodAdmission.isCreation(request) || !PodAdmission.isMirror(pod)) {
+            return;
+        }
+        if (!pod.at("/spec/serviceAccountName").asText("").isEmpty()) {
+            throw PodAdmission.forbidden(pod, "a mirror pod may not reference service accounts");
+        }
+        if (!new PodReferences(pod).secrets().isEmpty()) {
+            throw PodAdmission.forbidden(pod, "a mirror pod may not reference secrets");
+        }
+        if (pod.at("/spec/volumes").valueStream().anyMatch(MirrorPodCredentials::hasToken)) {
+            throw PodAdmission.forbidden(
+                    pod, "a mirror pod may not use ServiceAccountToken volume projections");
+        }
+    }
+
+    private static boolean hasToken(JsonNode volume) {
+        return volume.at("/projected/sources")
+                .valueStream()
+                .anyMatch(source -> source.has("serviceAccountToken"));
+    }
+}
