@@ -53,7 +53,10 @@ final class JobProgress {
                 continue;
             }
             if (pod.isSucceeded() && spec.indexed()) {
-                succeededIndexes.add(pod.index());
+                // The API refuses a status in which an index has both failed and succeeded.
+                if (!failedIndexes.contains(pod.index())) {
+                    succeededIndexes.add(pod.index());
+                }
             } else if (pod.isSucceeded()) {
                 succeeded++;
             } else if (pod.countsAsFailure()) {

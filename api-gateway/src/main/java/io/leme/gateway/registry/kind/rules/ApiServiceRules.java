@@ -14,6 +14,7 @@ public final class ApiServiceRules implements KindRules {
     private static final int HIGHEST_GROUP = 20_000;
     private static final int HIGHEST_VERSION = 1000;
     private static final int HIGHEST_PORT = 65_535;
+    private static final List<String> STATES = List.of("True", "False", "Unknown");
 
     private final InstantSource clock;
 
@@ -57,6 +58,16 @@ public final class ApiServiceRules implements KindRules {
             remote(spec);
         } else {
             local(spec);
+        }
+    }
+
+    @Override
+    public void validateStatus(ObjectNode api, ObjectNode current, List<FieldError> errors) {
+        ValidatedField status = ValidatedField.root(api, errors).at("status");
+        for (ValidatedField condition : status.at("conditions").elements()) {
+            if (!STATES.contains(condition.at("status").text())) {
+                condition.at("status").notSupported(STATES);
+            }
         }
     }
 

@@ -2,6 +2,7 @@ package io.leme.gateway.registry.kind.rules;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.meta.format.IpNetwork;
 import io.leme.gateway.meta.format.NameRules;
@@ -50,6 +51,12 @@ public final class NodeRules implements KindRules {
         }
     }
 
+    @Override
+    public void validateCreate(ObjectNode node, List<FieldError> errors) {
+        NodeAnnotationValidation.check(
+                ValidatedField.root(node, errors), MissingNode.getInstance());
+    }
+
     /// Kubernetes adds this error when it can't tell the families of several networks.
     private static void reportFirstUnreadable(ValidatedField networks) {
         for (ValidatedField each : networks.elements()) {
@@ -65,7 +72,7 @@ public final class NodeRules implements KindRules {
         }
     }
 
-    private static void taints(ValidatedField taints) {
+    static void taints(ValidatedField taints) {
         Set<String> seen = new HashSet<>();
         for (ValidatedField taint : taints.elements()) {
             ValidatedField effect = taint.at("effect");
@@ -97,6 +104,7 @@ public final class NodeRules implements KindRules {
     public void validateUpdate(ObjectNode node, ObjectNode current, List<FieldError> errors) {
         ValidatedField spec = ValidatedField.root(node, errors).at("spec");
         JsonNode before = current.path("spec");
+        NodeAnnotationValidation.check(ValidatedField.root(node, errors), current);
         if (!before.path("podCIDRs").isEmpty()
                 && !before.path("podCIDRs").equals(spec.at("podCIDRs").value())) {
             spec.at("podCIDRs")

@@ -1,7 +1,13 @@
 package io.leme.gateway.registry.kind.workload;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+
 /// The indexes of a job's pods in text form, such as `0-4,7`.
 final class IndexIntervals {
+    private record Span(long first, long last) {}
+
     private IndexIntervals() {}
 
     /// The number of indexes.
@@ -9,7 +15,30 @@ final class IndexIntervals {
     /// @param completions all indexes are below
     /// @throws IllegalArgumentException for an invalid text
     static long count(String text, long completions) {
-        long total = 0;
+        return parse(text, completions).stream()
+                .mapToLong(each -> each.last() - each.first() + 1)
+                .sum();
+    }
+
+    /// The lowest index that is in both texts.
+    ///
+    /// @throws IllegalArgumentException for an invalid text
+    static OptionalLong firstCommon(String one, String other, long completions) {
+        List<Span> others = parse(other, completions);
+        int next = 0;
+        for (Span span : parse(one, completions)) {
+            while (next < others.size() && others.get(next).last() < span.first()) {
+                next++;
+            }
+            if (next < others.size() && others.get(next).first() <= span.last()) {
+                return OptionalLong.of(Math.max(span.first(), others.get(next).first()));
+            }
+        }
+        return OptionalLong.empty();
+    }
+
+    private static List<Span> parse(String text, long completions) {
+        List<Span> spans = new ArrayList<>();
         long last = -1;
         for (String interval : text.split(",", -1)) {
             String[] ends = interval.split("-", -1);
@@ -29,10 +58,10 @@ final class IndexIntervals {
             if (last >= 0) {
                 requireIncreasing(last, first);
             }
-            total += end - first + 1;
+            spans.add(new Span(first, end));
             last = end;
         }
-        return total;
+        return spans;
     }
 
     private static long index(String text, long completions) {

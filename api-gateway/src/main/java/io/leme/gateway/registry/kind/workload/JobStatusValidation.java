@@ -55,6 +55,7 @@ final class JobStatusValidation {
                 finished(status, job.path("spec"));
             }
             indexes(status, job.path("spec"));
+            uncounted(status.at("uncountedTerminatedPods"));
         });
     }
 
@@ -109,26 +110,50 @@ final class JobStatusValidation {
     private static void indexes(ValidatedField status, JsonNode spec) {
         ValidatedField completed = status.at("completedIndexes");
         ValidatedField failed = status.at("failedIndexes");
-        syntax(completed, spec);
+        boolean readable = syntax(completed, spec);
         if (completed.isNonEmpty() && !spec.path("completionMode").asText("").equals("Indexed")) {
             completed.invalid(
                     "cannot set non-empty completedIndexes when non-indexed completion mode");
         }
         if (spec.has("backoffLimitPerIndex")) {
-            syntax(failed, spec);
+            if (syntax(failed, spec) && readable) {
+                IndexIntervals.firstCommon(
+                                completed.text(), failed.text(), spec.path("completions").asLong())
+                        .ifPresent(index ->
+                                failed.invalid(
+                                        "failedIndexes and completedIndexes overlap at index: "
+                                                + index));
+            }
         } else if (failed.isPresent()) {
             failed.invalid("cannot set non-null failedIndexes when backoffLimitPerIndex is null");
         }
     }
 
-    private static void syntax(ValidatedField indexes, JsonNode spec) {
+    /// A pod is listed once, because it would otherwise be counted twice.
+    private static void uncounted(ValidatedField lists) {
+        Set<String> seen = new HashSet<>();
+        for (String list : List.of("succeeded", "failed")) {
+            for (ValidatedField uid : lists.at(list).elements()) {
+                if (uid.text().isEmpty()) {
+                    uid.invalid("", "must not be empty");
+                } else if (!seen.add(uid.text())) {
+                    uid.duplicate();
+                }
+            }
+        }
+    }
+
+    /// @return whether there are indexes, and they are well-formed
+    private static boolean syntax(ValidatedField indexes, JsonNode spec) {
         if (!indexes.isNonEmpty() || !spec.has("completions")) {
-            return;
+            return false;
         }
         try {
             IndexIntervals.count(indexes.text(), spec.path("completions").asLong());
+            return true;
         } catch (IllegalArgumentException invalid) {
             indexes.invalid("error parsing " + indexes.name() + ": " + invalid.getMessage());
+            return false;
         }
     }
 

@@ -158,7 +158,18 @@ final class PodStatusRules {
                     .with(mapping.at("requestName").value())
                     .validate(NameRules::dnsLabel);
         }
+        requireDistinct(mappings);
         status.at("resourceClaimName").requireNonEmpty();
         status.at("resourceClaimName").validateIfNonEmpty(NameRules::dnsSubdomain);
+    }
+
+    private static void requireDistinct(ValidatedField mappings) {
+        Set<JsonNode> seen = new HashSet<>();
+        for (ValidatedField mapping : mappings.elements()) {
+            if (!seen.add(mapping.value())) {
+                List.of("containerName", "resourceName", "requestName")
+                        .forEach(field -> mapping.at(field).duplicate());
+            }
+        }
     }
 }

@@ -197,6 +197,35 @@ class PodActionsTest extends EngineFixture {
     }
 
     @Test
+    void aBudgetWhoseStatusIsBehindAllowsNothing() {
+        protectedPod("'disruptionsAllowed':1");
+        status(budgets, "b", "'observedGeneration':0");
+
+        assertRefused(429, VIOLATION, () -> act("eviction", EVICTION));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"IfHealthyBudget,2", "AlwaysAllow,0"})
+    void aPodThatIsNotReadyGoesAsThePolicySays(String policy, int healthy) {
+        ApiObject budget = protectedPod("'desiredHealthy':2,'currentHealthy':1");
+        status(pods, "p", "'conditions':[{'type':'Ready','status':'False'}]");
+        assertRefused(429, VIOLATION, () -> act("eviction", EVICTION));
+
+        status(budgets, "b", "'currentHealthy':" + healthy);
+        budgets.patch(
+                RequestContext.GATEWAY,
+                budget.name(),
+                "",
+                read(
+                        PatchType.MERGE_PATCH,
+                        "{'spec':{'unhealthyPodEvictionPolicy':'" + policy + "'}}"),
+                WriteOptions.DEFAULT);
+        act("eviction", EVICTION);
+
+        assertRefused(404, "pods \"p\" not found", () -> pods.get(name("default", "p"), ""));
+    }
+
+    @Test
     void unconfirmedEvictionsAreBounded() {
         String disrupted =
                 IntStream.rangeClosed(0, 2000)
