@@ -6,6 +6,7 @@ import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.ClientRequests;
 import io.leme.gateway.admission.certificate.CertificateSubjects;
 import io.leme.gateway.admission.certificate.SignerPermissions;
+import io.leme.gateway.admission.node.MirrorPodCredentials;
 import io.leme.gateway.admission.node.NewNodeTaint;
 import io.leme.gateway.admission.node.NodeRestriction;
 import io.leme.gateway.admission.node.PodTopologyLabels;
@@ -122,6 +123,7 @@ final class AdmissionWiring {
         addForClients(BuiltInPlugin.HARD_ANTI_AFFINITY, new LimitPodHardAntiAffinityTopology());
         add(BuiltInPlugin.LIMIT_RANGER, new LimitRanger(lookup));
         add(BuiltInPlugin.SERVICE_ACCOUNT, new ServiceAccountAdmission(lookup, pause, random));
+        add(BuiltInPlugin.SERVICE_ACCOUNT, new MirrorPodCredentials());
         addForClients(
                 BuiltInPlugin.NODE_RESTRICTION,
                 new NodeRestriction(lookup, new AuthorizerCheck(catalog.authorizer())));

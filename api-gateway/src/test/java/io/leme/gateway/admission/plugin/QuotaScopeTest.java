@@ -87,6 +87,27 @@ class QuotaScopeTest {
         assertThat(matches(quota, plural, "{}")).isEqualTo(matches);
     }
 
+    @ParameterizedTest
+    @CsvSource({"wanted, true", "current, true", "target, true", "other, false"})
+    void aClaimCountsForEachClassThatItIsBetween(String name, boolean matches) {
+        String quota =
+                "{'scopeSelector':{'matchExpressions':[{'scopeName':'VolumeAttributesClass',"
+                        + "'operator':'In','values':['"
+                        + name
+                        + "']}]}}";
+        String claim =
+                "{'spec':{'volumeAttributesClassName':'wanted'},'status':"
+                        + "{'currentVolumeAttributesClassName':'current','modifyVolumeStatus':"
+                        + "{'targetVolumeAttributesClassName':'target'}}}";
+
+        assertThat(
+                        QuotaScope.matches(
+                                AdmissionRequests.tree(quota),
+                                ResourceUsage.CLAIMS,
+                                AdmissionRequests.tree(claim)))
+                .isEqualTo(matches);
+    }
+
     private static boolean matches(String quota, String plural, String spec) {
         return QuotaScope.matches(
                 AdmissionRequests.tree(quota),
