@@ -79,6 +79,20 @@ class IndexedJobTest extends JobFixture {
     }
 
     @Test
+    void anIndexThatHasFailedDoesNotSucceedLater() {
+        createJob(INDEXED + "completions: 2, parallelism: 2, backoffLimitPerIndex: 0");
+        stop();
+        patchStatus(ApiKind.JOB, "j", "failedIndexes: '0'");
+        exitFirst(0);
+        exitFirst(0);
+
+        restart();
+
+        assertThat(status().path("completedIndexes").asText()).isEqualTo("1");
+        assertThat(conditions()).contains("Failed/FailedIndexes");
+    }
+
+    @Test
     void tooManyFailedIndexesFailTheJob() {
         createJob(
                 INDEXED
