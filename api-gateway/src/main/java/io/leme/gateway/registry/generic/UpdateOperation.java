@@ -154,6 +154,9 @@ final class UpdateOperation {
 
     private Decision updateExisting(UpdateRequest request, ObjectNode object, ApiObject stored) {
         requireCurrent(request, ObjectMeta.of(object), stored);
+        if (request.subresource().isEmpty()) {
+            requireSameDeletion(object, stored.tree());
+        }
         restore(object, stored.tree());
         OwnerReferences.deduplicate(object, request.context());
         resource.strategy().defaults(object);

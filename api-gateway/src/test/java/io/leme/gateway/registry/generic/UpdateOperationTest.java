@@ -50,14 +50,25 @@ class UpdateOperationTest extends EngineFixture {
                         deployments,
                         made,
                         DEPLOYMENT.formatted(
-                                ",'generation':9,'creationTimestamp':'2000-01-01T00:00:00Z',"
-                                        + "'deletionTimestamp':'2000-01-01T00:00:00Z',"
-                                        + "'deletionGracePeriodSeconds':5",
-                                1));
+                                ",'generation':9,'creationTimestamp':'2000-01-01T00:00:00Z'", 1));
 
         assertThat(after.resourceVersion()).isEqualTo(made.resourceVersion());
         assertThat(after.meta().generation()).isOne();
-        assertThat(after.meta().isTerminating()).isFalse();
+    }
+
+    @Test
+    void anUpdateBeginsNoDeletion() {
+        ApiObject made = create(configMaps, "{'metadata':{'name':'a'}}");
+
+        for (String field :
+                List.of(
+                        "'deletionTimestamp':'2000-01-01T00:00:00Z'",
+                        "'deletionGracePeriodSeconds':5")) {
+            String changed = "{'metadata':{'name':'a'," + field + "}}";
+            assertThatThrownBy(() -> update(configMaps, made, changed))
+                    .hasMessageContaining("metadata.deletion")
+                    .hasMessageEndingWith("field is immutable");
+        }
     }
 
     @Test
