@@ -12,6 +12,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /// Validates the metadata of objects of every kind.
 final class ObjectMetaValidation {
@@ -171,6 +174,33 @@ final class ObjectMetaValidation {
                                     + " references for %s and %s"
                                             .formatted(controllers.getFirst(), other)));
         }
+    }
+
+    /// Refuses an owner's `apiVersion` that names no version, unless the stored object has it too.
+    static void checkNewOwners(
+            ObjectMeta meta, @Nullable JsonNode current, List<FieldError> errors) {
+        Set<String> broken = brokenVersions(meta.metadata());
+        if (current != null && !broken.isEmpty()) {
+            broken.removeAll(brokenVersions(current.path("metadata")));
+        }
+        for (String text : broken) {
+            errors.add(
+                    FieldError.invalid(
+                            "metadata.ownerReferences.apiVersion",
+                            text,
+                            "version must not be empty"));
+        }
+    }
+
+    private static Set<String> brokenVersions(JsonNode metadata) {
+        Set<String> broken = new TreeSet<>();
+        for (JsonNode owner : metadata.path("ownerReferences")) {
+            String text = owner.path("apiVersion").asText("");
+            if (text.endsWith("/") || text.indexOf('/') != text.lastIndexOf('/')) {
+                broken.add(text);
+            }
+        }
+        return broken;
     }
 
     private static void immutable(

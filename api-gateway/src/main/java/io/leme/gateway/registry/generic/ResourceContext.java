@@ -78,6 +78,7 @@ record ResourceContext(
             ObjectNode object, @Nullable ObjectNode current, List<FieldError> errors) {
         ObjectMeta meta = ObjectMeta.of(object);
         errors.addAll(ObjectMetaValidation.validate(meta, strategy));
+        ObjectMetaValidation.checkNewOwners(meta, current, errors);
         FinalizerNames.check(definition.kind().group(), meta, current, errors);
         if (current == null) {
             errors.addAll(strategy.validate(object));
