@@ -33,6 +33,7 @@ import io.leme.gateway.registry.CatalogTypes;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.gateway.registry.ResourceInformer;
 import io.leme.gateway.registry.generic.ResourceDependencies;
 import io.leme.gateway.registry.kind.BuiltInKinds;
 import io.leme.gateway.registry.kind.EngineFixture;
@@ -170,6 +171,60 @@ class AdmissionWiringTest extends EngineFixture {
         assertEventually(() ->
                 assertThatThrownBy(() -> chain.connect(exec(true)))
                         .hasMessageEndingWith("no terminal"));
+    }
+
+    @Test
+    void aMirrorPodDoesNotEvadeThePluginServiceAccount() {
+        AdmissionChain chain = install(EnumSet.of(BuiltInPlugin.SERVICE_ACCOUNT));
+        ObjectNode pod =
+                tree(
+                        "{'apiVersion':'v1','kind':'Pod','metadata':{'name':'m','annotations':"
+                                + "{'kubernetes.io/config.mirror':''}},"
+                                + "'spec':{'serviceAccountName':'a'}}");
+
+        assertThatThrownBy(() -> chain.mutate(creation("pods", "default", pod)))
+                .hasMessageEndingWith("a mirror pod may not reference service accounts");
+    }
+
+    @Test
+    void aPolicyCannotChooseTheRequesterOfASigningRequest() {
+        AdmissionChain chain = install(ApiSettings.STANDARD.admission());
+        createRule(
+                "mutatingadmissionpolicies",
+                """
+                'matchConstraints':{'resourceRules':[{'apiGroups':['*'],'apiVersions':['v1'],
+                'operations':['CREATE'],'resources':['certificatesigningrequests']}]},
+                'reinvocationPolicy':'Never','mutations':[{'patchType':'JSONPatch','jsonPatch':
+                {'expression':'[JSONPatch{op:\\"add\\",path:\\"/spec\\",\
+                value:{\\"username\\":\\"root\\",\\"signerName\\":\\"a.b/patched\\"}}]'}}]
+                """);
+        createRule("mutatingadmissionpolicybindings", "'policyName':'p'");
+        List<ResourceInformer> informers = rules.follow(current.get());
+        assertEventually(() -> assertThat(informers).allMatch(ResourceInformer::isSynced));
+        ObjectNode request =
+                tree(
+                        "{'apiVersion':'certificates.k8s.io/v1','kind':'CertificateSigningRequest',"
+                                + "'metadata':{'name':'r'},'spec':{}}");
+
+        chain.mutate(creation("certificatesigningrequests", "", request));
+
+        assertThat(request.at("/spec/signerName").asText()).isEqualTo("a.b/patched");
+        assertThat(request.at("/spec/username").asText()).isEqualTo("alice");
+    }
+
+    private static AdmissionRequest creation(String plural, String namespace, ObjectNode object) {
+        GroupVersionKind kind = GroupVersionKind.of(object);
+        return new AdmissionRequest(
+                AdmissionRequest.Operation.CREATE,
+                new GroupVersionResource(kind.group(), kind.version(), plural),
+                kind,
+                namespace,
+                object.at("/metadata/name").asText(),
+                "",
+                object,
+                null,
+                REQUESTERS.get("alice"),
+                false);
     }
 
     private void createRule(String plural, String spec) {
