@@ -77,8 +77,9 @@ class PowerCutTest {
         Cluster.expectStarts(8 + 2 * more);
         prepareMembers();
         Clients clients = resources.add("clients", Clients.start(members, 6, 2, seed));
-        cutAt(Moment.VOTE, clients);
+        // In this order, because a member that has never met another one withholds its vote.
         cutAt(Moment.LOAD, clients);
+        cutAt(Moment.VOTE, clients);
         for (int left = more; left > 0; left--) {
             cutAt(Moment.values()[random.nextInt(Moment.values().length)], clients);
         }
