@@ -77,7 +77,7 @@ class HandlerChainTest {
                 .isEqualTo(
                         """
                         {"kind":"Status","apiVersion":"v1","metadata":{},"status":"Failure",\
-                        "message":"Unauthorized","reason":"Unauthorized","code":401}\
+                        "message":"Unauthorized","reason":"Unauthorized","code":401}
                         """);
     }
 
@@ -113,7 +113,7 @@ class HandlerChainTest {
                 .contains("User \\\"jane\\\" cannot list resource \\\"pods\\\"");
         assertThat(body(chain(FINE), exchange("GET", "/apis", "root", asJane))).isEqualTo("fine");
         assertThat(body(chain(FINE), exchange("GET", "/apis", "user", asJane)))
-                .contains("User \\\"jane\\\" cannot impersonate resource \\\"users\\\"");
+                .contains("User \\\"jane\\\" cannot impersonate-on:user-info:get path");
     }
 
     @Test
@@ -174,7 +174,7 @@ class HandlerChainTest {
                 .isEqualTo(
                         protobuf
                                 ? new ProtobufWriter(SCHEMAS).write(status)
-                                : JsonText.compact(status));
+                                : JsonText.line(JsonText.compact(status)));
     }
 
     @Test

@@ -98,7 +98,8 @@ class ResponseEncoderTest {
 
         for (ObjectNode tree : List.of(plain, partial)) {
             String as = tree.equals(plain) ? "" : ";as=PartialObjectMetadataList" + META;
-            assertThat(body(list, "json" + as, "")).isEqualTo(JsonText.compact(tree));
+            assertThat(body(list, "json" + as, ""))
+                    .isEqualTo(JsonText.line(JsonText.compact(tree)));
             assertThat(body(list, "json" + as, "pretty=1")).isEqualTo(JsonText.pretty(tree));
             assertThat(body(list, "yaml" + as, "")).isEqualTo(Yaml.text(tree));
             assertThat(body(list, "vnd.kubernetes.protobuf" + as, ""))

@@ -54,6 +54,16 @@ class CustomResourcesTest extends EngineFixture {
                         catalog, served.dependencies(), stores, current::set);
         createIn(definitions(), "", DEFINITION.formatted(5));
         eventually(() -> current.get().find(BOATS).isPresent());
+        // A test that updates the definition would conflict with this write of its status.
+        eventually(() ->
+                definitions()
+                        .get(name("", "boats.a.example"), "")
+                        .tree()
+                        .at("/status/conditions")
+                        .valueStream()
+                        .anyMatch(each ->
+                                each.path("type").asText().equals("Established")
+                                        && each.path("status").asText().equals("True")));
     }
 
     @AfterEach
