@@ -16,9 +16,9 @@ import java.util.concurrent.ThreadLocalRandom;
 /// Ports for servers that a test starts.
 ///
 /// A port belongs to this JVM until it ends, so that a server can be stopped and started again on
-/// it, and two JVMs that run tests at the same time never choose the same one: each port is a
-/// locked byte of a file in the temporary directory. All are below the range from which Linux takes
-/// the ports of outgoing connections.
+/// it, and two JVMs of a user that run tests at the same time never choose the same one: each port
+/// is a locked byte of a file in the temporary directory. All are below the range from which Linux
+/// takes the ports of outgoing connections.
 public final class FreePorts {
     private static final int MIN_PORT = 10_000;
     private static final int MAX_PORT = 17_999;
@@ -67,7 +67,9 @@ public final class FreePorts {
     }
 
     private static FileChannel openLocks() {
-        Path file = Path.of(System.getProperty("java.io.tmpdir"), "leme-test-ports");
+        // One for each user, because nobody else may write to it.
+        String name = "leme-test-ports-" + System.getProperty("user.name");
+        Path file = Path.of(System.getProperty("java.io.tmpdir"), name);
         try {
             return FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         } catch (IOException failure) {
