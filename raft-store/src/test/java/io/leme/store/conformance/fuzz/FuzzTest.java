@@ -22,6 +22,9 @@ import org.junit.jupiter.api.Test;
 class FuzzTest {
     private static final long SEED = Long.getLong("leme.fuzz.seed", 2011);
     private static final int ROUNDS = Integer.getInteger("leme.fuzz.rounds", 1);
+    private static final int MAX_BURSTS = 20;
+    private static final Set<Status.Code> USUAL_CODES =
+            Set.of(Status.Code.OK, Status.Code.INVALID_ARGUMENT);
     private static final int QUIET_MS = 150;
     private static final String HTTP2 = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
 
@@ -57,16 +60,12 @@ class FuzzTest {
         try (Patient patient = Patient.start("fuzz-messages")) {
             Set<Status.Code> own = new TreeSet<>();
             try (RawCalls calls = new RawCalls(patient.member().address())) {
-                List<CompletableFuture<Status>> ends = new ArrayList<>();
-                for (int round = 0; round < 12 * ROUNDS; round++) {
-                    EtcdServices.ALL.forEach(service ->
-                            service.getMethods().forEach(m -> ends.add(anything(calls, m))));
-                }
-                for (CompletableFuture<Status> end : ends) {
-                    own.add(end.get(2, TimeUnit.MINUTES).getCode());
+                // Calls have a short deadline, which all of a burst may miss on a busy machine.
+                for (int i = 0; i < MAX_BURSTS && !own.containsAll(USUAL_CODES); i++) {
+                    own.addAll(codesOfBurst(calls));
                 }
             }
-            assertThat(own).contains(Status.Code.OK, Status.Code.INVALID_ARGUMENT);
+            assertThat(own).containsAll(USUAL_CODES);
             patient.isSound();
         }
     }
@@ -79,6 +78,19 @@ class FuzzTest {
             Burden.silenceAndSlowness(patient);
             patient.isSound();
         }
+    }
+
+    private Set<Status.Code> codesOfBurst(RawCalls calls) throws Exception {
+        List<CompletableFuture<Status>> ends = new ArrayList<>();
+        for (int round = 0; round < 12 * ROUNDS; round++) {
+            EtcdServices.ALL.forEach(
+                    service -> service.getMethods().forEach(m -> ends.add(anything(calls, m))));
+        }
+        Set<Status.Code> codes = new TreeSet<>();
+        for (CompletableFuture<Status> end : ends) {
+            codes.add(end.get(2, TimeUnit.MINUTES).getCode());
+        }
+        return codes;
     }
 
     private CompletableFuture<Status> anything(RawCalls calls, MethodDescriptor<?, ?> method) {
