@@ -16,6 +16,8 @@
   <logger name="io.grpc.netty.NettyServerStream" level="ERROR"/>
   <!-- Warns when a certificate takes the place of another of the same name. -->
   <logger name="io.micrometer.core.instrument.MeterRegistry" level="ERROR"/>
+  <!-- Warns on a machine with nothing but loopback, where random bytes do as well for the ids of channels. -->
+  <logger name="io.netty.util.internal.MacAddressUtil" level="ERROR"/>
   <root level="WARN">
     <appender-ref ref="console"/>
   </root>
