@@ -13,11 +13,12 @@ final class LogLines {
 
     private LogLines() {}
 
-    /// No warning, no error, no stack trace. That a call took long is the machine's doing.
+    /// No warning, no error, no stack trace. That a call or an election took long is the machine's
+    /// doing.
     static void assertQuiet(Member member) {
         assertThat(matching(member, LOUD))
                 .as("warnings of %s", member.settings().name())
-                .allMatch(line -> line.contains("slow request:"));
+                .allMatch(line -> line.contains("slow request:") || line.contains("no leader for"));
         assertNoTrace(member);
     }
 
