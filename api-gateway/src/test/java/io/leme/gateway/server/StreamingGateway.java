@@ -51,6 +51,7 @@ import io.leme.gateway.registry.kind.BuiltInKinds;
 import io.leme.gateway.storage.keyed.HeapKeySpace;
 import io.leme.gateway.storage.keyed.KeyObjectStore;
 import io.leme.gateway.telemetry.RequestMetrics;
+import io.leme.testing.Programs;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -263,6 +264,7 @@ final class StreamingGateway implements AutoCloseable {
     ///
     /// @param webSockets whether a version that has both uses WebSocket or SPDY
     Process kubectl(boolean webSockets, String... words) throws IOException {
+        Programs.require("kubectl");
         var builder =
                 new ProcessBuilder(Stream.concat(Stream.of("kubectl"), Stream.of(words)).toList());
         Map<String, String> environment = builder.environment();
