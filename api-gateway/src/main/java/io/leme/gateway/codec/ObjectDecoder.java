@@ -10,7 +10,6 @@ import io.leme.gateway.codec.schema.ProtobufSchemas;
 import io.leme.gateway.codec.schema.SchemaCatalog;
 import io.leme.gateway.codec.schema.ZeroFields;
 import io.leme.gateway.codec.syntax.TreeReader;
-import io.leme.gateway.codec.syntax.WholeNumbers;
 import io.leme.gateway.codec.syntax.YamlErrors;
 import io.leme.gateway.meta.GroupVersionKind;
 import io.leme.gateway.meta.option.FieldValidation;
@@ -212,12 +211,7 @@ public final class ObjectDecoder {
             throw new ObjectMismatchException(
                     GroupVersionKind.of(object), String.valueOf(mistyped.getMessage()));
         }
-        schema.get()
-                .openApi()
-                .ifPresent(openApi -> {
-                    CustomNulls.drop(object, openApi);
-                    WholeNumbers.convert(object);
-                });
+        schema.get().openApi().ifPresent(openApi -> CustomValues.normalize(object, openApi));
         return pruning.unknown();
     }
 

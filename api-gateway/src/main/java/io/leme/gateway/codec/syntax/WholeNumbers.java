@@ -28,10 +28,15 @@ public final class WholeNumbers {
         }
     }
 
-    /// An integer gets the node that the parser makes of it, so that equal numbers are equal.
     private static JsonNode converted(JsonNode value) {
+        convert(value);
+        return asInteger(value);
+    }
+
+    /// A whole number in the node that the parser makes of an integer, so that equal numbers are
+    /// equal. Any other value is returned as it is.
+    public static JsonNode asInteger(JsonNode value) {
         if (!isWhole(value)) {
-            convert(value);
             return value;
         }
         long number = value.longValue();
