@@ -188,10 +188,16 @@ final class SchemaPruning {
         };
     }
 
+    /// A stored value stays as it is, because its canonical form may have changed since, and a
+    /// patch of another field would then change one that is immutable.
     private JsonNode scalar(JsonNode value, FieldType.Scalar type, Place place) {
         try {
             JsonNode canonical = ScalarRules.checked(value, type, () -> at(place));
-            return keepsQuantities && type == FieldType.Scalar.QUANTITY ? value : canonical;
+            boolean kept =
+                    canonical.equals(value)
+                            || (keepsQuantities && type == FieldType.Scalar.QUANTITY)
+                            || place.in(stored).equals(value);
+            return kept ? value : canonical;
         } catch (MistypedException mistyped) {
             if (place.in(stored).equals(value)) {
                 return value;

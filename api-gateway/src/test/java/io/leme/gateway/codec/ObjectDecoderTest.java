@@ -374,4 +374,18 @@ class ObjectDecoderTest {
                         decoder.checkChanged(worse, stored, CONFIG_MAP, FieldValidation.STRICT))
                 .isInstanceOf(ObjectMismatchException.class);
     }
+
+    /// `eB==` has bits that are left over, and is stored as `eA==` now.
+    @Test
+    void aStoredValueKeepsItsFormBecauseItMayBeImmutable() {
+        ObjectNode stored = json("{}").object();
+        stored.putObject("binaryData").put("old", "eB==");
+        ObjectNode changed = stored.deepCopy();
+        changed.withObjectProperty("binaryData").put("new", "eB==");
+
+        var checked = decoder.checkChanged(changed, stored, CONFIG_MAP, FieldValidation.STRICT);
+
+        assertThat(checked.object().at("/binaryData/old").asText()).isEqualTo("eB==");
+        assertThat(checked.object().at("/binaryData/new").asText()).isEqualTo("eA==");
+    }
 }
