@@ -10,12 +10,12 @@ public interface Authenticator {
 
     /// Gives this result to callers without credentials. As in kube-apiserver, a certificate that
     /// is neither accepted nor refused counts as none, while a token always counts.
-    default Authenticator orWithoutCredentials(AuthenticationResult stranger) {
+    default Authenticator orWithoutCredentials(AuthenticationResult anonymous) {
         return credentials -> {
             AuthenticationResult result = authenticate(credentials);
             return result instanceof AuthenticationResult.Absent
                             && credentials.bearerToken().isEmpty()
-                    ? stranger
+                    ? anonymous
                     : result;
         };
     }

@@ -15,23 +15,15 @@ public final class GoDuration {
     private static final Pattern PART =
             Pattern.compile("(\\d+(?:\\.\\d*)?|\\.\\d+)(ns|us|µs|μs|ms|s|m|h)");
     private static final Map<String, Long> NANOS =
-            Map.of(
-                    "ns",
-                    1L,
-                    "us",
-                    1_000L,
-                    "µs",
-                    1_000L,
-                    "μs",
-                    1_000L,
-                    "ms",
-                    1_000_000L,
-                    "s",
-                    1_000_000_000L,
-                    "m",
-                    60_000_000_000L,
-                    "h",
-                    3_600_000_000_000L);
+            Map.ofEntries(
+                    Map.entry("ns", 1L),
+                    Map.entry("us", 1_000L),
+                    Map.entry("µs", 1_000L), // The micro sign.
+                    Map.entry("μs", 1_000L), // The Greek letter mu.
+                    Map.entry("ms", 1_000_000L),
+                    Map.entry("s", SECOND),
+                    Map.entry("m", 60 * SECOND),
+                    Map.entry("h", 3600 * SECOND));
 
     /// In characters; longer texts are refused unparsed.
     private static final int MAX_LENGTH = 100;

@@ -132,7 +132,7 @@ final class ApiOptions {
         return network.map(IpNetwork::masked).orElse(ApiSettings.STANDARD.serviceNetwork());
     }
 
-    /// As in kube-apiserver, strangers never profit from `AlwaysAllow`.
+    /// As in kube-apiserver, `AlwaysAllow` never applies to anonymous callers.
     private static AnonymousAccess anonymous(
             OptionValues values, AuthorizationSettings authorization, List<String> notices) {
         if (!values.isGiven(ANONYMOUS)) {

@@ -49,7 +49,9 @@ public final class KubernetesTime {
                 .toString();
     }
 
-    /// Parses RFC 3339 with any offset; empty if the text is not a time.
+    /// Parses RFC 3339 with any offset; empty if the text is not a time. It accepts more than the
+    /// decoder of request bodies does, because stored objects can have years beyond 9999, and
+    /// custom ones `t` and `z` in lower case.
     public static Optional<Instant> parse(String text) {
         if (text.isEmpty()) {
             return Optional.empty();

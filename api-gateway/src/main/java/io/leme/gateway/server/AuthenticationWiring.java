@@ -96,7 +96,7 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
         }
         providers.webhook().map(each -> webhook(each, scope)).ifPresent(authenticators::add);
         return Authenticator.firstOf(authenticators)
-                .orWithoutCredentials(strangers(api.anonymous(), anonymous));
+                .orWithoutCredentials(anonymousResult(api.anonymous(), anonymous));
     }
 
     private static Authenticator webhook(WebhookSettings settings, TokenScope scope) {
@@ -183,7 +183,7 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
 
     /// Decides about requests without credentials. [AuthenticationResult.Absent] lets them read
     /// what is open to all.
-    static AuthenticationResult strangers(
+    static AuthenticationResult anonymousResult(
             AnonymousAccess access, Optional<AuthenticationResult> ofFile) {
         if (ofFile.isPresent() && access != AnonymousAccess.HEALTH_AND_VERSION) {
             throw new StartupException(

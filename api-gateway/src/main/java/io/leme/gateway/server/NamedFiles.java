@@ -117,7 +117,7 @@ public final class NamedFiles {
         read(
                 providers.file(),
                 file ->
-                        AuthenticationWiring.strangers(
+                        AuthenticationWiring.anonymousResult(
                                 api.anonymous(), AuthenticationFile.check(file, scope)));
         providers.webhook().ifPresent(NamedFiles::checkWebhook);
     }

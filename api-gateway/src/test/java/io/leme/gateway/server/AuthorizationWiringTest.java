@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 class AuthorizationWiringTest extends EngineFixture {
     private static final User JANE = User.authenticated("jane", "", List.of());
-    private static final User STRANGER =
+    private static final User ANONYMOUS =
             new User("system:anonymous", "", List.of("system:unauthenticated"));
 
     private final Closer closer = new Closer();
@@ -38,7 +38,7 @@ class AuthorizationWiringTest extends EngineFixture {
     void beforeRolesAreReadOnlyHealthIsOpen() {
         Authorizer authorizer = new AuthorizationWiring(ApiSettings.CLUSTER, closer).authorizer();
 
-        assertThat(may(authorizer, STRANGER, "get", "/readyz")).isTrue();
+        assertThat(may(authorizer, ANONYMOUS, "get", "/readyz")).isTrue();
         assertThat(may(authorizer, JANE, "get", "/api")).isFalse();
     }
 
@@ -47,7 +47,7 @@ class AuthorizationWiringTest extends EngineFixture {
         bootstrap();
         Authorizer byRoles = start(ApiSettings.CLUSTER);
         Authorizer withOpenHealth = start(ApiSettings.STANDARD);
-        assertThat(may(byRoles, STRANGER, "get", "/readyz")).isTrue();
+        assertThat(may(byRoles, ANONYMOUS, "get", "/readyz")).isTrue();
         assertThat(may(byRoles, JANE, "get", "/api")).isTrue();
         assertThat(may(byRoles, JANE, "get", "/readyz/etcd")).isFalse();
         assertThat(may(byRoles, JANE, "head", "/readyz")).isFalse();
@@ -58,10 +58,10 @@ class AuthorizationWiringTest extends EngineFixture {
                     .delete(RequestContext.GATEWAY, name("", binding), ApiDeleteOptions.DEFAULT);
         }
 
-        eventually(() -> !may(byRoles, STRANGER, "get", "/readyz"));
+        eventually(() -> !may(byRoles, ANONYMOUS, "get", "/readyz"));
         assertThat(may(byRoles, JANE, "get", "/api")).isFalse();
         eventually(() -> !may(withOpenHealth, JANE, "get", "/api"));
-        assertThat(may(withOpenHealth, STRANGER, "get", "/readyz/etcd")).isTrue();
+        assertThat(may(withOpenHealth, ANONYMOUS, "get", "/readyz/etcd")).isTrue();
     }
 
     @Test

@@ -121,8 +121,8 @@ public record RequestSelector(
         return request.namespace().isEmpty() || namespaces.matches(namespace(request, lookup));
     }
 
-    /// Of a namespace that is written through a subresource, the stored labels count, so that its
-    /// writer can't evade a rule by sending others.
+    /// The namespace whose labels a selector sees. For a write through a subresource it is the
+    /// stored one, because the writer could otherwise evade a rule by sending other labels.
     private static ObjectNode selectedState(AdmissionRequest request) {
         ObjectNode object = request.object();
         return object != null && request.subresource().isEmpty()

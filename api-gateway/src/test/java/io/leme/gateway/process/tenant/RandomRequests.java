@@ -47,7 +47,8 @@ final class RandomRequests {
         this.knownUid = knownUid;
     }
 
-    /// Most are namespaced, because the owner has few paths to the others.
+    /// Prefers namespaced resources, because a user with rights in one namespace is refused most
+    /// requests for cluster-scoped ones.
     Target nextTarget() {
         Target target = pick(chance(3) ? frequent : all);
         return target.namespaced() || FREQUENT.contains(target.resource()) ? target : pick(all);

@@ -3,7 +3,8 @@
 /// other.
 ///
 /// Each class validates one structure. Paths, reasons and texts of errors, and their order, are
-/// those of Kubernetes, because users search for them. Nothing here changes an object.
+/// those of Kubernetes, because users search for them. Only [SubresourceWrites] and
+/// [SecurityProfileAnnotations#copyToFields] change objects.
 ///
 /// Called by the rules of the kinds.
 @NullMarked
