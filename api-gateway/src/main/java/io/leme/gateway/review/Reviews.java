@@ -40,11 +40,6 @@ public final class Reviews {
     private final Authenticator authenticator;
     private final AdmissionChain admission;
 
-    /// Reviews that no admission plugin sees.
-    public Reviews(Authorizer authorizer, Authenticator authenticator) {
-        this(authorizer, authenticator, new AdmissionChain(List.of()));
-    }
-
     /// @param admission sees each review as the creation of an object, before it is evaluated
     public Reviews(Authorizer authorizer, Authenticator authenticator, AdmissionChain admission) {
         this.authorizer = authorizer;
@@ -102,8 +97,8 @@ public final class Reviews {
         }
     }
 
-    /// Verifies a token like that in the header of a request, so a line feed after it does no harm.
-    /// It has to be for the gateway, unless the review names other audiences.
+    /// Reads the token as if it came in an `Authorization` header, so a trailing line feed is
+    /// ignored. The token has to be for the gateway, unless the review names other audiences.
     private void tokenReview(RequestContext context, ObjectNode review) {
         JsonNode spec = review.path("spec");
         Optional<String> token = Credentials.bearerTokenIn("Bearer " + text(spec, "token"));

@@ -303,7 +303,10 @@ class ReviewsTest {
     private static JsonNode review(
             String kind, Requester requester, String namespace, ObjectNode question) {
         Resource reviews =
-                new Reviews(AUTHORIZER, _ -> new AuthenticationResult.Absent())
+                new Reviews(
+                                AUTHORIZER,
+                                _ -> new AuthenticationResult.Absent(),
+                                new AdmissionChain(List.of()))
                         .resources().stream()
                                 .filter(each -> each.definition().kind().kind().equals(kind))
                                 .findFirst()

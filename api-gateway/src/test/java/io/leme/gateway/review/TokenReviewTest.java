@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.authn.AuthenticationResult;
 import io.leme.gateway.authn.Authenticator;
 import io.leme.gateway.authn.User;
@@ -72,7 +73,7 @@ class TokenReviewTest {
 
     private static ObjectNode review(String question) throws IOException {
         Resource reviews =
-                new Reviews(new BuiltInRules(), BY_AUDIENCE)
+                new Reviews(new BuiltInRules(), BY_AUDIENCE, new AdmissionChain(List.of()))
                         .resources().stream()
                                 .filter(each ->
                                         each.definition().kind().kind().equals("TokenReview"))

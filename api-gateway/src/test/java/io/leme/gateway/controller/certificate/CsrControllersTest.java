@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.apiclient.ApiClient;
 import io.leme.gateway.apiclient.ApiKind;
 import io.leme.gateway.apiclient.ApiRequest;
@@ -71,7 +72,10 @@ class CsrControllersTest extends ClusterFixture {
                 PkiDirectory.open(folder, () -> START, new SecureRandom()).authorityFiles();
         authority = new KeyPairFiles(files.certificate(), files.key());
         serve(
-                new Reviews(new SubresourceRights(rights), _ -> new AuthenticationResult.Absent())
+                new Reviews(
+                                new SubresourceRights(rights),
+                                _ -> new AuthenticationResult.Absent(),
+                                new AdmissionChain(List.of()))
                         .resources());
         run(context -> {
             ApiClient client = context.clientOf("certificate-controller");
