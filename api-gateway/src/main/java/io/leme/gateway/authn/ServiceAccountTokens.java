@@ -16,7 +16,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /// Issues and verifies service account tokens, which are JSON web tokens (RFC 7519). A token is
 /// valid if it has not expired, is issued for one of the accepted audiences, and its account and
@@ -171,14 +170,11 @@ public final class ServiceAccountTokens implements Authenticator {
             throw new AccessRuleException(
                     "token audiences %s is invalid for the target audiences %s"
                             .formatted(
-                                    quoted(own),
-                                    quoted(accepted.isEmpty() ? scope.audiences() : accepted)));
+                                    GoText.quoted(own),
+                                    GoText.quoted(
+                                            accepted.isEmpty() ? scope.audiences() : accepted)));
         }
         return matching;
-    }
-
-    private static String quoted(List<String> texts) {
-        return texts.stream().map(GoText::quoted).collect(Collectors.joining(" ", "[", "]"));
     }
 
     private User boundUser(JsonNode payload) throws AccessRuleException {

@@ -5,7 +5,6 @@ import io.leme.gateway.meta.GroupVersionResource;
 import io.leme.gateway.meta.format.NameRules;
 import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.meta.status.FieldError;
-import io.leme.gateway.meta.status.GoText;
 import io.leme.gateway.meta.status.RouteErrors;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
@@ -149,9 +148,7 @@ public final class ResourceRoutes {
         }
         List<String> problems = NameRules.pathSegment(name);
         if (!problems.isEmpty() && definition.verbs().contains("create")) {
-            throw ApiErrors.badRequest(
-                    "Name parameter invalid: %s: %s"
-                            .formatted(GoText.quoted(name), String.join(";", problems)));
+            throw ApiErrors.invalidName(name, problems);
         }
     }
 }

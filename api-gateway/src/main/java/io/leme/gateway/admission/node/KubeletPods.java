@@ -2,6 +2,7 @@ package io.leme.gateway.admission.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.gateway.admission.ObjectLookup;
+import io.leme.gateway.admission.plugin.PodAdmission;
 import io.leme.gateway.meta.GroupVersionResource;
 import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.status.ApiErrors;
@@ -57,11 +58,11 @@ record KubeletPods(ObjectLookup objects, TokenAudiences audiences) {
 
     private void checkMirrorPod(KubeletRequest request) {
         JsonNode pod = request.after();
-        if (!new PodReferences(pod).isMirrorPod()) {
+        if (!PodAdmission.isMirror(pod)) {
             throw request.refusal(
                     "pod does not have %s annotation, node %s can only create mirror pods"
                             .formatted(
-                                    GoText.quoted(PodReferences.MIRROR),
+                                    GoText.quoted(PodAdmission.MIRROR),
                                     GoText.quoted(request.node())));
         }
         if (!isOnNode(request, pod)) {

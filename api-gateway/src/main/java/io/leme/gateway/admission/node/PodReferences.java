@@ -1,6 +1,7 @@
 package io.leme.gateway.admission.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.gateway.admission.plugin.PodAdmission;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -9,9 +10,6 @@ import java.util.stream.Stream;
 /// The objects of its namespace that a pod names. The node authorizer opens them to the pod's
 /// kubelet, and so a kubelet may create no pod that has any.
 public record PodReferences(JsonNode pod) {
-    /// The annotation of pods that represent the static pods of a kubelet.
-    static final String MIRROR = "kubernetes.io/config.mirror";
-
     private static final List<String> SECRETS_OF_VOLUMES =
             List.of(
                     "/azureFile/secretName",
@@ -26,7 +24,7 @@ public record PodReferences(JsonNode pod) {
                     "/storageos/secretRef/name");
 
     public boolean isMirrorPod() {
-        return pod.at("/metadata/annotations").has(MIRROR);
+        return PodAdmission.isMirror(pod);
     }
 
     public List<String> secrets() {

@@ -54,7 +54,7 @@ public final class NamespaceLifecycle implements AdmissionPlugin {
         switch (request.operation()) {
             case CREATE -> requireActive(request, this::find);
             case DELETE -> {
-                if (request.resource().groupResource().equals(NAMESPACES)) {
+                if (request.isOfNamespace()) {
                     admitDeletion(request);
                 }
             }

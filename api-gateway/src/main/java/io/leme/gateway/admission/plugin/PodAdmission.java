@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
 /// Functions that the plugins for pods share.
 public final class PodAdmission {
     public static final GroupResource PODS = new GroupResource("", "pods");
-    private static final String MIRROR = "kubernetes.io/config.mirror";
+
+    /// The annotation of pods that represent the static pods of a kubelet.
+    public static final String MIRROR = "kubernetes.io/config.mirror";
 
     private static final Map<GroupResource, String> TEMPLATES =
             Map.of(
@@ -55,7 +57,7 @@ public final class PodAdmission {
     }
 
     /// Whether this is a mirror pod: it represents a static pod of a kubelet.
-    public static boolean isMirror(ObjectNode pod) {
+    public static boolean isMirror(JsonNode pod) {
         return pod.path("metadata").path("annotations").has(MIRROR);
     }
 

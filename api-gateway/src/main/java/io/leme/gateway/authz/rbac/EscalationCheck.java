@@ -127,7 +127,7 @@ public final class EscalationCheck implements AdmissionPlugin {
                                     + " currently held:\n%s")
                             .formatted(
                                     GoText.quoted(user.name()),
-                                    PermissionText.list(user.groups()),
+                                    GoText.quoted(user.groups()),
                                     PermissionText.of(missing)));
         }
     }

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /// Describes missing permissions as kube-apiserver does: in sorted lines, one for all verbs on the
 /// same objects, and one for each verb on a path.
@@ -40,24 +39,19 @@ final class PermissionText {
         return String.join("\n", lines) + (others == 0 ? "" : "\nand " + others + " more");
     }
 
-    /// Like Go's `%q` of a list.
-    static String list(List<String> values) {
-        return values.stream().map(GoText::quoted).collect(Collectors.joining(" ", "[", "]"));
-    }
-
     private static String line(String target, List<String> verbs) {
-        return "{" + target + ", Verbs:" + list(verbs) + "}";
+        return "{" + target + ", Verbs:" + GoText.quoted(verbs) + "}";
     }
 
     private static String target(Rule permission) {
         return switch (permission) {
             case Rule.OnResources(_, var groups, var resources, var names) ->
                     "APIGroups:"
-                            + list(groups)
+                            + GoText.quoted(groups)
                             + ", Resources:"
-                            + list(resources)
-                            + (names.isEmpty() ? "" : ", ResourceNames:" + list(names));
-            case Rule.OnPaths(_, var paths) -> "NonResourceURLs:" + list(paths);
+                            + GoText.quoted(resources)
+                            + (names.isEmpty() ? "" : ", ResourceNames:" + GoText.quoted(names));
+            case Rule.OnPaths(_, var paths) -> "NonResourceURLs:" + GoText.quoted(paths);
         };
     }
 }

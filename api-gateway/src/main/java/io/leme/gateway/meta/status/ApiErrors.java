@@ -21,6 +21,15 @@ public final class ApiErrors {
         return of(StatusReason.BAD_REQUEST, message);
     }
 
+    /// @param problems why the name can't be a segment of a path
+    public static ApiException invalidName(String name, List<String> problems) {
+        return badRequest(
+                "Name parameter invalid: "
+                        + GoText.quoted(name)
+                        + ": "
+                        + String.join(";", problems));
+    }
+
     public static ApiException unauthorized() {
         return of(StatusReason.UNAUTHORIZED, "Unauthorized");
     }

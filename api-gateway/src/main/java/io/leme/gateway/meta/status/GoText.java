@@ -1,6 +1,7 @@
 package io.leme.gateway.meta.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -15,6 +16,11 @@ public final class GoText {
         StringBuilder quoted = new StringBuilder("\"");
         text.codePoints().forEach(character -> append(quoted, character));
         return quoted.append('"').toString();
+    }
+
+    /// The texts in quotes, between brackets: `["a" "b"]`.
+    public static String quoted(List<String> texts) {
+        return texts.stream().map(GoText::quoted).collect(Collectors.joining(" ", "[", "]"));
     }
 
     /// A JSON value like Go's `%v` of a map: `map[a:1 b:[x y]]`, with sorted keys.

@@ -44,9 +44,7 @@ public record PodBindings(Resource pods) implements Resource {
         }
         List<String> mistakes = NameRules.pathSegment(name);
         if (!mistakes.isEmpty()) {
-            throw ApiErrors.badRequest(
-                    "Name parameter invalid: \"%s\": %s"
-                            .formatted(name, String.join(";", mistakes)));
+            throw ApiErrors.invalidName(name, mistakes);
         }
         var pod = new NamespacedName(namespace, name);
         return ApiObject.own(

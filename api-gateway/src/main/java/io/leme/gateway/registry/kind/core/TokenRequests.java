@@ -16,7 +16,6 @@ import io.leme.gateway.meta.format.NameRules;
 import io.leme.gateway.meta.option.WriteOptions;
 import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.meta.status.FieldError;
-import io.leme.gateway.meta.status.GoText;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.ResourceDefinition.Subresource;
 import io.leme.gateway.registry.SubresourceAction;
@@ -186,11 +185,7 @@ public final class TokenRequests implements SubresourceAction {
         }
         List<String> problems = NameRules.pathSegment(name);
         if (!problems.isEmpty()) {
-            throw ApiErrors.badRequest(
-                    "Name parameter invalid: "
-                            + GoText.quoted(name)
-                            + ": "
-                            + String.join(";", problems));
+            throw ApiErrors.invalidName(name, problems);
         }
     }
 

@@ -1,14 +1,8 @@
 package io.leme.gateway.registry.kind.validation;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.leme.gateway.codec.TreeCost;
-import io.leme.gateway.codec.syntax.JsonSyntax;
-import io.leme.gateway.codec.syntax.TreeMeter;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import io.leme.gateway.admission.plugin.PodAdmission;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -16,15 +10,11 @@ import java.util.regex.Pattern;
 
 /// Validates the annotations of pods and pod templates that Kubernetes acts on.
 public final class PodAnnotationValidation {
-    private static final String MIRROR = "kubernetes.io/config.mirror";
     private static final String DELETION_COST = "controller.kubernetes.io/pod-deletion-cost";
     private static final String TOLERATIONS = "scheduler.alpha.kubernetes.io/tolerations";
 
     /// Without a plus sign and leading zeros.
     private static final Pattern COST = Pattern.compile("0|[1-9][0-9]{0,9}|-[0-9]{1,10}");
-
-    private static final ObjectMapper JSON =
-            new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
     private PodAnnotationValidation() {}
 
@@ -61,7 +51,7 @@ public final class PodAnnotationValidation {
     private static void forbidIfFixed(ValidatedField annotation, String change) {
         if (annotation.name().startsWith(SecurityProfileAnnotations.APP_ARMOR)) {
             annotation.forbidden("may not " + change + " AppArmor annotations");
-        } else if (annotation.name().equals(MIRROR)) {
+        } else if (annotation.name().equals(PodAdmission.MIRROR)) {
             annotation.forbidden("may not " + change + " mirror pod annotation");
         }
     }
@@ -81,7 +71,7 @@ public final class PodAnnotationValidation {
     private static void value(
             ValidatedField annotations, ValidatedField annotation, ValidatedField spec) {
         switch (annotation.name()) {
-            case MIRROR -> {
+            case PodAdmission.MIRROR -> {
                 if (!spec.at("nodeName").isNonEmpty()) {
                     annotation.invalid("must set spec.nodeName if mirror pod annotation is set");
                 }
@@ -103,17 +93,7 @@ public final class PodAnnotationValidation {
     }
 
     private static void tolerations(ValidatedField annotations) {
-        ValidatedField annotation = annotations.at(TOLERATIONS);
-        byte[] text = annotation.text().getBytes(StandardCharsets.UTF_8);
-        new TreeMeter().add(TreeCost.ofJson(text));
-        try {
-            JsonNode list = JSON.readTree(text);
-            if (!list.isArray() && !list.isNull() && text.length > 0) {
-                annotations.invalid(TOLERATIONS, "must be a list of tolerations");
-            }
-            annotation.with(list).elements().forEach(SchedulingValidation::toleration);
-        } catch (IOException unreadable) {
-            annotations.invalid(TOLERATIONS, JsonSyntax.problem(text, unreadable));
-        }
+        JsonNode list = AnnotationJson.list(annotations, TOLERATIONS, "tolerations");
+        annotations.at(TOLERATIONS).with(list).elements().forEach(SchedulingValidation::toleration);
     }
 }
