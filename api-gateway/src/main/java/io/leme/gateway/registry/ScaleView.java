@@ -122,7 +122,8 @@ public record ScaleView(
         }
     }
 
-    private static JsonNode at(ObjectNode object, List<String> path) {
+    /// The value at a path of field names; a missing node if there is none.
+    public static JsonNode at(ObjectNode object, List<String> path) {
         JsonNode node = object;
         for (String name : path) {
             node = node.path(name);

@@ -10,6 +10,18 @@ public interface SubresourceView {
     /// @return a new tree
     ObjectNode show(ObjectNode object);
 
+    /// The view that a client reads.
+    ///
+    /// @throws io.leme.gateway.meta.status.ApiException if the object has none
+    default ObjectNode read(ObjectNode object) {
+        return show(object);
+    }
+
+    /// The view that a patch changes.
+    default ObjectNode beforeWrite(ObjectNode object) {
+        return show(object);
+    }
+
     /// Copies the fields of a view into the underlying object.
     ///
     /// @param view the desired state of the view

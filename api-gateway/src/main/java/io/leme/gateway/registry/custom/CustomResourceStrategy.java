@@ -42,7 +42,10 @@ final class CustomResourceStrategy implements ResourceStrategy {
         this.version = version;
         this.nanoClock = nanoClock;
         this.definition = version.definition();
-        this.scale = version.scale().isObject() ? Optional.of(scale(version)) : Optional.empty();
+        this.scale =
+                version.scale().isObject()
+                        ? Optional.of(new CustomScaleView(scale(version)))
+                        : Optional.empty();
     }
 
     @Override
@@ -112,6 +115,7 @@ final class CustomResourceStrategy implements ResourceStrategy {
         for (String path : List.of("specReplicasPath", "statusReplicasPath")) {
             checkReplicas(version.scale().path(path).asText(""), object, errors);
         }
+        checkSelector(object, current, errors);
         if (!version.hasRules()) {
             return errors;
         }
@@ -143,13 +147,13 @@ final class CustomResourceStrategy implements ResourceStrategy {
             }
             reached += "." + name;
             if (!value.isObject()) {
-                errors.add(wrongType(path, reached, value, "map[string]interface{}"));
+                errors.add(wrongType(path, reached, value, "map[string]interface{}", 0));
                 return;
             }
             value = value.path(name);
         }
         if (!value.isMissingNode() && !value.isIntegralNumber()) {
-            errors.add(wrongType(path, path, value, "int64"));
+            errors.add(wrongType(path, path, value, "int64", 0));
             return;
         }
         long replicas = value.asLong(0);
@@ -164,11 +168,26 @@ final class CustomResourceStrategy implements ResourceStrategy {
         }
     }
 
+    /// Scales show the selector as a text. Another value that is stored already may stay.
+    private void checkSelector(
+            ObjectNode object, @Nullable ObjectNode current, List<FieldError> errors) {
+        String path = version.scale().path("labelSelectorPath").asText("");
+        if (path.isEmpty()) {
+            return;
+        }
+        JsonNode value = ScaleView.at(object, names(path));
+        boolean stored = current != null && value.equals(ScaleView.at(current, names(path)));
+        if (!stored && !value.isMissingNode() && !value.isTextual()) {
+            errors.add(wrongType(path, path, value, "string", ""));
+        }
+    }
+
+    /// @param zero of the expected type, which Kubernetes shows as the value
     private static FieldError wrongType(
-            String path, String reached, JsonNode value, String expected) {
+            String path, String reached, JsonNode value, String expected, Object zero) {
         return FieldError.invalid(
                 path,
-                0,
+                zero,
                 "%s accessor error: %s is of the type %s, expected %s"
                         .formatted(reached, GoText.map(value), GoText.type(value), expected));
     }
@@ -204,7 +223,7 @@ final class CustomResourceStrategy implements ResourceStrategy {
         return subresource.equals("scale") ? scale : Optional.empty();
     }
 
-    private static SubresourceView scale(CustomResourceDefinitionVersion version) {
+    private static ScaleView scale(CustomResourceDefinitionVersion version) {
         JsonNode scale = version.scale();
         String selector = scale.path("labelSelectorPath").asText("");
         return new ScaleView(

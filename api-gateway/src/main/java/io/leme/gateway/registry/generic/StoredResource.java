@@ -171,7 +171,7 @@ public final class StoredResource implements Resource {
         ApiObject object = reads.get(name, resourceVersion);
         return resource.strategy()
                 .view(subresource)
-                .map(view -> toView(view, object))
+                .map(view -> ApiObject.own(view.read(object.tree()), object.resourceVersion()))
                 .orElse(object);
     }
 
@@ -264,12 +264,9 @@ public final class StoredResource implements Resource {
         ResourceContext viewContext = resource.withKind(kindOf(request.subresource()));
         SubresourceViewUpdate through =
                 new SubresourceViewUpdate(view.get(), resource, viewContext, updates);
-        Written written = updates.update(through.of(request));
-        return new Written(toView(view.get(), written.object()), false);
-    }
-
-    private static ApiObject toView(SubresourceView view, ApiObject object) {
-        return ApiObject.own(view.show(object.tree()), object.resourceVersion());
+        ApiObject object = updates.update(through.of(request)).object();
+        return new Written(
+                ApiObject.own(view.get().show(object.tree()), object.resourceVersion()), false);
     }
 
     /// The kind that a write to a subresource produces. An action, such as `binding`, changes the

@@ -35,7 +35,7 @@ record SubresourceViewUpdate(
     }
 
     private ObjectNode object(UpdateOperation.UpdateRequest request, ApiObject present) {
-        ObjectNode before = view.show(present.tree());
+        ObjectNode before = view.beforeWrite(present.tree());
         ObjectMeta.of(before).writable().set("managedFields", view.owners(present.tree()));
         ApiObject part = ApiObject.own(before, present.resourceVersion());
         ObjectNode desired = request.desired().from(Optional.of(part));
