@@ -157,11 +157,18 @@ public final class ResourceQuotaController implements AutoCloseable {
                 syncReflectors();
             }
             namespacesWithQuotas.add(quota.name().namespace());
-            JsonNode hard = quota.tree().path("spec").path("hard");
-            if (!hard.equals(quota.tree().path("status").path("hard"))) {
+            if (!isCalculated(quota.tree())) {
                 submit(quota.name().namespace(), Duration.ZERO);
             }
         }
+    }
+
+    /// Whether the status has each limit and its usage. Until then, objects are refused.
+    private static boolean isCalculated(JsonNode quota) {
+        JsonNode hard = quota.at("/spec/hard");
+        JsonNode used = quota.at("/status/used");
+        return hard.equals(quota.at("/status/hard"))
+                && hard.propertyStream().allMatch(limit -> used.has(limit.getKey()));
     }
 
     private void handleObjects(GroupResource resource, ObjectWatch open)

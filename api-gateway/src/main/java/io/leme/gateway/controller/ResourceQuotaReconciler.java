@@ -5,6 +5,7 @@ import io.leme.gateway.admission.plugin.QuotaUsageCounter;
 import io.leme.gateway.admission.plugin.ResourceQuotaAdmission;
 import io.leme.gateway.codec.ApiObject;
 import io.leme.gateway.memory.TimeSlice;
+import io.leme.gateway.meta.GroupResource;
 import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.ObjectMeta;
 import io.leme.gateway.meta.option.ListOptions;
@@ -63,19 +64,21 @@ final class ResourceQuotaReconciler {
             List<ApiObject> all = quotas.list(namespace, ListOptions.ALL).items();
             Map<NamespacedName, String> before = lastVersions.getOrDefault(namespace, Map.of());
             Map<NamespacedName, String> after = new HashMap<>();
-            boolean settled = true;
+            Outcome outcome = Outcome.COUNTED;
             for (ApiObject quota : all) {
                 NamespacedName name = quota.name();
                 Counted counted = count(quotas, name, before.getOrDefault(name, ""));
                 after.put(name, counted.version());
-                settled &= counted.settled();
+                if (outcome != Outcome.FAILED && counted.outcome() != Outcome.COUNTED) {
+                    outcome = counted.outcome();
+                }
             }
             if (all.isEmpty()) {
                 lastVersions.remove(namespace);
                 return Outcome.NO_QUOTAS;
             }
             lastVersions.put(namespace, after);
-            return settled ? Outcome.COUNTED : Outcome.UNSETTLED;
+            return outcome;
         } catch (ApiException failure) {
             LOG.info("Can't update the quotas of {}: {}", namespace, failure.status().message());
             return Outcome.FAILED;
@@ -83,13 +86,12 @@ final class ResourceQuotaReconciler {
     }
 
     /// A quota after its recalculation.
-    ///
-    /// @param settled whether no more is charged than was counted
-    private record Counted(String version, boolean settled) {}
+    private record Counted(String version, Outcome outcome) {}
 
     /// @param lastVersion resourceVersion after the last recalculation; empty if there was none
     private Counted count(Resource quotas, NamespacedName name, String lastVersion) {
         var kept = new AtomicBoolean();
+        var complete = new AtomicBoolean();
         Resource.Written written =
                 quotas.patch(
                         RequestContext.GATEWAY,
@@ -97,7 +99,10 @@ final class ResourceQuotaReconciler {
                         "status",
                         current -> {
                             ObjectNode quota = current.deepCopy();
-                            QuotaUsageCounter count = count(name.namespace(), quota);
+                            var count =
+                                    new QuotaUsageCounter(
+                                            quota, new CatalogLookup(catalogs), clock.instant());
+                            complete.set(addAll(name.namespace(), count));
                             boolean untouched =
                                     ObjectMeta.of(quota).resourceVersion().equals(lastVersion);
                             kept.set(!untouched && count.keepCharged());
@@ -105,24 +110,44 @@ final class ResourceQuotaReconciler {
                             return quota;
                         },
                         ControllerWrites.OPTIONS);
-        return new Counted(written.object().meta().resourceVersion(), !kept.get());
+        Outcome counted = kept.get() ? Outcome.UNSETTLED : Outcome.COUNTED;
+        return new Counted(
+                written.object().meta().resourceVersion(),
+                complete.get() ? counted : Outcome.FAILED);
     }
 
-    private QuotaUsageCounter count(String namespace, ObjectNode quota) {
-        var count = new QuotaUsageCounter(quota, new CatalogLookup(catalogs), clock.instant());
+    /// @return whether every resource could be listed
+    private boolean addAll(String namespace, QuotaUsageCounter count) {
         var slice = new TimeSlice();
+        boolean complete = true;
         for (Resource resource : catalogs.get().all()) {
             ResourceDefinition definition = resource.definition();
             if (definition.namespaced()
                     && definition.verbs().contains("watch")
                     && count.concerns(definition.resource().groupResource())) {
-                for (ApiObject each :
-                        resource.list(namespace, ListOptions.ALL_FROM_MEMORY).items()) {
-                    count.add(definition.resource().groupResource(), each.view());
-                    slice.check();
-                }
+                complete &= add(resource, namespace, count, slice);
             }
         }
-        return count;
+        return complete;
+    }
+
+    /// A kind that can't be listed, such as one whose conversion webhook is down, does not hold up
+    /// the others.
+    private static boolean add(
+            Resource resource, String namespace, QuotaUsageCounter count, TimeSlice slice) {
+        GroupResource name = resource.definition().resource().groupResource();
+        try {
+            for (ApiObject each : resource.list(namespace, ListOptions.ALL_FROM_MEMORY).items()) {
+                count.add(name, each.view());
+                slice.check();
+            }
+            return true;
+        } catch (ApiException failure) {
+            if (!count.skip(name)) {
+                throw failure;
+            }
+            LOG.info("Can't count the {} of {}: {}", name, namespace, failure.status().message());
+            return false;
+        }
     }
 }

@@ -16,6 +16,7 @@ import io.leme.gateway.meta.NamespacedName;
 import io.leme.gateway.meta.option.ApiDeleteOptions;
 import io.leme.gateway.meta.option.FieldValidation;
 import io.leme.gateway.meta.option.WriteOptions;
+import io.leme.gateway.meta.status.ApiErrors;
 import io.leme.gateway.registry.CatalogLookup;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
@@ -25,6 +26,8 @@ import io.leme.gateway.registry.kind.BuiltInKinds;
 import io.leme.gateway.storage.keyed.HeapKeySpace;
 import io.leme.gateway.storage.keyed.KeyObjectStore;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -273,6 +276,70 @@ class ResourceQuotaControllerTest {
         awaitUsed("q", "configmaps", "0");
     }
 
+    @Test
+    void aKindThatCannotBeListedKeepsItsUsageAndHoldsUpNoOther() {
+        quota("{'hard':{'secrets':'5','pods':'5'}}");
+        create("secrets", "{'metadata':{'name':'s'}}", WriteOptions.DEFAULT);
+        pod("a", "{}");
+        delete("pods", "a");
+        create(
+                "resourcequotas",
+                named("r", "{'hard':{'count/secrets':'1','pods':'1'}}"),
+                WriteOptions.DEFAULT);
+        makeUnlistable(resource("secrets"));
+
+        for (int i = 0; i < 2; i++) {
+            assertThat(upkeep.recalculate(NAMESPACE))
+                    .isEqualTo(ResourceQuotaReconciler.Outcome.FAILED);
+        }
+
+        assertThat(used()).isEqualTo(tree("{'secrets':'1','pods':'0'}"));
+        assertThat(used("r")).isEqualTo(tree("{'pods':'0'}"));
+    }
+
+    private void makeUnlistable(Resource resource) {
+        InvocationHandler handler =
+                (_, method, arguments) -> {
+                    if (method.getName().equals("list")) {
+                        throw ApiErrors.internal("the conversion failed");
+                    }
+                    return method.invoke(resource, arguments);
+                };
+        var broken =
+                (Resource)
+                        Proxy.newProxyInstance(
+                                getClass().getClassLoader(),
+                                new Class<?>[] {Resource.class},
+                                handler);
+        catalog.set(
+                new ResourceCatalog(
+                        catalog.get().all().stream()
+                                .map(each -> each.equals(resource) ? broken : each)
+                                .toList()));
+    }
+
+    @Test
+    void usageThatIsMissingInTheStatusIsCalculatedAtOnce() {
+        create("namespaces", "", "{'metadata':{'name':'empty'}}", WriteOptions.DEFAULT);
+        create(
+                "resourcequotas",
+                "empty",
+                named("q", "{'hard':{'pods':'3'}}"),
+                WriteOptions.DEFAULT);
+        var name = new NamespacedName("empty", "q");
+        new CatalogLookup(catalog::get)
+                .edit(
+                        ResourceQuotaAdmission.QUOTAS,
+                        name,
+                        quota -> quota.set("status", tree("{'hard':{'pods':'3'}}")));
+
+        keeper.start();
+
+        assertEventually(() ->
+                assertThat(resource("resourcequotas").get(name, "").tree().at("/status/used"))
+                        .isEqualTo(tree("{'pods':'0'}")));
+    }
+
     private void awaitUsed(String quota, String name, String amount) {
         assertEventually(() -> assertThat(used(quota).path(name).asText("")).isEqualTo(amount));
     }
@@ -313,11 +380,15 @@ class ResourceQuotaControllerTest {
     }
 
     private void create(String plural, String json, WriteOptions options) {
+        create(plural, NAMESPACE, json, options);
+    }
+
+    private void create(String plural, String namespace, String json, WriteOptions options) {
         ObjectNode object = tree(json);
         Resource resource = resource(plural);
         object.put("kind", resource.definition().kind().kind())
                 .put("apiVersion", resource.definition().kind().apiVersion());
-        resource.create(RequestContext.GATEWAY, NAMESPACE, object, options);
+        resource.create(RequestContext.GATEWAY, namespace, object, options);
     }
 
     private Resource resource(String plural) {

@@ -7,6 +7,7 @@ import io.leme.gateway.meta.GroupResource;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -57,6 +58,27 @@ public final class QuotaUsageCounter {
         return resource.equals(PodAdmission.PODS) && PodUsage.isOverdue(object, now)
                 ? Map.of("count/" + resource, BigDecimal.ONE)
                 : ResourceUsage.of(resource, object, objects);
+    }
+
+    /// Leaves the number of a resource's objects as it is in the status, because they can't be
+    /// listed.
+    ///
+    /// @return false if they may count for more than their number
+    public boolean skip(GroupResource resource) {
+        if (OF_MANY_NAMES.contains(resource) || resource.equals(DeviceUsage.CLAIMS)) {
+            return false;
+        }
+        String count = "count/" + resource;
+        for (String name :
+                resource.group().isEmpty() ? List.of(count, resource.resource()) : List.of(count)) {
+            JsonNode before = quota.path("status").path("used").path(name);
+            if (before.isMissingNode()) {
+                used.remove(name);
+            } else {
+                used.replace(name, ResourceAmounts.of(before));
+            }
+        }
+        return true;
     }
 
     /// Keeps the charged amounts that are greater than the counted ones.
