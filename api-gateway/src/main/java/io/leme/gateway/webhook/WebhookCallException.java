@@ -7,8 +7,12 @@ public final class WebhookCallException extends Exception {
     private final boolean temporary;
 
     WebhookCallException(String message, Throwable cause) {
+        this(message, cause, false);
+    }
+
+    WebhookCallException(String message, Throwable cause, boolean temporary) {
         super(message, cause, false, false);
-        this.temporary = false;
+        this.temporary = temporary;
     }
 
     WebhookCallException(String message, boolean temporary) {
@@ -20,7 +24,7 @@ public final class WebhookCallException extends Exception {
         this(message, false);
     }
 
-    /// Whether the status of the answer suggests another attempt.
+    /// Whether the failure suggests another attempt.
     boolean isTemporary() {
         return temporary;
     }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.JsonText;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -83,11 +84,29 @@ public final class WebhookClient {
                                 () -> withoutDoubledSlashes(clientConfig.path("url").asText("")));
         this.route =
                 service.isEmpty()
-                        ? HttpRequest::newBuilder
+                        ? WebhookClient::toUrl
                         : target ->
                                 toService(target, connections.services().resolve(service.get()));
         this.authorization = () -> "";
         this.maxAnswerBytes = maxAnswerBytes;
+    }
+
+    /// As in kube-apiserver, concurrent calls of another machine have a connection each, so that a
+    /// load balancer can spread them.
+    static HttpRequest.Builder toUrl(URI target) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(target);
+        return isLoopback(target.getHost())
+                ? request
+                : request.version(HttpClient.Version.HTTP_1_1);
+    }
+
+    private static boolean isLoopback(String host) {
+        try {
+            return host.equalsIgnoreCase("localhost")
+                    || InetAddress.ofLiteral(host).isLoopbackAddress();
+        } catch (IllegalArgumentException _) {
+            return false;
+        }
     }
 
     private static HttpRequest.Builder toService(URI target, InetSocketAddress address) {
@@ -140,7 +159,9 @@ public final class WebhookClient {
             answer = send(connector.client(), request.build());
         } catch (IOException | IllegalArgumentException unreachable) {
             throw new WebhookCallException(
-                    "Post \"" + target + "\": " + reason(target, unreachable), unreachable);
+                    "Post \"" + target + "\": " + reason(target, unreachable),
+                    unreachable,
+                    isReset(unreachable));
         } catch (GeneralSecurityException unreadable) {
             throw new WebhookCallException(
                     "its caBundle can't be read: " + unreadable.getMessage(), unreadable);
@@ -190,6 +211,13 @@ public final class WebhookClient {
         return status == TOO_MANY_REQUESTS
                 || (status >= FIRST_SERVER_ERROR && status != UNAVAILABLE)
                 || answer.headers().firstValue("retry-after").orElse("").matches("0*[1-9][0-9]*");
+    }
+
+    /// The JDK tells a reset connection from other failures only by the message.
+    private static boolean isReset(Throwable failure) {
+        Throwable cause = failure.getCause();
+        return String.valueOf(failure.getMessage()).contains("Connection reset")
+                || (cause != null && isReset(cause));
     }
 
     /// The beginning of a body that says what is wrong.
