@@ -30,6 +30,11 @@ final class JwtRulesReader {
             Pattern.compile("\\bclaims[\\s)]*\\.\\??\\s*email_verified\\b");
     private static final Pattern LITERAL_OR_COMMENT =
             Pattern.compile("\"(?:\\\\.|[^\"\\\\])*+\"|'(?:\\\\.|[^'\\\\])*+'|//.*");
+
+    /// A field that is named like the variable.
+    private static final Pattern NESTED_CLAIMS =
+            Pattern.compile("(?<=[\\w)\\]])\\s*\\.\\??\\s*claims\\b");
+
     private static final Pattern KEY_PATH = Pattern.compile("[a-z0-9/\\-._~%!$&'()*+,;=:]+");
     private static final Pattern RESERVED = Pattern.compile("(.*\\.)?(k8s|kubernetes)\\.io");
 
@@ -176,7 +181,8 @@ final class JwtRulesReader {
     }
 
     private static boolean selects(String expression, Pattern claim) {
-        return claim.matcher(LITERAL_OR_COMMENT.matcher(expression).replaceAll(" ")).find();
+        String code = LITERAL_OR_COMMENT.matcher(expression).replaceAll(" ");
+        return claim.matcher(NESTED_CLAIMS.matcher(code).replaceAll("._")).find();
     }
 
     private static void exclude(ConfigField field, String other) {

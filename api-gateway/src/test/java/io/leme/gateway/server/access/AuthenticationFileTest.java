@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AuthenticationFileTest {
     private static final String FILE =
@@ -120,6 +121,16 @@ class AuthenticationFileTest {
                     MatchAny | '' | must be MatchAny
                     claims.name | claims.email | claims.email_verified must be used
                     claims.name | (claims).email + "claims.email_verified" | email_verified must be
+                    claims.name | claims.email + claims.up.claims.email_verified | must be used
+                    claims.name | claims.email + claims.email_verified_at | email_verified must be
+                    claims.name | 'claims.?email.orValue("")' | email_verified must be
+                    $URL/b | https://me@127.0.0.1 | must not contain a username
+                    $URL/b | https://127.0.0.1:port | jwt[1].issuer.url: Invalid
+                    [kube] | [] | jwt[1].issuer.audiences: Required
+                    {claim: hd, requiredValue: acme} | {} | claim or expression is required
+                    message: banned | requiredValue: x | may not be specified when expression is set
+                    claims.name} | claims.name, prefix: x} | username.prefix: Invalid
+                    acme.io/team | acme.io/Team | lowercase
                     *ca | *gone | line 23: unknown anchor
                     claims.name | 1 + 1 | must evaluate to string
                     user.groups | user.roles | compilation failed
@@ -159,6 +170,48 @@ class AuthenticationFileTest {
             assertThat(((AuthenticationResult.Refused) result(file, "/b", bad)).reason())
                     .contains("failed");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "claims.up.claims.email",
+                "claims['up'].?claims.email.orValue('')",
+                "claims.email_alias",
+                "(claims.?email_verified.orValue(true) ? claims.up.claims.email : claims.email)"
+            })
+    void onlyTheTopClaimOfTheEmailHasToBeVerified(String expression) throws Exception {
+        AuthenticationFile file = open(FILE.replace("claims.name", '"' + expression + '"'));
+
+        assertThat(user(file, "/a", "hd: acme, email_alias: jo, up: {claims: {email: jo}}").name())
+                .isEqualTo("jo");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    claims.org.teams[0].name | user.extra.acme__dot__io__slash__team == ['red']
+                    claims.org.?a.b.orValue(['x']) | has(user.extra.acme__dot__io__slash__team)
+                    claims[?'org']['a']['b'].orValue('') | !('acme.io/team' in user.extra)
+                    [string(claims.org.size)] + ['', 'y'] | user.extra['acme.io/team'] == ['3', 'y']
+                    claims.org.teams.map(t, 't:' + t.name) | 't:red' in user.extra['acme.io/team']
+                    null | user.extra[?'acme.io/team'].orValue([]) == [] && user.groups == []
+                    """)
+    void rulesSeeTheExtraThatNestedClaimsYield(String value, String rule) throws Exception {
+        AuthenticationFile file =
+                open(
+                        FILE.replace("'claims.?org.team.orValue(null)'", '"' + value + '"')
+                                .replace(
+                                        "'user.groups.all(g, !g.startsWith(\"system:\"))'",
+                                        '"' + rule + '"'));
+
+        assertThat(
+                        user(file, "/a", "hd: acme, name: jo, org: {size: 3, teams: [{name: red}]}")
+                                .name())
+                .isEqualTo("jo");
     }
 
     @Test

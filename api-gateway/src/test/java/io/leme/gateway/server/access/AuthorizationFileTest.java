@@ -197,6 +197,15 @@ class AuthorizationFileTest {
                     RBAC | ABAC | authorizers[1].type: Unsupported value
                     rbac | guard | authorizers[1].name: Duplicate
                     type: Webhook | type: Node | may only be specified when type=Webhook
+                    rbac | Roles | authorizers[1].name: Invalid
+                    type: RBAC | type: Webhook | authorizers[1].webhook.timeout
+                    20s | 0s | must be > 0s
+                    20s | -1s | must be a duration > 0s
+                    subjectAccessReviewVersion: v1 | subjectAccessReviewVersion: v2 | Unsupported
+                    AccessReviewVersion: v1 | AccessReviewVersion: v1beta1 | Unsupported
+                    KubeConfigFile | InClusterConfig | connectionInfo.type: Unsupported
+                    has(request.resourceAttributes) | ' ' | matchConditions[1].expression
+                    has(request.resourceAttributes) | request.user | must evaluate to bool
                     20s | 31s | <= 30s
                     Deny | '' | failurePolicy: Required
                     $FILE | relative | must be an absolute path

@@ -67,6 +67,16 @@ class TokenWebhookTest {
     }
 
     @Test
+    void theWebhookMayNameTheAudiencesOfAToken() throws IOException {
+        server.answer(_ -> "{authenticated: true, user: {username: jo}, audiences: [vault, mail]}");
+
+        assertThat(ask(open(server.kubeconfig("")), "t", "vault", "chat"))
+                .isEqualTo(
+                        new AuthenticationResult.Known(
+                                User.authenticated("jo", "", List.of()), List.of("vault")));
+    }
+
+    @Test
     void anAnswerWithAnErrorIsNotCached() throws IOException {
         server.answer(_ -> "{error: directory is down}");
         Authenticator webhook = open(server.kubeconfig(""));
@@ -83,6 +93,7 @@ class TokenWebhookTest {
             strings = {
                 "404",
                 "{authenticated: true}",
+                "{authenticated: false, user: {username: jo}}",
                 "{authenticated: true, user: {username: 7}}",
                 "{authenticated: true, user: {username: jo, groups: {a: admins}}}",
                 "{authenticated: true, user: {username: jo, extra: {scopes: read}}}",
