@@ -100,7 +100,7 @@ final class KeyQueue {
                 Txn.when(Compare.absent(key))
                         .then(Operation.put(key, value, options))
                         .otherwise(Operation.get(key));
-        TxnResult result = repeated(create);
+        TxnResult result = repeated(key, create);
         return new Place(
                 key,
                 result.succeeded()
@@ -167,7 +167,7 @@ final class KeyQueue {
 
     /// Sends the creation of a key again if its response was lost. It may be applied twice, because
     /// no other caller uses the key. An interrupt does not stop it, so that its outcome is known.
-    private TxnResult repeated(Txn create) {
+    private TxnResult repeated(ByteSequence key, Txn create) {
         boolean interrupted = false;
         try {
             for (int attempt = 1; ; attempt++) {
@@ -178,6 +178,8 @@ final class KeyQueue {
                     boolean unknown = failure.family() == ErrorFamily.UNKNOWN_OUTCOME;
                     if (unknown) {
                         session.keys().expectLateCreation();
+                    } else if (attempt == 1) {
+                        session.keys().forget(key);
                     }
                     if (!unknown || attempt == MAX_ATTEMPTS) {
                         throw failure;

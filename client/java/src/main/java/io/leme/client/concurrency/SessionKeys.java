@@ -1,15 +1,12 @@
 package io.leme.client.concurrency;
 
 import io.leme.client.LemeClient;
-import io.leme.client.error.ErrorFamily;
-import io.leme.client.error.StoreException;
 import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.DeleteOptions;
 import io.leme.client.kv.KeyRange;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -21,16 +18,12 @@ import java.util.regex.Pattern;
 ///
 /// Threads: any.
 final class SessionKeys {
-    private static final Executor AFTER_PAUSE =
-            CompletableFuture.delayedExecutor(250, TimeUnit.MILLISECONDS);
-
     private final LemeClient client;
     private final long lease;
-    private final Future<?> lost;
+    private final KeyDeletions deletions;
     private final Pattern ownKey;
     private final AtomicLong lastNumber = new AtomicLong();
     private final Set<ByteSequence> inUse = ConcurrentHashMap.newKeySet();
-    private final Set<ByteSequence> beingDeleted = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean listing = new AtomicBoolean();
     private volatile boolean creationMayComeLate;
 
@@ -38,11 +31,18 @@ final class SessionKeys {
     SessionKeys(LemeClient client, long lease, Future<?> lost) {
         this.client = client;
         this.lease = lease;
-        this.lost = lost;
+        this.deletions =
+                new KeyDeletions(
+                        key ->
+                                client.kv()
+                                        .deleteAsync(
+                                                KeyRange.single(key), DeleteOptions.standard()),
+                        lost,
+                        millis -> CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS));
         this.ownKey = Pattern.compile("(?s).*/" + Long.toHexString(lease) + "-[0-9]+");
     }
 
-    /// A key for a queue that was never used before. It is in use until [#release].
+    /// A new key in a queue. It is in use until [#release] or [#forget].
     ByteSequence next(String queue) {
         ByteSequence key =
                 ByteSequence.utf8(
@@ -54,9 +54,16 @@ final class SessionKeys {
     /// Deletes a key, and returns after the first attempt. If that fails, others follow in the
     /// background until one succeeds or the session ends.
     void release(ByteSequence key) {
+        if (inUse.remove(key)) {
+            // Unlike get, join is not ended by an interrupt.
+            deletions.start(key).join();
+        }
+    }
+
+    /// Gives up a key that was certainly not created. Its deletion could be refused as its creation
+    /// was, and would be repeated until the session ends.
+    void forget(ByteSequence key) {
         inUse.remove(key);
-        // Unlike get, join is not ended by an interrupt.
-        startDeletion(key).join();
     }
 
     /// Notes that the creation of a key has an unknown outcome. The store may apply it at any later
@@ -78,36 +85,11 @@ final class SessionKeys {
                                 attached.keys().stream()
                                         .filter(this::isReleased)
                                         .forEach(key -> {
-                                            var unusedDeletion = startDeletion(key);
+                                            var unusedDeletion = deletions.start(key);
                                         }));
     }
 
     private boolean isReleased(ByteSequence key) {
         return ownKey.matcher(key.toUtf8()).matches() && !inUse.contains(key);
-    }
-
-    private CompletableFuture<Void> startDeletion(ByteSequence key) {
-        return beingDeleted.add(key) ? delete(key) : CompletableFuture.completedFuture(null);
-    }
-
-    /// @return completes normally when the attempt has ended, with any outcome
-    private CompletableFuture<Void> delete(ByteSequence key) {
-        return client.kv()
-                .deleteAsync(KeyRange.single(key), DeleteOptions.standard())
-                .handle((deleted, failure) -> {
-                    if (failure == null || isBroken(failure) || lost.isDone()) {
-                        beingDeleted.remove(key);
-                    } else {
-                        AFTER_PAUSE.execute(() -> {
-                            var unused = delete(key);
-                        });
-                    }
-                    return null;
-                });
-    }
-
-    private static boolean isBroken(Throwable failure) {
-        Throwable cause = failure instanceof StoreException ? failure : failure.getCause();
-        return cause instanceof StoreException known && known.family() == ErrorFamily.BROKEN;
     }
 }

@@ -25,6 +25,7 @@ import io.leme.client.watch.Watches;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /// A client whose transactions and deletions can fail, while its leases are renewed.
@@ -33,6 +34,7 @@ final class FaultyClient implements LemeClient {
     private final List<LeaseListener> listeners = new CopyOnWriteArrayList<>();
     private volatile Function<Txn, CompletableFuture<TxnResult>> transactions;
     private volatile boolean deletionsFail;
+    private final AtomicInteger deletions = new AtomicInteger();
 
     FaultyClient(LemeClient real) {
         this.real = real;
@@ -46,6 +48,10 @@ final class FaultyClient implements LemeClient {
 
     void answerTransactions(Function<Txn, CompletableFuture<TxnResult>> answer) {
         transactions = answer;
+    }
+
+    int deletions() {
+        return deletions.get();
     }
 
     void failDeletions() {
@@ -96,6 +102,7 @@ final class FaultyClient implements LemeClient {
 
         @Override
         public CompletableFuture<DeleteResult> deleteAsync(KeyRange keys, DeleteOptions options) {
+            deletions.incrementAndGet();
             return deletionsFail
                     ? failure(ErrorFamily.NOT_NOW)
                     : real.kv().deleteAsync(keys, options);

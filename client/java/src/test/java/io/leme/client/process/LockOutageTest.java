@@ -83,6 +83,20 @@ final class LockOutageTest {
     }
 
     @Test
+    void aJoinThatWasRefusedHasNoKeyToDelete() {
+        try (Session session = Session.open(faulty, LONG_TTL_SECONDS)) {
+            for (ErrorFamily family :
+                    new ErrorFamily[] {ErrorFamily.REJECTED, ErrorFamily.NOT_NOW}) {
+                faulty.answerTransactions(txn -> FaultyClient.failure(family));
+                assertThatThrownBy(() -> session.lock("refused").acquire())
+                        .isInstanceOf(StoreException.class);
+            }
+
+            assertThat(faulty.deletions()).isZero();
+        }
+    }
+
+    @Test
     void aJoinWhoseResponsesWereLostLeavesNoKey() {
         try (Session session = Session.open(faulty, LONG_TTL_SECONDS)) {
             faulty.answerTransactions(txn ->

@@ -13,7 +13,7 @@ public final class Backoff {
     private long baseMillis = MIN_MILLIS;
 
     /// @param random from 0 to 1
-    Backoff(DoubleSupplier random) {
+    public Backoff(DoubleSupplier random) {
         this.random = random;
     }
 
