@@ -139,6 +139,8 @@ public final class StoreServer implements AutoCloseable {
     /// Stops everything in order, within 5 s.
     @Override
     public void close() {
+        // First, also after a failed start, because the tasks use the resources.
+        tasks.close();
         resources.close();
     }
 
@@ -188,7 +190,6 @@ public final class StoreServer implements AutoCloseable {
         new PeerMetrics(metrics, node.leadership().self(), node.peerStats())
                 .register(services.members()::ids);
         ports.open(services, node, state);
-        resources.add("periodic tasks", tasks);
         publish(membership, proposals, node.peerStats());
         stalls = node::stall;
     }

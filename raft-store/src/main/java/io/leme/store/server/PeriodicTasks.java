@@ -31,7 +31,7 @@ public final class PeriodicTasks implements AutoCloseable {
     /// Runs `task` once, as soon as possible. While the member closes it is dropped.
     public void submit(Runnable task) {
         try {
-            timers.execute(task);
+            timers.execute(() -> run(task));
         } catch (RejectedExecutionException closing) {
             LOG.debug("closing: a task is dropped");
         }
