@@ -15,7 +15,6 @@ import io.leme.wire.election.ProclaimRequest;
 import io.leme.wire.election.ProclaimResponse;
 import io.leme.wire.election.ResignRequest;
 import io.leme.wire.election.ResignResponse;
-import io.leme.wire.rpc.DeleteRangeRequest;
 import io.leme.wire.rpc.RangeResponse;
 import io.leme.wire.rpc.RequestOp;
 import io.leme.wire.rpc.ResponseHeader;
@@ -95,14 +94,14 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
                         .setRev(position.revision())
                         .setLease(lease)
                         .build();
-        if (position.present().isPresent()
-                && !position.present().get().getValue().equals(request.getValue())) {
-            proclaim(leaderKey, request.getValue());
-        }
         try {
+            if (position.present().isPresent()
+                    && !position.present().get().getValue().equals(request.getValue())) {
+                proclaim(leaderKey, request.getValue());
+            }
             queue.awaitFirst(position.revision());
         } catch (StatusException failure) {
-            queue.leave(leaderKey.getKey());
+            queue.leave(leaderKey.getKey(), leaderKey.getRev());
             throw failure;
         }
         return CampaignResponse.newBuilder()
@@ -115,7 +114,8 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
         long lease = client.session(leader.getLease());
         TxnResponse response =
                 client.txn(
-                        ifKeyExists(leader)
+                        TxnRequest.newBuilder()
+                                .addCompare(LockQueue.createdAt(leader.getKey(), leader.getRev()))
                                 .addSuccess(
                                         RequestOp.newBuilder()
                                                 .setRequestPut(
@@ -129,19 +129,7 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
     }
 
     private TxnResponse resign(LeaderKey leader) throws StatusException {
-        return client.txn(
-                ifKeyExists(leader)
-                        .addSuccess(
-                                RequestOp.newBuilder()
-                                        .setRequestDeleteRange(
-                                                DeleteRangeRequest.newBuilder()
-                                                        .setKey(leader.getKey())))
-                        .build());
-    }
-
-    private static TxnRequest.Builder ifKeyExists(LeaderKey leader) {
-        return TxnRequest.newBuilder()
-                .addCompare(LockQueue.createdAt(leader.getKey(), leader.getRev()));
+        return client.txn(LockQueue.deleteIfCreatedAt(leader.getKey(), leader.getRev()));
     }
 
     private static void requireLeader(boolean given) throws StatusException {

@@ -6,6 +6,7 @@ import io.grpc.StatusException;
 import io.leme.wire.kv.Event;
 import io.leme.wire.kv.KeyValue;
 import io.leme.wire.rpc.Compare;
+import io.leme.wire.rpc.DeleteRangeRequest;
 import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RequestOp;
@@ -98,13 +99,14 @@ final class LockQueue {
         }
     }
 
-    /// Deletes a key, even if the caller has disconnected.
-    void leave(ByteString key) {
+    /// Deletes the key of a call that has failed, even if the caller has disconnected. A key that a
+    /// later call with the same lease has created stays.
+    void leave(ByteString key, long revision) {
         Context.current()
                 .fork()
                 .run(() -> {
                     try {
-                        client.delete(key);
+                        client.txn(deleteIfCreatedAt(key, revision));
                     } catch (StatusException failure) {
                         LOG.warn(
                                 "a waiting key stays until its lease ends: {} {}",
@@ -140,6 +142,15 @@ final class LockQueue {
                 .setTarget(Compare.CompareTarget.CREATE)
                 .setResult(Compare.CompareResult.EQUAL)
                 .setCreateRevision(revision)
+                .build();
+    }
+
+    static TxnRequest deleteIfCreatedAt(ByteString key, long revision) {
+        return TxnRequest.newBuilder()
+                .addCompare(createdAt(key, revision))
+                .addSuccess(
+                        RequestOp.newBuilder()
+                                .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(key)))
                 .build();
     }
 

@@ -50,14 +50,14 @@ public final class LockService extends LockGrpc.LockImplBase {
 
     private ResponseHeader awaitLock(LockQueue queue, Position position, ByteString key)
             throws StatusException {
+        RangeResponse locked;
         try {
             queue.awaitFirst(position.revision());
+            locked = client.range(RangeRequest.newBuilder().setKey(key).build());
         } catch (StatusException failure) {
-            queue.leave(key);
+            queue.leave(key, position.revision());
             throw failure;
         }
-
-        RangeResponse locked = client.range(RangeRequest.newBuilder().setKey(key).build());
         if (locked.getKvsCount() == 0) {
             throw BlockingCall.failure("mutex: session is expired");
         }

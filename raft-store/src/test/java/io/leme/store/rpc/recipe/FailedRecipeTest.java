@@ -1,0 +1,140 @@
+package io.leme.store.rpc.recipe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import io.leme.store.rpc.call.LoopbackServer;
+import io.leme.store.rpc.call.Responder;
+import io.leme.wire.election.CampaignRequest;
+import io.leme.wire.election.ElectionGrpc;
+import io.leme.wire.kv.KeyValue;
+import io.leme.wire.lock.LockGrpc;
+import io.leme.wire.lock.LockRequest;
+import io.leme.wire.rpc.KVGrpc;
+import io.leme.wire.rpc.RangeRequest;
+import io.leme.wire.rpc.RangeResponse;
+import io.leme.wire.rpc.ResponseOp;
+import io.leme.wire.rpc.TxnRequest;
+import io.leme.wire.rpc.TxnResponse;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Locks and campaigns of which a step fails after the key is in the queue.
+class FailedRecipeTest {
+    private static final ByteString NAME = ByteString.copyFromUtf8("queue");
+    private static final long LEASE = 0x2a;
+    private static final long CREATED = 7;
+
+    private final FailingKeys keys = new FailingKeys();
+    private final LoopbackServer store =
+            LoopbackServer.open(List.of(keys.bindService()), List.of(), 1024);
+    private final LoopbackClient client = new LoopbackClient(store.channel());
+    private final LoopbackServer recipes =
+            LoopbackServer.open(
+                    List.of(
+                            new LockService(client).bindService(),
+                            new ElectionService(client).bindService()),
+                    List.of(),
+                    1024);
+
+    @AfterEach
+    void close() {
+        recipes.close();
+        store.close();
+    }
+
+    /// Step 2 looks for older keys, and step 3 checks that the own key still exists.
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void aFailedLockDeletesItsKey(int step) {
+        keys.failingStep = step;
+
+        assertThatThrownBy(this::lock).hasMessageContaining("injected");
+        assertKeyDeleted();
+    }
+
+    /// Step 2 proclaims the new value, and step 3 looks for older keys.
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void aFailedCampaignDeletesItsKey(int step) {
+        keys.failingStep = step;
+        var request =
+                CampaignRequest.newBuilder().setName(NAME).setLease(LEASE).setValue(NAME).build();
+
+        assertThatThrownBy(() -> ElectionGrpc.newBlockingStub(recipes.channel()).campaign(request))
+                .hasMessageContaining("injected");
+        assertKeyDeleted();
+    }
+
+    @Test
+    void aWaiterWhoseKeyHasExpiredGetsNoLock() {
+        assertThatThrownBy(this::lock).hasMessageContaining("mutex: session is expired");
+        assertThat(keys.deletions).isEmpty();
+    }
+
+    private void lock() {
+        var _ =
+                LockGrpc.newBlockingStub(recipes.channel())
+                        .lock(LockRequest.newBuilder().setName(NAME).setLease(LEASE).build());
+    }
+
+    private void assertKeyDeleted() {
+        assertThat(keys.deletions)
+                .singleElement()
+                .satisfies(txn -> {
+                    assertThat(txn.getCompare(0).getCreateRevision()).isEqualTo(CREATED);
+                    assertThat(txn.getSuccess(0).getRequestDeleteRange().getKey().toStringUtf8())
+                            .isEqualTo("queue/2a");
+                });
+    }
+
+    /// The join finds the key behind an older one. After that the queue is empty.
+    private static final class FailingKeys extends KVGrpc.KVImplBase {
+        final List<TxnRequest> deletions = new CopyOnWriteArrayList<>();
+        final AtomicInteger steps = new AtomicInteger();
+        volatile int failingStep;
+
+        @Override
+        public void range(RangeRequest request, StreamObserver<RangeResponse> caller) {
+            answer(RangeResponse.getDefaultInstance(), caller);
+        }
+
+        @Override
+        public void txn(TxnRequest request, StreamObserver<TxnResponse> caller) {
+            if (request.getSuccess(0).hasRequestDeleteRange()) {
+                deletions.add(request);
+            }
+            answer(
+                    TxnResponse.newBuilder()
+                            .setSucceeded(request.getFailureCount() == 0)
+                            .addResponses(keyCreatedAt(CREATED))
+                            .addResponses(keyCreatedAt(CREATED - 1))
+                            .build(),
+                    caller);
+        }
+
+        private <T> void answer(T response, StreamObserver<T> caller) {
+            if (steps.incrementAndGet() == failingStep) {
+                caller.onError(Status.UNAVAILABLE.withDescription("injected").asException());
+            } else {
+                Responder.send(response, caller);
+            }
+        }
+
+        private static ResponseOp keyCreatedAt(long revision) {
+            return ResponseOp.newBuilder()
+                    .setResponseRange(
+                            RangeResponse.newBuilder()
+                                    .addKvs(KeyValue.newBuilder().setCreateRevision(revision)))
+                    .build();
+        }
+    }
+}
