@@ -7,6 +7,7 @@ import io.leme.store.config.MemberSettings;
 import io.leme.store.config.MemberSettings.Connections;
 import io.leme.store.config.SocketUrl;
 import io.leme.store.rpc.limit.ConnectionLimit;
+import io.leme.store.rpc.limit.TcpKeepAlive;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
@@ -119,6 +120,7 @@ final class ListenerGroup implements AutoCloseable {
         } else {
             // SO_REUSEADDR is on by default, in the JDK as in Go.
             builder.channelType(NioServerSocketChannel.class);
+            TcpKeepAlive.options().forEach(builder::withChildOption);
             if (member.listeners().reusePort()) {
                 builder.withOption(NioChannelOption.of(StandardSocketOptions.SO_REUSEPORT), true);
             }
