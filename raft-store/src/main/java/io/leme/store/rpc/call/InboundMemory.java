@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 /// The memory for the requests of one connection. Belongs to the connection's event loop.
 public final class InboundMemory {
-    /// The least limit of a body in JSON.
+    /// A body in JSON may always have this size, however small the largest message is.
     public static final int MIN_JSON_BYTES = 4 << 20;
 
     private final Limits limits;
@@ -32,9 +32,9 @@ public final class InboundMemory {
         this.share = limits.pool().newShare();
     }
 
-    /// The largest body in JSON, which has the largest message in base64.
+    /// The largest body in JSON: room for the largest message in base64.
     public int maxJsonBytes() {
-        return Math.max(MIN_JSON_BYTES, limits.maxMessageBytes() / 2 * 3);
+        return Math.clamp(limits.maxMessageBytes() / 2 * 3L, MIN_JSON_BYTES, Integer.MAX_VALUE);
     }
 
     public int maxMessageBytes() {
