@@ -21,6 +21,7 @@ import io.leme.store.mvcc.hash.StateHash;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.io.TempDir;
@@ -160,6 +161,32 @@ final class ApplierTest {
                     .isEqualTo(new MemberRegistry(List.of(), Set.of(5L)));
             assertThat(state.apply(new MemberChange.Add(5, List.of("http://p:1"), false)))
                     .containsExactly(new Result.Rejected(StoreError.MEMBER_EXISTS));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aChangeThatContradictsTheMembersIsRejected(BackendKind kind) {
+        List<String> taken = List.of("http://p:1");
+        List<String> free = List.of("http://p:3");
+        try (var state = open(kind)) {
+            state.apply(new MemberChange.Add(1, taken, false));
+            state.apply(new MemberChange.Add(2, List.of("http://p:2"), true));
+
+            Map.of(
+                            new MemberChange.Add(1, free, false), StoreError.MEMBER_EXISTS,
+                            new MemberChange.Add(3, taken, true), StoreError.PEER_URL_EXISTS,
+                            new MemberChange.Update(2, taken), StoreError.PEER_URL_EXISTS,
+                            new MemberChange.Update(3, free), StoreError.MEMBER_NOT_FOUND,
+                            new MemberChange.Promote(1), StoreError.NOT_A_LEARNER,
+                            new MemberChange.Promote(3), StoreError.MEMBER_NOT_FOUND)
+                    .forEach((change, error) ->
+                            assertThat(state.apply(change))
+                                    .containsExactly(new Result.Rejected(error)));
+
+            state.apply(new MemberChange.Update(2, free));
+            assertThat(state.applier().members().member(2))
+                    .contains(new MemberRecord(2, "", free, List.of(), true));
         }
     }
 

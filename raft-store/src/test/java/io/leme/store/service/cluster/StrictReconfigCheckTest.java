@@ -12,7 +12,8 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// A letter for each voter, of which the first is asked: it is `u`p, `d`own, or `n`ever started.
+/// A letter for each member, of which the first is asked: a voter that is `u`p, `d`own or `n`ever
+/// started, or a started `l`earner.
 class StrictReconfigCheckTest {
     private final DirectCalls calls = new DirectCalls();
 
@@ -24,6 +25,11 @@ class StrictReconfigCheckTest {
         "uud, false, UNHEALTHY",
         "uud, true, UNHEALTHY",
         "uuu, false,",
+        "n, false, NOT_ENOUGH_STARTED",
+        "uun, false, NOT_ENOUGH_STARTED",
+        "uuun, false,",
+        "uull, false,",
+        "unll, false, NOT_ENOUGH_STARTED",
         "uuud, false,",
         "uuuud, true,",
         "uuudd, false, UNHEALTHY"
@@ -37,6 +43,12 @@ class StrictReconfigCheckTest {
     @CsvSource({
         "u, 0, NOT_ENOUGH_STARTED",
         "uu, 1,",
+        "un, 1,",
+        "uun, 1, NOT_ENOUGH_STARTED",
+        "uuun, 2,",
+        "ul, 0, NOT_ENOUGH_STARTED",
+        "unl, 0, NOT_ENOUGH_STARTED",
+        "unl, 1,",
         "un, 0, NOT_ENOUGH_STARTED",
         "uud, 1, UNHEALTHY",
         "uud, 2,",
@@ -51,7 +63,16 @@ class StrictReconfigCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"u, true", "un, true", "unn, false", "uun, true", "uunnn, false"})
+    @CsvSource({
+        "u, true",
+        "un, true",
+        "unn, false",
+        "uun, true",
+        "uunnn, false",
+        "nl, false",
+        "unnl, false",
+        "uunnl, true"
+    })
     void promotingCountsTheLearnerAsStarted(String voters, boolean allowed) {
         assertThat(StrictReconfigCheck.mayPromote(members(voters))).isEqualTo(allowed);
     }
@@ -69,8 +90,12 @@ class StrictReconfigCheckTest {
         for (int id = 0; id < voters.length(); id++) {
             members.add(
                     new MemberRecord(
-                            id, voters.charAt(id) == 'n' ? "" : "m" + id, List.of(), List.of()));
-            if (voters.charAt(id) == 'u') {
+                            id,
+                            voters.charAt(id) == 'n' ? "" : "m" + id,
+                            List.of(),
+                            List.of(),
+                            voters.charAt(id) == 'l'));
+            if (voters.charAt(id) == 'u' || voters.charAt(id) == 'l') {
                 var _ = probe(id);
             }
         }
