@@ -23,7 +23,7 @@ public final class SimpleTokenProvider implements TokenProvider {
     /// Every number with this many digits fits into 64 bits.
     private static final int MAX_INDEX_DIGITS = 18;
 
-    /// No token of ours is longer, so no longer one is kept while its login is awaited.
+    /// Longer than any token that is issued. Bounds what a call holds while its login is awaited.
     private static final int MAX_TOKEN_LENGTH = 64;
 
     private final Ticker ticker;

@@ -116,7 +116,7 @@ public final class LeaseClock {
         leases.put(lease.id, lease);
         lease.deadline = after(lease.ttlSeconds);
         if (leadingTerm.isPresent()) {
-            check(lease, lease.deadline);
+            scheduleCheck(lease, lease.deadline);
             dropStaleDeadlines();
         }
     }
@@ -160,7 +160,7 @@ public final class LeaseClock {
             long seconds = lease.importedSeconds > 0 ? lease.importedSeconds : lease.ttlSeconds;
             lease.expiryProposed = false;
             lease.deadline = after(seconds) + electionTimeout.toNanos();
-            check(lease, lease.deadline);
+            scheduleCheck(lease, lease.deadline);
         }
     }
 
@@ -249,7 +249,7 @@ public final class LeaseClock {
     }
 
     private List<TimedLease> takeDue() {
-        // Read first: a pause after the question for the grace must not count.
+        // Read before the grace is checked, so that a pause between the two expires no lease.
         long now = now();
         if (inGrace.getAsBoolean()) {
             return List.of();
@@ -261,7 +261,7 @@ public final class LeaseClock {
             TimedLease lease = deadlines.remove();
             boolean exists = !isStale(lease);
             if (exists && lease.deadline > now) {
-                check(lease, lease.deadline);
+                scheduleCheck(lease, lease.deadline);
             } else if (exists) {
                 lease.expiryProposed = true;
                 due.add(lease);
@@ -274,11 +274,11 @@ public final class LeaseClock {
     private synchronized void finished(TimedLease lease, long term) {
         pendingExpiries--;
         if (!isStale(lease) && leadingTerm.equals(OptionalLong.of(term))) {
-            check(lease, now() + RETRY_NANOS);
+            scheduleCheck(lease, now() + RETRY_NANOS);
         }
     }
 
-    private void check(TimedLease lease, long atNanos) {
+    private void scheduleCheck(TimedLease lease, long atNanos) {
         lease.checkAt = atNanos;
         deadlines.add(lease);
     }

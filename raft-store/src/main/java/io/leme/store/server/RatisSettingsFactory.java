@@ -29,6 +29,7 @@ import org.slf4j.LoggerFactory;
 public final class RatisSettingsFactory {
     private static final Logger LOG = LoggerFactory.getLogger(RatisSettingsFactory.class);
 
+    /// So many must fit into the memory budget, which is only a part of the heap.
     private static final int COPIES_OF_A_REQUEST = 8;
 
     /// More than the envelope and the log add to a request.

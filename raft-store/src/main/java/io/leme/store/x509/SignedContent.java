@@ -47,7 +47,7 @@ public final class SignedContent {
         return identifier;
     }
 
-    /// Allows SHA-1, because a collision gains nothing for one who signs with the own key.
+    /// Allows SHA-1, because a collision gains nothing for a requester, who signs with its own key.
     public void checkAsRequest(PublicKeyInfo key) throws CertificateException {
         check(key, Digest.SHA1);
     }

@@ -34,8 +34,8 @@ import java.util.List;
 
 /// etcd's KV service. Range and RangeStream are in [RangeHandler].
 public final class KvService extends KVGrpc.KVImplBase {
-    /// Two for each of 129 nested transactions, one more than etcd takes by default. Protobuf's own
-    /// limit ends at 50, and the log takes 256.
+    /// Allows 129 nested transactions, of two messages each: etcd takes 128 by default, and the log
+    /// 256. Protobuf's default would allow about 50.
     private static final int MAX_MESSAGE_DEPTH = 260;
 
     private final RequestChecks checks;

@@ -110,7 +110,7 @@ public final class ConnectionLimit {
         return surplus.remove(connection);
     }
 
-    /// Passes by the handlers, because gRPC's would wait for the client to end its calls.
+    /// Bypasses the handlers, because gRPC's would wait for the client to end its calls.
     private static void disconnect(Channel connection) {
         var first = connection.pipeline().firstContext();
         var _ = first == null ? connection.close() : first.close();

@@ -33,13 +33,13 @@ final class LeaseKeepAliveStream
     static final int MAX_PENDING = 256;
 
     /// Runs a task when a response has waited long enough for those before it.
-    static final Executor AFTER_PATIENCE =
+    static final Executor AFTER_REORDER_DELAY =
             CompletableFuture.delayedExecutor(200, TimeUnit.MILLISECONDS);
 
     private final LongFunction<CompletableFuture<Long>> renewal;
     private final Supplier<ResponseHeader> header;
     private final ServerCallStreamObserver<LeaseKeepAliveResponse> observer;
-    private final Executor afterPatience;
+    private final Executor afterReorderDelay;
     private final boolean requiresLeader;
     private final Queue<CompletableFuture<LeaseKeepAliveResponse>> pending = new ArrayDeque<>(1);
     private boolean requested = true;
@@ -52,11 +52,11 @@ final class LeaseKeepAliveStream
             LongFunction<CompletableFuture<Long>> renewal,
             Supplier<ResponseHeader> header,
             ServerCallStreamObserver<LeaseKeepAliveResponse> observer,
-            Executor afterPatience) {
+            Executor afterReorderDelay) {
         this.renewal = renewal;
         this.header = header;
         this.observer = observer;
-        this.afterPatience = afterPatience;
+        this.afterReorderDelay = afterReorderDelay;
         this.requiresLeader = RequireLeaderInterceptor.appliesToCurrentCall();
         observer.disableAutoRequest();
         observer.setOnCancelHandler(this::cancelled);
@@ -117,7 +117,7 @@ final class LeaseKeepAliveStream
         }
         if (!overtakingScheduled && pending.stream().anyMatch(CompletableFuture::isDone)) {
             overtakingScheduled = true;
-            afterPatience.execute(this::overtake);
+            afterReorderDelay.execute(this::overtake);
         }
         proceed();
     }

@@ -74,7 +74,7 @@ public final class LeaseService extends LeaseGrpc.LeaseImplBase {
                         this::renew,
                         headers::current,
                         (ServerCallStreamObserver<LeaseKeepAliveResponse>) observer,
-                        LeaseKeepAliveStream.AFTER_PATIENCE);
+                        LeaseKeepAliveStream.AFTER_REORDER_DELAY);
         streams.add(stream);
         return stream;
     }

@@ -29,7 +29,7 @@ class LeaseKeepAliveStreamTest {
     private final List<Long> renewed = new ArrayList<>();
     private final List<Long> answered = new ArrayList<>();
     private final CompletableFuture<Long> late = new CompletableFuture<>();
-    private final List<Runnable> afterPatience = new ArrayList<>();
+    private final List<Runnable> afterReorderDelay = new ArrayList<>();
     private final CompletableFuture<Status> closed = new CompletableFuture<>();
     private final LoopbackServer member =
             LoopbackServer.open(List.of(new Renewing().bindService()), List.of(), 1024);
@@ -70,7 +70,7 @@ class LeaseKeepAliveStreamTest {
     void aLateAnswerIsOvertaken() {
         send(1, LATE, 2, 3).halfClose();
 
-        afterPatience.removeFirst().run();
+        afterReorderDelay.removeFirst().run();
         assertThat(answered).containsExactly(1L, 2L, 3L);
         assertThat(closed).isNotDone();
         late.complete(0L);
@@ -129,7 +129,7 @@ class LeaseKeepAliveStreamTest {
                     this::renew,
                     ResponseHeader::getDefaultInstance,
                     (ServerCallStreamObserver<LeaseKeepAliveResponse>) caller,
-                    afterPatience::add);
+                    afterReorderDelay::add);
         }
 
         private CompletableFuture<Long> renew(long lease) {
