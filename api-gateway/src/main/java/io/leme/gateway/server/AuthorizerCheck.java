@@ -5,6 +5,8 @@ import io.leme.gateway.admission.Requester;
 import io.leme.gateway.authz.Action;
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.Decision;
+import io.leme.gateway.authz.Rule;
+import io.leme.gateway.authz.Selectors;
 
 /// Answers the questions of admission policies by the authorizer of all requests.
 record AuthorizerCheck(Authorizer authorizer) implements PermissionCheck {
@@ -18,7 +20,9 @@ record AuthorizerCheck(Authorizer authorizer) implements PermissionCheck {
                         access.resource(),
                         access.subresource(),
                         access.namespace(),
-                        access.name()));
+                        access.name(),
+                        Rule.ALL,
+                        new Selectors.OfText(access.fieldSelector(), access.labelSelector())));
     }
 
     @Override
@@ -28,6 +32,8 @@ record AuthorizerCheck(Authorizer authorizer) implements PermissionCheck {
 
     private Answer answer(Requester user, Action action) {
         Decision decision = authorizer.decide(user.user(), action);
-        return new Answer(decision instanceof Decision.Allowed, decision.reason());
+        return decision instanceof Decision.Failed
+                ? new Answer(false, "", decision.reason())
+                : new Answer(decision instanceof Decision.Allowed, decision.reason());
     }
 }

@@ -8,6 +8,7 @@ import io.leme.gateway.admission.PermissionCheck.Answer;
 import io.leme.gateway.admission.PermissionCheck.OfUser;
 import io.leme.gateway.admission.PermissionCheck.ResourceAccess;
 import io.leme.gateway.admission.Requester;
+import io.leme.gateway.meta.format.NameRules;
 import java.util.List;
 
 /// Kubernetes' authorizer library: asks whether the user of a request, or a service account, may do
@@ -59,7 +60,9 @@ public final class AuthorizerFunctions {
                                     access.resource(),
                                     access.subresource(),
                                     access.namespace(),
-                                    access.name()));
+                                    access.name(),
+                                    access.fieldSelector(),
+                                    access.labelSelector()));
         }
 
         ResourceQuestion withSubresource(String subresource) {
@@ -78,7 +81,36 @@ public final class AuthorizerFunctions {
             return new ResourceQuestion(
                     user,
                     new ResourceAccess(
-                            "", access.group(), access.resource(), subresource, namespace, name));
+                            "",
+                            access.group(),
+                            access.resource(),
+                            subresource,
+                            namespace,
+                            name,
+                            access.fieldSelector(),
+                            access.labelSelector()));
+        }
+
+        ResourceQuestion withFields(String selector) {
+            return selecting(selector, access.labelSelector());
+        }
+
+        ResourceQuestion withLabels(String selector) {
+            return selecting(access.fieldSelector(), selector);
+        }
+
+        private ResourceQuestion selecting(String fields, String labels) {
+            return new ResourceQuestion(
+                    user,
+                    new ResourceAccess(
+                            "",
+                            access.group(),
+                            access.resource(),
+                            access.subresource(),
+                            access.namespace(),
+                            access.name(),
+                            fields,
+                            labels));
         }
     }
 
@@ -91,7 +123,12 @@ public final class AuthorizerFunctions {
 
     static List<LibraryFunction> all() {
         return List.of(
-                LibraryFunction.member(USER, "path", TEXT, PATH.type(), PathQuestion::new),
+                LibraryFunction.member(
+                        USER,
+                        "path",
+                        TEXT,
+                        PATH.type(),
+                        (user, path) -> new PathQuestion(user, required("path", path))),
                 LibraryFunction.member(
                         PATH,
                         "check",
@@ -111,7 +148,12 @@ public final class AuthorizerFunctions {
                                 new ResourceQuestion(
                                         asked.user(),
                                         new ResourceAccess(
-                                                "", asked.group(), resource, "", "", ""))),
+                                                "",
+                                                asked.group(),
+                                                required("resource", resource),
+                                                "",
+                                                "",
+                                                ""))),
                 LibraryFunction.member(
                         OBJECT,
                         "subresource",
@@ -123,11 +165,16 @@ public final class AuthorizerFunctions {
                 LibraryFunction.member(
                         OBJECT, "name", TEXT, OBJECT.type(), ResourceQuestion::withName),
                 LibraryFunction.member(
+                        OBJECT, "fieldSelector", TEXT, OBJECT.type(), ResourceQuestion::withFields),
+                LibraryFunction.member(
+                        OBJECT, "labelSelector", TEXT, OBJECT.type(), ResourceQuestion::withLabels),
+                LibraryFunction.member(
                         OBJECT, "check", TEXT, DECISION.type(), ResourceQuestion::check),
                 LibraryFunction.member(DECISION, "allowed", SimpleType.BOOL, Answer::allowed),
                 LibraryFunction.member(DECISION, "reason", SimpleType.STRING, Answer::reason),
-                LibraryFunction.member(DECISION, "errored", SimpleType.BOOL, _ -> false),
-                LibraryFunction.member(DECISION, "error", SimpleType.STRING, _ -> ""),
+                LibraryFunction.member(
+                        DECISION, "errored", SimpleType.BOOL, answer -> !answer.error().isEmpty()),
+                LibraryFunction.member(DECISION, "error", SimpleType.STRING, Answer::error),
                 serviceAccount());
     }
 
@@ -139,7 +186,23 @@ public final class AuthorizerFunctions {
                 TEXT,
                 TEXT,
                 AUTHORIZER,
-                (user, namespace, name) ->
-                        new OfUser(user.check(), Requester.serviceAccount(namespace, name)));
+                (user, namespace, name) -> new OfUser(user.check(), account(namespace, name)));
+    }
+
+    private static Requester account(String namespace, String name) {
+        if (!NameRules.dnsSubdomain(name).isEmpty()) {
+            throw new CallFailedException("Invalid service account name");
+        }
+        if (!NameRules.dnsLabel(namespace).isEmpty()) {
+            throw new CallFailedException("Invalid service account namespace");
+        }
+        return Requester.serviceAccount(namespace, name);
+    }
+
+    private static String required(String what, String text) {
+        if (text.isBlank()) {
+            throw new CallFailedException(what + " must not be empty");
+        }
+        return text;
     }
 }
