@@ -141,15 +141,22 @@ final class DeleteOperation {
         }
     }
 
-    /// A repeated delete can shorten the grace period, never extend it.
-    private static void shortenGracePeriod(ObjectMeta meta, long graceSeconds) {
+    /// A repeated delete can shorten the grace period, never extend it. As in Kubernetes, one that
+    /// would be over already ends now, and is not 0 unless that was asked for.
+    private void shortenGracePeriod(ObjectMeta meta, long graceSeconds) {
         long left = currentGracePeriod(meta);
         if (graceSeconds < left) {
-            Instant end = meta.deletionTimestamp().orElseThrow();
-            meta.set(
-                    "deletionTimestamp",
-                    KubernetesTime.seconds(end.minusNanos((left - graceSeconds) * NANOS)));
-            meta.writable().put("deletionGracePeriodSeconds", graceSeconds);
+            Instant end =
+                    meta.deletionTimestamp()
+                            .orElseThrow()
+                            .minusNanos((left - graceSeconds) * NANOS);
+            Instant now = resource.dependencies().clock().instant();
+            boolean over = end.isBefore(now);
+            meta.set("deletionTimestamp", KubernetesTime.seconds(over ? now : end));
+            meta.writable()
+                    .put(
+                            "deletionGracePeriodSeconds",
+                            over ? Math.min(graceSeconds, 1) : graceSeconds);
         }
     }
 

@@ -14,6 +14,7 @@ import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceList;
 import io.leme.gateway.registry.kind.EngineFixture;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -77,6 +78,36 @@ class DeleteOperationTest extends EngineFixture {
         assertThat(marked.meta().generation()).isEqualTo(2);
         assertThat(budgets.get(made.name(), "").resourceVersion())
                 .isEqualTo(marked.resourceVersion());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0, 40, 40, 01:02:43",
+        "0, 90, 60, 01:03:03",
+        "30, 40, 40, 01:02:43",
+        "50, 40, 1, 01:02:53",
+        "120, 59, 1, 01:04:03",
+        "50, 0, 0, 01:02:53"
+    })
+    void aShorterGracePeriodDoesNotEndInThePast(int waited, long asked, int period, String end) {
+        Resource pods = resource("", "pods");
+        ApiObject pod =
+                create(
+                        pods,
+                        "{'metadata':{'name':'a','finalizers':['x.io/y']},'spec':{'nodeName':'n',"
+                                + "'terminationGracePeriodSeconds':60,"
+                                + "'containers':[{'name':'c','image':'i'}]}}");
+        delete(pods, pod, ApiDeleteOptions.DEFAULT);
+        advance(Duration.ofSeconds(waited));
+
+        delete(
+                pods,
+                pod,
+                new ApiDeleteOptions(false, "", "", Optional.of(asked), Optional.empty()));
+
+        var metadata = pods.get(pod.name(), "").meta().metadata();
+        assertThat(metadata.path("deletionGracePeriodSeconds").asInt(-1)).isEqualTo(period);
+        assertThat(metadata.path("deletionTimestamp").asText()).endsWith("T" + end + "Z");
     }
 
     @Test
