@@ -30,6 +30,9 @@ record RemoteClient(RemoteApi api, RemoteConnections connections) {
 
     HttpResponse<byte[]> send(HttpRequest.Builder request, int maxBytes)
             throws IOException, InterruptedException {
+        if (!connections.hasClient()) {
+            throw new IOException("the server has not been reached yet");
+        }
         var body =
                 HttpResponse.BodyHandlers.limiting(
                         HttpResponse.BodyHandlers.ofByteArray(), maxBytes);

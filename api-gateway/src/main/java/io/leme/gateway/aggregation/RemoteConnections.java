@@ -99,6 +99,11 @@ public final class RemoteConnections {
         return URI.create("https://" + ServiceReference.authority(address) + target);
     }
 
+    /// Whether [#renew] has made a client.
+    boolean hasClient() {
+        return prepared != null;
+    }
+
     public HttpClient client() {
         return prepared().client();
     }

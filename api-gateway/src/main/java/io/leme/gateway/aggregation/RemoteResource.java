@@ -48,7 +48,7 @@ public record RemoteResource(ResourceDefinition definition, RemoteClient client,
     }
 
     /// Reads an `APIResourceList`.
-    static List<Resource> read(ObjectNode list, RemoteClient client, ObjectNode openApi) {
+    static List<RemoteResource> read(ObjectNode list, RemoteClient client, ObjectNode openApi) {
         GroupVersion groupVersion = client.api().groupVersion();
         Map<String, ResourceDefinitionBuilder> found = new LinkedHashMap<>();
         for (JsonNode each : list.path("resources")) {
@@ -67,7 +67,7 @@ public record RemoteResource(ResourceDefinition definition, RemoteClient client,
             }
         }
         return found.values().stream()
-                .<Resource>map(each -> new RemoteResource(each.build(), client, openApi))
+                .map(each -> new RemoteResource(each.build(), client, openApi))
                 .toList();
     }
 

@@ -2,7 +2,6 @@ package io.leme.gateway.aggregation;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.codec.JsonText;
-import io.leme.gateway.registry.Resource;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.http.HttpResponse;
@@ -40,7 +39,7 @@ public final class RemoteServer implements AutoCloseable {
     private final RemoteOpenApi openApi;
     private volatile Availability availability =
             Availability.missing("NotChecked", "the server has not been asked yet");
-    private volatile List<Resource> resources = List.of();
+    private volatile List<RemoteResource> resources = List.of();
     private volatile boolean closed;
 
     /// @param checked called after each check by its thread
@@ -57,6 +56,17 @@ public final class RemoteServer implements AutoCloseable {
         this.requests = new RemoteClient(api, connections);
         this.openApi = new RemoteOpenApi(requests);
         this.checks = Thread.ofVirtual().name("api-" + api.name()).unstarted(this::checkRepeatedly);
+    }
+
+    /// Keeps the resources of the server before a change of the `APIService` until this one has
+    /// answered, because a namespace that is deleted meanwhile would leave their objects behind. To
+    /// be called before [#start].
+    void inherit(RemoteServer previous) {
+        resources =
+                previous.resources.stream()
+                        .map(each ->
+                                new RemoteResource(each.definition(), requests, each.openApi()))
+                        .toList();
     }
 
     void start() {
@@ -76,7 +86,7 @@ public final class RemoteServer implements AutoCloseable {
     }
 
     /// Its resources when it last answered.
-    List<Resource> resources() {
+    List<RemoteResource> resources() {
         return resources;
     }
 

@@ -76,8 +76,7 @@ public final class RemoteServers implements RuleSink, AutoCloseable {
         if (present != null && wanted.equals(Optional.of(present.api()))) {
             return;
         }
-        remove(name);
-        wanted.ifPresent(this::start);
+        wanted.ifPresentOrElse(this::start, () -> remove(name));
     }
 
     @Override
@@ -101,6 +100,11 @@ public final class RemoteServers implements RuleSink, AutoCloseable {
                         new RemoteConnections(api, resolver, identity),
                         services,
                         this::checked);
+        RemoteServer previous = servers.get(api.name());
+        if (previous != null) {
+            previous.close();
+            server.inherit(previous);
+        }
         servers.put(api.name(), server);
         publish();
         server.start();
@@ -134,7 +138,7 @@ public final class RemoteServers implements RuleSink, AutoCloseable {
         List<Resource> resources =
                 servers.values().stream()
                         .sorted(Comparator.comparing(each -> each.api().groupVersion()))
-                        .flatMap(each -> each.resources().stream())
+                        .<Resource>flatMap(each -> each.resources().stream())
                         .toList();
         if (!resources.equals(published)) {
             published = resources;

@@ -14,6 +14,7 @@ import io.leme.gateway.http.openapi.OpenApiV2Handler;
 import io.leme.gateway.http.openapi.OpenApiV3Handler;
 import io.leme.gateway.meta.option.ApiDeleteOptions;
 import io.leme.gateway.meta.option.ListOptions;
+import io.leme.gateway.meta.option.WriteOptions;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.ResourceCatalog;
 import java.time.Duration;
@@ -127,5 +128,22 @@ class ForwardingHandlerTest extends AggregatedServerFixture {
                     assertThat(names(namespaces.list("", ListOptions.ALL))).doesNotContain("port"));
         }
         assertThat(deleted).containsExactly(boats + target);
+    }
+
+    @Test
+    void theResourcesOfAChangedApiServiceStayUntilItsServerAnswers() {
+        awaitAvailable();
+        ObjectNode moved = apis.get(name("", "v1.a.example"), "").copy();
+        moved.withObject("/spec/service").put("name", "missing");
+
+        apis.update(
+                RequestContext.GATEWAY, name("", "v1.a.example"), "", moved, WriteOptions.DEFAULT);
+
+        assertEventually(() -> assertThat(condition()).startsWith("False ServiceNotFound"));
+        assertThat(found).hasSize(1);
+        assertRefused(
+                503,
+                "v1.a.example: the server has not been reached yet",
+                () -> found.getFirst().list("default", ListOptions.ALL));
     }
 }
