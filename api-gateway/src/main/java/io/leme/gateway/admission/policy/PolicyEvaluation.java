@@ -1,6 +1,7 @@
 package io.leme.gateway.admission.policy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionExpressions.EvaluationException;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.PermissionCheck;
@@ -160,8 +161,17 @@ record PolicyEvaluation(
     PolicyInput input(AdmissionPolicy<?> policy, Map<String, Object> variables) {
         Map<String, Object> all = new HashMap<>(variables);
         if (!request.namespace().isEmpty()) {
-            all.put("namespaceObject", RequestSelector.namespace(request, context.lookup()));
+            all.put("namespaceObject", shown(RequestSelector.namespace(request, context.lookup())));
         }
         return new PolicyInput(all, policy.variables());
+    }
+
+    /// A shallow copy without the metadata that the type of `namespaceObject` does not declare.
+    private static ObjectNode shown(ObjectNode namespace) {
+        ObjectNode shown = namespace.objectNode().setAll(namespace);
+        ObjectNode metadata = shown.putObject("metadata");
+        namespace.path("metadata").forEachEntry(metadata::set);
+        metadata.remove(List.of("managedFields", "ownerReferences"));
+        return shown;
     }
 }

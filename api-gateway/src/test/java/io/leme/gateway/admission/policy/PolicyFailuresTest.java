@@ -262,4 +262,18 @@ class PolicyFailuresTest extends PolicyFixture {
     private String dryRun() {
         return outcome(() -> create("configmaps", "{'metadata':{'name':'a'}}", DRY_RUN));
     }
+
+    @Test
+    void theNamespaceShowsNoFieldManagers() {
+        String hidden = "!has(dyn(namespaceObject.metadata).managedFields)";
+        validate(
+                "configmaps",
+                "'validations':[{'expression':'" + hidden + "'}]",
+                "'validationActions':['Deny']");
+
+        assertThat(namespaces.get(name("", "default"), "").meta().metadata().has("managedFields"))
+                .isTrue();
+        assertThat(outcome(() -> create("configmaps", "{'metadata':{'name':'a'}}")))
+                .isEqualTo("ok");
+    }
 }
