@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.gateway.meta.GroupVersion;
 import io.leme.gateway.pki.CertificateProfile;
 import io.leme.gateway.pki.PkiDirectory;
+import io.leme.gateway.webhook.NoServices;
 import io.leme.gateway.webhook.ServiceReference;
-import io.leme.gateway.webhook.ServiceResolver;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,8 +33,7 @@ class RemoteConnectionsTest {
         var pki = PkiDirectory.open(folder, Clock.systemUTC(), new SecureRandom());
         var files = new AtomicReference<>(pki.identity("old", CertificateProfile.client("front")));
         var connections =
-                new RemoteConnections(
-                        API, ServiceResolver.NONE, () -> Optional.of(files.get().read()));
+                new RemoteConnections(API, new NoServices(), () -> Optional.of(files.get().read()));
         connections.renew(false, Instant.EPOCH);
         SSLContext first = connections.tls();
 
@@ -52,7 +51,7 @@ class RemoteConnectionsTest {
 
     @Test
     void theClientOfAServerThatDoesNotAnswerIsReplacedAfterAWhile() throws Exception {
-        var connections = new RemoteConnections(API, ServiceResolver.NONE, Optional::empty);
+        var connections = new RemoteConnections(API, new NoServices(), Optional::empty);
         connections.renew(true, Instant.EPOCH);
         HttpClient first = connections.client();
 

@@ -37,7 +37,7 @@ import io.leme.gateway.registry.ResourceInformer;
 import io.leme.gateway.registry.generic.ResourceDependencies;
 import io.leme.gateway.registry.kind.BuiltInKinds;
 import io.leme.gateway.registry.kind.EngineFixture;
-import io.leme.gateway.webhook.ServiceResolver;
+import io.leme.gateway.webhook.NoServices;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
@@ -82,7 +82,7 @@ class AdmissionWiringTest extends EngineFixture {
                     lookup,
                     new CatalogTypes(current::get, new KindSchemas(schemas)),
                     PrivilegedGroupAuthorizer.ALWAYS_ALLOW,
-                    ServiceResolver.NONE,
+                    new NoServices(),
                     new Random(7));
     private String nodeUid = "";
 

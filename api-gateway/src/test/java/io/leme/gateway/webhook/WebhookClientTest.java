@@ -32,7 +32,7 @@ class WebhookClientTest {
         server.start();
         ObjectNode config = JsonNodeFactory.instance.objectNode();
         config.put("url", "http://127.0.0.1:" + server.getAddress().getPort());
-        var client = new WebhookClient(new WebhookConnections(ServiceResolver.NONE), config, 100);
+        var client = new WebhookClient(new WebhookConnections(new NoServices()), config, 100);
         try {
             assertThatThrownBy(() -> client.post(config.objectNode(), "", Duration.ofMillis(150)))
                     .hasMessageEndingWith("context deadline exceeded");
@@ -57,7 +57,7 @@ class WebhookClientTest {
         server.start();
         ObjectNode config = JsonNodeFactory.instance.objectNode();
         config.put("url", "http://127.0.0.1:" + server.getAddress().getPort());
-        var client = new WebhookClient(new WebhookConnections(ServiceResolver.NONE), config, 100);
+        var client = new WebhookClient(new WebhookConnections(new NoServices()), config, 100);
 
         try {
             assertThatThrownBy(() -> client.post(config.objectNode(), "", Duration.ofMinutes(1)))

@@ -9,7 +9,7 @@ import io.leme.gateway.admission.OnlyPods;
 import io.leme.gateway.admission.plugin.LimitRanger;
 import io.leme.gateway.codec.ApiObject;
 import io.leme.gateway.registry.cel.RequestExpressions;
-import io.leme.gateway.webhook.ServiceResolver;
+import io.leme.gateway.webhook.NoServices;
 import io.leme.gateway.webhook.WebhookConnections;
 import java.io.IOException;
 import java.util.List;
@@ -37,7 +37,7 @@ class AdmissionWebhooksTest extends AdmissionFixture {
                     types,
                     new RequestExpressions(System::nanoTime),
                     new OnlyPods(),
-                    new WebhookConnections(ServiceResolver.NONE),
+                    new WebhookConnections(new NoServices()),
                     new Random(7));
     private final MutatingWebhooks mutating = new MutatingWebhooks(context);
     private final ValidatingWebhooks validating = new ValidatingWebhooks(context);
@@ -66,6 +66,17 @@ class AdmissionWebhooksTest extends AdmissionFixture {
         assertThat(made.tree().at("/metadata/managedFields").toString())
                 .contains("f:k")
                 .doesNotContain("f:hooked");
+    }
+
+    @Test
+    void aWebhookChangesAnObjectThatIsStoredWithUnpaddedBase64() {
+        ApiObject old = create("configmaps", "{'metadata':{'name':'a'},'binaryData':{'b':'YQ'}}");
+        server.serve("/", (_, response) -> ReviewServer.patch(response, LABELLED));
+        mutating.configurations().put("c", webhooks(webhook("/", CONFIG_MAPS)));
+
+        var written = find("configmaps").update(anna, old.name(), "", old.copy(), DRY_RUN);
+
+        assertThat(written.object().meta().label("hooked")).isEqualTo("yes");
     }
 
     @Test

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpServer;
 import io.leme.gateway.meta.status.ApiException;
-import io.leme.gateway.webhook.ServiceResolver;
+import io.leme.gateway.webhook.NoServices;
 import io.leme.gateway.webhook.WebhookConnections;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -36,7 +36,7 @@ class ConversionWebhookClientTest {
         var webhook =
                 new ConversionWebhookClient(
                         "a.example/v1, Kind=A",
-                        new WebhookConnections(ServiceResolver.NONE),
+                        new WebhookConnections(new NoServices()),
                         JSON.createObjectNode()
                                 .set(
                                         "clientConfig",
@@ -86,10 +86,7 @@ class ConversionWebhookClientTest {
                 .put("url", "http://127.0.0.1:" + server.getAddress().getPort());
         var webhook =
                 new ConversionWebhookClient(
-                        "A",
-                        new WebhookConnections(ServiceResolver.NONE),
-                        conversion,
-                        new Random(7));
+                        "A", new WebhookConnections(new NoServices()), conversion, new Random(7));
         ObjectNode object = JSON.createObjectNode();
         object.putObject("metadata");
 

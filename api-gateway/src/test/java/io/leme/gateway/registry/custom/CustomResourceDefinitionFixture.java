@@ -17,6 +17,7 @@ import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.kind.EngineFixture;
+import io.leme.gateway.webhook.NoServices;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +48,7 @@ abstract class CustomResourceDefinitionFixture extends EngineFixture {
                             catalog,
                             served.dependencies().withFirstPlugin(admission),
                             stores,
+                            new NoServices(),
                             current::set);
             gateways.add(this);
         }

@@ -15,6 +15,7 @@ import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.kind.EngineFixture;
+import io.leme.gateway.webhook.NoServices;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +52,7 @@ class CustomResourcesTest extends EngineFixture {
     void define() {
         controller =
                 CustomResourceDefinitionController.start(
-                        catalog, served.dependencies(), stores, current::set);
+                        catalog, served.dependencies(), stores, new NoServices(), current::set);
         createIn(definitions(), "", DEFINITION.formatted(5));
         eventually(() -> current.get().find(BOATS).isPresent());
         // A test that updates the definition would conflict with this write of its status.

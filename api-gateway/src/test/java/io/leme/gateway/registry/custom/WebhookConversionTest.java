@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.leme.gateway.codec.ApiObject;
-import io.leme.gateway.webhook.ServiceResolver;
+import io.leme.gateway.webhook.NoServices;
 import io.leme.gateway.webhook.WebhookConnections;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -45,7 +45,7 @@ class WebhookConversionTest {
                 new WebhookConversion(
                         new ConversionWebhookClient(
                                 "a.example/v2, Kind=A",
-                                new WebhookConnections(ServiceResolver.NONE),
+                                new WebhookConnections(new NoServices()),
                                 config,
                                 new Random(7)),
                         "a.example/v1",

@@ -13,6 +13,7 @@ import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.custom.CustomResourceDefinitionController;
 import io.leme.gateway.registry.kind.EngineFixture;
+import io.leme.gateway.webhook.NoServices;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -96,7 +97,11 @@ class CustomFieldManagersTest extends EngineFixture {
                 tree(definition),
                 WriteOptions.DEFAULT);
         CustomResourceDefinitionController.start(
-                        catalog, served.dependencies(), stores, published -> custom = published)
+                        catalog,
+                        served.dependencies(),
+                        stores,
+                        new NoServices(),
+                        published -> custom = published)
                 .close();
     }
 

@@ -19,6 +19,7 @@ import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.custom.CustomResourceDefinitionController;
+import io.leme.gateway.webhook.NoServices;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -40,7 +41,7 @@ class CustomKindsTest extends EngineFixture {
                         + "definition is terminating";
         try (CustomResourceDefinitionController _ =
                 CustomResourceDefinitionController.start(
-                        catalog, served.dependencies(), stores, current::set)) {
+                        catalog, served.dependencies(), stores, new NoServices(), current::set)) {
             define("v1");
             create(boats("v1"), "{'metadata':{'name':'one','finalizers':['x.y/hold']}}");
             inForce(() ->
@@ -78,6 +79,7 @@ class CustomKindsTest extends EngineFixture {
                                 catalog,
                                 served.dependencies(),
                                 stores,
+                                new NoServices(),
                                 all -> {
                                     collector.follow(all);
                                     current.set(all);
@@ -113,7 +115,7 @@ class CustomKindsTest extends EngineFixture {
     void whoWritesTheStatusChangesNothingElse() {
         try (CustomResourceDefinitionController _ =
                 CustomResourceDefinitionController.start(
-                        catalog, served.dependencies(), stores, current::set)) {
+                        catalog, served.dependencies(), stores, new NoServices(), current::set)) {
             ObjectNode definition = definition("v1");
             ((ObjectNode) definition.at("/spec/versions/0"))
                     .putObject("subresources")

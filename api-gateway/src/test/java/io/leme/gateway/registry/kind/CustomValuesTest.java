@@ -14,6 +14,7 @@ import io.leme.gateway.meta.status.ApiException;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.custom.CustomResourceDefinitionController;
+import io.leme.gateway.webhook.NoServices;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
@@ -67,7 +68,7 @@ class CustomValuesTest extends EngineFixture {
                         + "}}}}}}]}}");
         controller =
                 CustomResourceDefinitionController.start(
-                        catalog, served.dependencies(), stores, current::set);
+                        catalog, served.dependencies(), stores, new NoServices(), current::set);
     }
 
     @AfterEach

@@ -17,6 +17,7 @@ import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.custom.CustomResourceDefinitionController;
+import io.leme.gateway.webhook.NoServices;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
@@ -80,7 +81,7 @@ class ScalesTest extends EngineFixture {
         AtomicReference<ResourceCatalog> current = new AtomicReference<>(catalog);
         try (CustomResourceDefinitionController _ =
                 CustomResourceDefinitionController.start(
-                        catalog, served.dependencies(), stores, current::set)) {
+                        catalog, served.dependencies(), stores, new NoServices(), current::set)) {
             create(
                     resource("apiextensions.k8s.io", "customresourcedefinitions"),
                     "{'metadata':{'name':'boats.a.example'},'spec':{'group':'a.example',"

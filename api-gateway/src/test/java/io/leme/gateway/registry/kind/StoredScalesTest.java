@@ -21,6 +21,7 @@ import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.gateway.storage.StoredType;
 import io.leme.gateway.storage.WatchSignal;
+import io.leme.gateway.webhook.NoServices;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -80,7 +81,7 @@ class StoredScalesTest extends EngineFixture {
         AtomicReference<ResourceCatalog> current = new AtomicReference<>(catalog);
         try (CustomResourceDefinitionController _ =
                 CustomResourceDefinitionController.start(
-                        catalog, served.dependencies(), stores, current::set)) {
+                        catalog, served.dependencies(), stores, new NoServices(), current::set)) {
             ResourceCatalog before = current.get();
             create(
                     resource("apiextensions.k8s.io", "customresourcedefinitions"),
