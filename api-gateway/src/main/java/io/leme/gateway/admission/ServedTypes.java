@@ -39,8 +39,9 @@ public interface ServedTypes {
     /// Refuses unknown fields in an object of a built-in kind. Those of custom objects are pruned.
     ///
     /// @param object not changed
+    /// @param before what it was made from; values that this has already are not refused
     /// @throws io.leme.gateway.meta.status.ApiException BadRequest
-    void requireKnownFields(ObjectNode object);
+    void requireKnownFields(ObjectNode object, ObjectNode before);
 
     /// Checks the fields of an object that a webhook or a policy has changed, drops unknown ones,
     /// and sets the default values of absent ones.
@@ -48,8 +49,9 @@ public interface ServedTypes {
     /// @param resource of the request
     /// @param object in the version in which admission gets the objects of that resource; owned by
     ///   this method from now on
+    /// @param before what it was made from; values that this has already are not refused
     /// @throws io.leme.gateway.meta.status.ApiException BadRequest if a field has a wrong type
-    ObjectNode complete(GroupVersionResource resource, ObjectNode object);
+    ObjectNode complete(GroupVersionResource resource, ObjectNode object, ObjectNode before);
 
     /// Replaces the content of the object of a request with a changed one, in the version that it
     /// had.
@@ -70,7 +72,7 @@ public interface ServedTypes {
                         .findFirst()
                         .map(own -> convert(changed, own))
                         .orElse(changed);
-        ObjectNode complete = complete(request.resource(), converted);
+        ObjectNode complete = complete(request.resource(), converted, object);
         object.removeAll();
         object.setAll(complete);
     }

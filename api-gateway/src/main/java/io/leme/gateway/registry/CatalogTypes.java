@@ -81,7 +81,7 @@ public final class CatalogTypes implements ServedTypes {
         GroupVersionKind kind = GroupVersionKind.of(object);
         ObjectNode typed = configuration.deepCopy();
         typed.put("apiVersion", kind.apiVersion()).put("kind", kind.kind());
-        var _ = checked(typed, FieldValidation.STRICT);
+        var _ = checked(typed, object, FieldValidation.STRICT);
         return schemas.find(kind)
                 .map(schema ->
                         new ManagedFields(schema, kind.apiVersion()).merge(object, configuration))
@@ -106,15 +106,16 @@ public final class CatalogTypes implements ServedTypes {
     }
 
     @Override
-    public void requireKnownFields(ObjectNode object) {
+    public void requireKnownFields(ObjectNode object, ObjectNode before) {
         if (schemas.builtIn().find(GroupVersionKind.of(object)).isPresent()) {
-            var _ = checked(object.deepCopy(), FieldValidation.STRICT);
+            var _ = checked(object.deepCopy(), before, FieldValidation.STRICT);
         }
     }
 
     @Override
-    public ObjectNode complete(GroupVersionResource resource, ObjectNode object) {
-        ObjectNode checked = checked(object, FieldValidation.IGNORE);
+    public ObjectNode complete(
+            GroupVersionResource resource, ObjectNode object, ObjectNode before) {
+        ObjectNode checked = checked(object, before, FieldValidation.IGNORE);
         GroupVersionKind kind = GroupVersionKind.of(checked);
         // The defaults are not those of a subresource with a kind of its own, such as Scale.
         if (equivalents(resource).stream().anyMatch(each -> each.kind().equals(kind))) {
@@ -123,9 +124,10 @@ public final class CatalogTypes implements ServedTypes {
         return checked;
     }
 
-    private ObjectNode checked(ObjectNode object, FieldValidation validation) {
+    private ObjectNode checked(ObjectNode object, ObjectNode before, FieldValidation validation) {
         try {
-            return decoder.check(object, GroupVersionKind.of(object), validation).object();
+            return decoder.checkChanged(object, before, GroupVersionKind.of(object), validation)
+                    .object();
         } catch (ObjectMismatchException mismatch) {
             throw ApiErrors.badRequest(mismatch.reason());
         }

@@ -12,6 +12,7 @@ import io.leme.gateway.codec.patch.PatchConflictException;
 import io.leme.gateway.codec.patch.PatchReader;
 import io.leme.gateway.meta.status.ApiException;
 import java.util.List;
+import java.util.Locale;
 
 /// One change of a policy.
 ///
@@ -47,7 +48,7 @@ record PolicyMutation(String text, Expression expression, boolean merges) {
         input.requireWithinBudget();
         try {
             return merges
-                    ? types.merge(object, (ObjectNode) result)
+                    ? types.merge(object, configuration(result))
                     : PatchReader.readJsonPatch(JsonText.compact(result)).apply(object);
         } catch (PatchConflictException unfit) {
             if (unfit.isFailedTest()) {
@@ -57,5 +58,15 @@ record PolicyMutation(String text, Expression expression, boolean merges) {
         } catch (ApiException invalid) {
             throw new EvaluationException("error applying patch: " + invalid.status().message());
         }
+    }
+
+    /// As in kube-apiserver, a configuration has the kind of the object, whichever it names.
+    private static ObjectNode configuration(JsonNode result) throws EvaluationException {
+        if (!(result instanceof ObjectNode configuration)) {
+            throw new EvaluationException(
+                    "unsupported return type from ApplyConfiguration expression: "
+                            + result.getNodeType().name().toLowerCase(Locale.ROOT));
+        }
+        return configuration.remove(List.of("apiVersion", "kind"));
     }
 }

@@ -81,7 +81,7 @@ record PolicyMutator(PolicyEvaluation evaluation, ObjectNode object, List<Policy
     /// A result that is no object of the kind refuses the request, whatever the failure policy is.
     private void replace(ObjectNode before, ObjectNode after, ServedTypes types) {
         try {
-            types.requireKnownFields(after);
+            types.requireKnownFields(after, before);
             types.replace(evaluation.request(), object, before, after);
         } catch (ApiException invalid) {
             throw ApiErrors.internal(invalid.status().message());

@@ -10,7 +10,11 @@ import io.leme.gateway.meta.GroupVersionKind;
 import io.leme.gateway.meta.GroupVersionResource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RequestSelectorTest extends AdmissionFixture {
     private static final String ANY = "'apiGroups':['*'],'apiVersions':['*'],'operations':['*']";
@@ -53,6 +57,43 @@ class RequestSelectorTest extends AdmissionFixture {
         assertThat(matches(ANY, "*/*", UNLABELLED, Operation.DELETE, "")).isTrue();
         assertThat(matches(ANY, "*/*", UNLABELLED, Operation.CONNECT, "exec")).isFalse();
         assertThat(matches(ANY, "*/*", "", Operation.CONNECT, "exec")).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Equivalent, v1 v2, '', v2",
+        "Equivalent, v1, '', v1",
+        "Equivalent, v1, status, v1",
+        "Equivalent, v3, '',",
+        "Exact, v1, '',",
+        "Exact, v1, status,",
+        "Exact, v1 v2, status, v2"
+    })
+    void theVersionOfTheRequestIsPreferredToAnEquivalentOne(
+            String policy, String versions, String subresource, @Nullable String shown) {
+        ObjectNode holder = tree("{'matchPolicy':'" + policy + "'}");
+        for (String each : versions.split(" ", -1)) {
+            String rule = "{%s,'apiVersions':['%s'],'resources':['*/*']}".formatted(ANY, each);
+            holder.withArrayProperty("rules").add(tree(rule));
+        }
+        var request =
+                new AdmissionRequest(
+                        Operation.UPDATE,
+                        new GroupVersionResource("autoscaling", "v2", "horizontalpodautoscalers"),
+                        new GroupVersionKind("autoscaling", "v2", "HorizontalPodAutoscaler"),
+                        "default",
+                        "a",
+                        subresource,
+                        tree("{}"),
+                        tree("{}"),
+                        anna.requester(),
+                        false);
+
+        var type =
+                RequestSelector.of(holder.path("rules"), holder.path("none"), holder)
+                        .match(request, types, lookup);
+
+        assertThat(type.map(each -> each.kind().version())).isEqualTo(Optional.ofNullable(shown));
     }
 
     private boolean matches(

@@ -38,6 +38,19 @@ abstract class PolicyFixture extends AdmissionFixture {
                                 "{'patchType':'JSONPatch','jsonPatch':{'expression':'[%s]'}}"
                                         ::formatted)
                         .collect(Collectors.joining(","));
+        bindMutations(resource, more, mutations);
+    }
+
+    /// Like [#mutate], with an apply configuration.
+    void configure(String resource, String more, String expression) {
+        bindMutations(
+                resource,
+                more,
+                "{'patchType':'ApplyConfiguration','applyConfiguration':{'expression':'%s'}}"
+                        .formatted(expression));
+    }
+
+    private void bindMutations(String resource, String more, String mutations) {
         mutating.policies()
                 .put(
                         "m",
