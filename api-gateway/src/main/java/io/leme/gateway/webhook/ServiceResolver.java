@@ -7,12 +7,6 @@ import java.net.InetSocketAddress;
 /// once.
 @FunctionalInterface
 public interface ServiceResolver {
-    /// For a gateway that calls webhooks by their URLs only.
-    ServiceResolver NONE =
-            service -> {
-                throw new IOException("service \"" + service.name() + "\" not found");
-            };
-
     /// @return a resolved address
     /// @throws IOException with the reason if there is none
     InetSocketAddress resolve(ServiceReference service) throws IOException;

@@ -25,8 +25,7 @@ class WebhookTransportTest {
             var _ = Thread.ofVirtual().start(() -> resetAll(server));
             ObjectNode config = JsonNodeFactory.instance.objectNode();
             config.put("url", "http://127.0.0.1:" + server.getLocalPort());
-            var client =
-                    new WebhookClient(new WebhookConnections(ServiceResolver.NONE), config, 100);
+            var client = new WebhookClient(new WebhookConnections(new NoServices()), config, 100);
 
             assertThatThrownBy(() -> client.post(config.objectNode(), "", Duration.ofMinutes(1)))
                     .isInstanceOfSatisfying(

@@ -104,15 +104,6 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
         return kinds;
     }
 
-    /// Starts a controller whose conversion webhooks need URLs.
-    public static CustomResourceDefinitionController start(
-            ResourceCatalog builtIn,
-            ResourceDependencies parts,
-            ObjectStores stores,
-            Consumer<ResourceCatalog> published) {
-        return start(builtIn, parts, stores, ServiceResolver.NONE, published);
-    }
-
     @Override
     public void close() {
         follower.close();

@@ -15,6 +15,7 @@ import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.custom.CustomResourceDefinitionController;
+import io.leme.gateway.webhook.NoServices;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -87,7 +88,7 @@ class ScaleRefusalsTest extends EngineFixture {
         AtomicReference<ResourceCatalog> current = new AtomicReference<>(catalog);
         try (CustomResourceDefinitionController _ =
                 CustomResourceDefinitionController.start(
-                        catalog, served.dependencies(), stores, current::set)) {
+                        catalog, served.dependencies(), stores, new NoServices(), current::set)) {
             create(
                     resource("apiextensions.k8s.io", "customresourcedefinitions"),
                     "{'metadata':{'name':'boats.a.example'},'spec':{'group':'a.example',"
