@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /// Lists the tests that ask for a program, in the file that `LEME_SKIPPABLE_TESTS` names. CI runs
-/// them again without the programs, where they have to be skipped and must not fail.
+/// all tests without the programs, and then these with them.
 ///
 /// JUnit finds this extension by itself. The tests of a JVM run one at a time.
 public final class SkippableTests
