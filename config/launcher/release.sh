@@ -7,7 +7,7 @@
 # The modules of the JDK that Leme uses, and those with which a running server is looked into (jcmd,
 # Flight Recorder).
 runtime_modules=java.base,java.instrument,java.logging,java.management,java.naming,java.net.http,java.xml
-runtime_modules+=,jdk.jcmd,jdk.jfr,jdk.management,jdk.management.agent,jdk.naming.dns,jdk.unsupported,jdk.zipfs
+runtime_modules+=,jdk.jcmd,jdk.jfr,jdk.management,jdk.management.agent,jdk.naming.dns,jdk.net,jdk.unsupported,jdk.zipfs
 
 # The time of all files, as the build gives it to what it packs.
 release_time=$(sed -n 's:.*<project.build.outputTimestamp>\(.*\)</.*:\1:p' "$home/pom.xml")
