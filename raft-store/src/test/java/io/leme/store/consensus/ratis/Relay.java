@@ -95,6 +95,8 @@ final class Relay implements AutoCloseable {
                 return;
             }
             try {
+                near.setTcpNoDelay(true);
+                far.setTcpNoDelay(true);
                 far.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), target));
                 Thread.ofVirtual().start(() -> pump(far, near, true));
                 pump(near, far, false);
