@@ -102,8 +102,9 @@
     <!-- Each module names its own import law; the root has no code, and any file serves. -->
     <leme.import-control>import-control-client.xml</leme.import-control>
     <leme.root>${maven.multiModuleProjectDirectory}</leme.root>
-    <!-- Tests run each piece of code a few times: the optimizing compiler would take half of all processor time, and save less. -->
-    <leme.test.jvm>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -ea -Xmx2g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</leme.test.jvm>
+    <!-- Tests run each piece of code a few times: the optimizing compiler would take half of all processor time, and save less.
+         Loading classes is much of the rest: they are not verified, cause no full collections, and Netty starts no Flight Recorder. -->
+    <leme.test.jvm>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -ea -Xmx2g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dio.netty.jfr.enabled=false -Dorg.apache.ratis.thirdparty.io.netty.jfr.enabled=false</leme.test.jvm>
     <!-- Extra arguments for the JVM of the tests, from the command line. -->
     <argLine/>
     <!-- Test JVMs at once. Two where tests mostly wait for elections, timeouts and starts. -->

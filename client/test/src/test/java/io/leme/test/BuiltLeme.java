@@ -1,5 +1,6 @@
 package io.leme.test;
 
+import io.leme.testing.ServerJvm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -26,12 +27,11 @@ final class BuiltLeme {
                       store) main=io.leme.store.StoreMain; shift ;;
                     esac
                     export LEME_LOG_LEVEL=DEBUG
-                    exec '%s' --enable-native-access=ALL-UNNAMED \\
-                      --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC \\
-                      $LEME_JAVA_OPTS -cp '%s' $main "$@"
+                    exec '%s' %s $LEME_JAVA_OPTS -cp '%s' $main "$@"
                     """
                             .formatted(
                                     Path.of(System.getProperty("java.home"), "bin", "java"),
+                                    String.join(" ", ServerJvm.OPTIONS),
                                     System.getProperty("java.class.path")));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

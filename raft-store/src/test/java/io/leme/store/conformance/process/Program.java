@@ -1,5 +1,6 @@
 package io.leme.store.conformance.process;
 
+import io.leme.testing.ServerJvm;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,14 +12,7 @@ public enum Program {
     /// The store of this build, on the class path of the tests without the tests themselves.
     LEME;
 
-    private static final List<String> JVM =
-            List.of(
-                    "-Xms64m",
-                    "-Xmx384m",
-                    "-XX:+UseSerialGC",
-                    "-XX:TieredStopAtLevel=1",
-                    "--enable-native-access=ALL-UNNAMED",
-                    "--sun-misc-unsafe-memory-access=allow");
+    private static final List<String> HEAP = List.of("-Xms64m", "-Xmx384m");
 
     /// The program under test: the store, unless the property `leme.conformance.subject` says ETCD.
     /// Judging etcd beside itself shows whether a test is fair.
@@ -40,7 +34,8 @@ public enum Program {
     static List<String> java(String mainClass, List<String> virtualMachine) {
         var words = new ArrayList<String>();
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        words.addAll(JVM);
+        words.addAll(HEAP);
+        words.addAll(ServerJvm.OPTIONS);
         words.addAll(virtualMachine);
         words.addAll(AotCache.options());
         words.add(mainClass);
