@@ -26,8 +26,7 @@ class CatchUpTest {
         away.kill();
         try (var clients = Clients.start(cluster.others(away), 8, 1, 1)) {
             clients.awaitWrites(WRITES_WHILE_AWAY);
-            away.start();
-            away.awaitReady();
+            clients.startUnderLoad(List.of(away));
             var operations = clients.stop();
 
             StoreHistory.read(away, base).verify(operations);

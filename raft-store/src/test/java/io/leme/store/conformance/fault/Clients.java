@@ -33,6 +33,8 @@ final class Clients implements AutoCloseable {
     /// Leaves the processors to members that start and elect a leader. The clients still overlap.
     private static final long PAUSE_NANOS = 4_000_000;
 
+    private static final long PAUSE_DURING_START_NANOS = 100_000_000;
+
     private static final AtomicLong RUNS = new AtomicLong();
 
     private final List<Member> members;
@@ -42,6 +44,7 @@ final class Clients implements AutoCloseable {
     private final AtomicLong acknowledged = new AtomicLong();
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
     private volatile boolean stopped;
+    private volatile boolean membersStart;
 
     private Clients(List<Member> members, String name) {
         this.members = List.copyOf(members);
@@ -78,7 +81,8 @@ final class Clients implements AutoCloseable {
                 index = another(index, random);
                 operationsLeft = OPERATIONS_AT_ONE_MEMBER;
             }
-            LockSupport.parkNanos(answered ? PAUSE_NANOS : PAUSE_AFTER_REFUSAL_NANOS);
+            long usual = answered ? PAUSE_NANOS : PAUSE_AFTER_REFUSAL_NANOS;
+            LockSupport.parkNanos(membersStart ? PAUSE_DURING_START_NANOS : usual);
         }
     }
 
@@ -130,6 +134,19 @@ final class Clients implements AutoCloseable {
                                     : range.getKvs(0).getValue().toStringUtf8()));
         }
         return answer.isGiven();
+    }
+
+    /// Starts members and waits until they are ready. The clients leave them the processors until
+    /// peers can reach the first of them, so they still join and catch up under the full load.
+    void startUnderLoad(List<Member> down) {
+        membersStart = true;
+        try {
+            down.forEach(Member::start);
+            down.getFirst().awaitPeerPort();
+        } finally {
+            membersStart = false;
+        }
+        down.forEach(Member::awaitReady);
     }
 
     /// Writes acknowledged so far.

@@ -75,8 +75,7 @@ final class Disturbance {
                 deeds.add("kill " + name);
                 member.kill();
                 awaitProgress();
-                member.start();
-                member.awaitReady();
+                clients.startUnderLoad(List.of(member));
             }
             case FREEZE -> {
                 deeds.add("freeze " + name);
@@ -91,13 +90,12 @@ final class Disturbance {
                 deeds.add("terminate " + name);
                 member.terminate();
                 member.awaitEnd(PROGRESS);
-                member.start();
-                member.awaitReady();
+                clients.startUnderLoad(List.of(member));
             }
             case KILL_ALL -> {
                 deeds.add("kill all");
                 cluster.members().forEach(Member::kill);
-                cluster.startAll();
+                clients.startUnderLoad(cluster.members());
             }
         }
     }
