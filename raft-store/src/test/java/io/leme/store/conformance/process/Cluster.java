@@ -18,8 +18,14 @@ import org.jspecify.annotations.Nullable;
 
 /// Members on loopback that know each other. Closing ends every process and removes the data; the
 /// logs stay under `target/conformance`.
+///
+/// `leme.conformance.roundTripMillis` is for the fault tests: it delays the traffic between members
+/// of the store by half of that time in each direction. Clusters with TLS are not delayed, because
+/// their certificates don't have the host names of [PeerLinks].
 public final class Cluster implements AutoCloseable {
     private static final Duration ELECTION = Duration.ofMinutes(2);
+    private static final Duration ROUND_TRIP =
+            Duration.ofMillis(Long.getLong("leme.conformance.roundTripMillis", 0));
     private static final List<String> NAMES = List.of("a", "b", "c", "d", "e");
 
     private final Program program;
@@ -33,7 +39,10 @@ public final class Cluster implements AutoCloseable {
         List<Integer> ports = FreePorts.take(2 * plan.size());
         List<Integer> peerPorts = ports.subList(plan.size(), ports.size());
         List<String> names = NAMES.subList(0, plan.size());
-        this.links = plan.cuttable() ? PeerLinks.open(names, peerPorts, directory) : null;
+        this.links =
+                needsLinks(plan)
+                        ? PeerLinks.open(names, peerPorts, directory, ROUND_TRIP.dividedBy(2))
+                        : null;
         String initialCluster =
                 IntStream.range(0, plan.size())
                         .mapToObj(i ->
@@ -66,6 +75,9 @@ public final class Cluster implements AutoCloseable {
     ///
     /// @param title names the logs; unique per test
     public static Cluster prepare(ClusterPlan plan, String title) {
+        if (plan.program() == Program.LEME) {
+            AotCache.plan(plan.size());
+        }
         return new Cluster(
                 plan, plan.program().name().toLowerCase(java.util.Locale.ROOT) + "-" + title);
     }
@@ -77,9 +89,6 @@ public final class Cluster implements AutoCloseable {
 
     /// Starts all members and waits until each answers a linearizable read.
     public static Cluster start(ClusterPlan plan, String title) {
-        if (plan.program() == Program.LEME) {
-            AotCache.plan(plan.size());
-        }
         Cluster cluster = prepare(plan, title);
         try {
             cluster.startAll();
@@ -151,6 +160,14 @@ public final class Cluster implements AutoCloseable {
     /// Client addresses as the `--endpoints` flag wants them.
     public String endpoints() {
         return members.stream().map(Member::endpoint).collect(Collectors.joining(","));
+    }
+
+    private static boolean needsLinks(ClusterPlan plan) {
+        return plan.cuttable()
+                || (ROUND_TRIP.isPositive()
+                        && plan.program() == Program.LEME
+                        && plan.size() > 1
+                        && plan.transport() instanceof Transport.Plaintext);
     }
 
     private String host(String name) {

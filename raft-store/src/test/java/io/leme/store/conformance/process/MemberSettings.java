@@ -3,6 +3,7 @@ package io.leme.store.conformance.process;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// How one member is started.
 ///
@@ -58,7 +59,7 @@ public record MemberSettings(
                 flags);
     }
 
-    /// The same member with other options for its virtual machine.
+    /// The same member with more options for its virtual machine.
     public MemberSettings withVirtualMachine(List<String> options) {
         return new MemberSettings(
                 name,
@@ -68,7 +69,7 @@ public record MemberSettings(
                 log,
                 initialCluster,
                 transport,
-                options,
+                Stream.concat(virtualMachine.stream(), options.stream()).toList(),
                 flags);
     }
 

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -28,7 +29,9 @@ public final class PeerLinks implements AutoCloseable {
         this.directory = directory;
     }
 
-    static PeerLinks open(List<String> names, List<Integer> peerPorts, Path directory) {
+    /// @param delay of each byte, in each direction
+    static PeerLinks open(
+            List<String> names, List<Integer> peerPorts, Path directory, Duration delay) {
         var links = new PeerLinks(names, directory);
         try {
             for (int from = 0; from < names.size(); from++) {
@@ -38,7 +41,7 @@ public final class PeerLinks implements AutoCloseable {
                     hosts.add(address(from, to) + " " + host(names.get(to)));
                     if (from != to) {
                         links.relays.add(
-                                Relay.open(from, to, address(from, to), peerPorts.get(to)));
+                                Relay.open(from, to, address(from, to), peerPorts.get(to), delay));
                     }
                 }
                 hosts.add("127.0.0.1 " + InetAddress.getLocalHost().getHostName());

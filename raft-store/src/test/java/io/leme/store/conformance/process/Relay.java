@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -21,24 +22,27 @@ final class Relay implements AutoCloseable {
     private final int from;
     private final int to;
     private final int port;
+    private final Duration delay;
     private final ServerSocket server;
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final Object gate = new Object();
     private boolean cut;
     private boolean closed;
 
-    private Relay(int from, int to, int port, ServerSocket server) {
+    private Relay(int from, int to, int port, Duration delay, ServerSocket server) {
         this.from = from;
         this.to = to;
         this.port = port;
+        this.delay = delay;
         this.server = server;
     }
 
-    static Relay open(int from, int to, String address, int port) throws IOException {
+    static Relay open(int from, int to, String address, int port, Duration delay)
+            throws IOException {
         var server = new ServerSocket();
         server.setReuseAddress(true);
         server.bind(new InetSocketAddress(InetAddress.getByName(address), port));
-        var relay = new Relay(from, to, port, server);
+        var relay = new Relay(from, to, port, delay, server);
         Thread.ofVirtual().start(relay::accept);
         return relay;
     }
@@ -91,8 +95,7 @@ final class Relay implements AutoCloseable {
     }
 
     private void pass(Socket source, Socket target) {
-        try {
-            InputStream in = source.getInputStream();
+        try (InputStream in = delayed(source.getInputStream())) {
             OutputStream out = target.getOutputStream();
             byte[] buffer = new byte[BUFFER_BYTES];
             for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
@@ -105,6 +108,10 @@ final class Relay implements AutoCloseable {
         }
         drop(source);
         drop(target);
+    }
+
+    private InputStream delayed(InputStream in) {
+        return delay.isZero() ? in : new DelayedInputStream(in, delay);
     }
 
     private void awaitWhole() throws InterruptedException {

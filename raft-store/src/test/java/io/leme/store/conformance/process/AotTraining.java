@@ -1,0 +1,55 @@
+package io.leme.store.conformance.process;
+
+import com.google.protobuf.ByteString;
+import io.leme.testing.Eventually;
+import io.leme.wire.rpc.KVGrpc;
+import io.leme.wire.rpc.PutRequest;
+import io.leme.wire.rpc.WatchGrpc;
+import io.leme.wire.rpc.WatchRequest;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/// The life from which the [AotCache] is made. A member with a peer votes, replicates, writes and
+/// serves a watch, because the cache holds only the classes that it has used.
+final class AotTraining {
+    private static final Duration BOUND = Duration.ofMinutes(5);
+    private static final ByteString KEY = ByteString.copyFromUtf8("key");
+
+    private AotTraining() {}
+
+    static void run(Path cache) {
+        List<String> output = List.of("-XX:AOTCacheOutput=" + cache);
+        try (Cluster places = Cluster.prepare(ClusterPlan.of(Program.LEME, 2), "aot");
+                Member trained =
+                        new Member(
+                                Program.LEME,
+                                places.member(0).settings().withVirtualMachine(output))) {
+            Member peer = places.member(1);
+            List<Member> both = List.of(trained, peer);
+            both.forEach(Member::start);
+            both.forEach(Member::awaitReady);
+            watch(trained);
+            both.forEach(AotTraining::put);
+            trained.status();
+            trained.terminate();
+            trained.awaitEnd(BOUND);
+        }
+    }
+
+    private static void watch(Member member) {
+        var stream = member.client().open(WatchGrpc.getWatchMethod());
+        var create = WatchRequest.newBuilder();
+        create.getCreateRequestBuilder().setKey(KEY);
+        stream.send(create.build());
+        stream.await(BOUND, 0, "the watcher", message -> message.getCreated());
+    }
+
+    private static void put(Member member) {
+        var request = PutRequest.newBuilder().setKey(KEY).setValue(KEY).build();
+        Eventually.eventually(
+                BOUND,
+                "a put is acknowledged",
+                () -> member.client().call(KVGrpc.getPutMethod(), request).isGiven());
+    }
+}
