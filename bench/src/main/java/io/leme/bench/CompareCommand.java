@@ -32,7 +32,11 @@ import picocli.CommandLine.Spec;
         description = {
             "Starts Leme, etcd and a server that does nothing (the ceiling) on this machine, drives"
                     + " each in turn with the same load, and writes tables and a page with plots.",
-            "A scenario is KIND:MEMBERS:IN_FLIGHT[:SIZE]; `all` stands for the whole table."
+            "A scenario under the conditions of production, on three members, is"
+                    + " KIND:ROUND_TRIP_MS:LOAD[:VALUE_BYTES]. Kinds: open (LOAD updates a second),"
+                    + " closed (LOAD updates in flight), read (LOAD gets a second), rolling-restart"
+                    + " (LOAD updates a second; alone it is rolling-restart:2:1000:3000).",
+            "Any other is KIND:MEMBERS:IN_FLIGHT[:SIZE]; `all` stands for the whole table."
                     + " Kinds: put, put-open, txn, get, range, range-stream, count, watch,"
                     + " watchers, catch-up, stalled-watch, keep-alive, large, failover,"
                     + " move-leader, start, cold (the first minute of new processes)."
@@ -46,7 +50,10 @@ final class CompareCommand implements Callable<Integer> {
     @Option(
             names = "--scenarios",
             split = ",",
-            defaultValue = "put:3:256,get:3:256,watch:3:8:100",
+            defaultValue =
+                    "open:2:100:3000,open:2:300:3000,open:2:1000:3000,open:2:300:300,"
+                            + "open:2:300:30000,open:10:1000:3000,open:40:500:3000,rolling-restart,"
+                            + "put:3:256,get:3:256,watch:3:8:100",
             description = "scenarios to run (default: ${DEFAULT-VALUE})")
     private List<String> scenarios = List.of();
 
@@ -83,7 +90,8 @@ final class CompareCommand implements Callable<Integer> {
     @Option(
             names = "--warm-up-of",
             paramLabel = "NAME=SECONDS",
-            defaultValue = "etcd=20",
+            split = ",",
+            defaultValue = "etcd=20,ceiling=60",
             description =
                     "another warm-up time for one server program; etcd does not compile as it runs"
                             + " (${DEFAULT-VALUE})")

@@ -24,12 +24,18 @@ public final class LocalCluster implements AutoCloseable {
 
     private final ServerProgram program;
     private final List<MemberAddress> addresses;
+    private final List<DelayingProxy> proxies;
     private final Path directory;
     private volatile List<MemberProcess> members = List.of();
     private Duration readyAfter = Duration.ZERO;
     private double cpuSecondsUntilReady;
 
-    private LocalCluster(ServerProgram program, List<MemberAddress> addresses, Path directory) {
+    private LocalCluster(
+            ServerProgram program,
+            List<MemberAddress> addresses,
+            List<DelayingProxy> proxies,
+            Path directory) {
+        this.proxies = List.copyOf(proxies);
         this.program = program;
         this.addresses = List.copyOf(addresses);
         this.directory = directory;
@@ -38,9 +44,43 @@ public final class LocalCluster implements AutoCloseable {
     /// Starts `size` members, and returns when each of them answers a linearizable read.
     public static LocalCluster start(ServerProgram program, int size, Path directory)
             throws IOException, InterruptedException {
-        LocalCluster cluster = new LocalCluster(program, MemberAddress.free(size), directory);
+        LocalCluster cluster =
+                new LocalCluster(program, MemberAddress.free(size), List.of(), directory);
         cluster.startAll();
         return cluster;
+    }
+
+    /// Like [#start], with a proxy in front of each peer port, for [#setRoundTrip].
+    public static LocalCluster startBehindProxies(ServerProgram program, int size, Path directory)
+            throws IOException, InterruptedException {
+        List<DelayingProxy> proxies = new ArrayList<>();
+        try {
+            // The proxies bind first, because they could else take a port that is meant for a
+            // member.
+            for (int i = 0; i < size; i++) {
+                proxies.add(new DelayingProxy());
+            }
+            List<MemberAddress> addresses = new ArrayList<>();
+            for (MemberAddress address : MemberAddress.free(size)) {
+                DelayingProxy proxy = proxies.get(addresses.size());
+                proxy.forwardTo(address.peerUrl().getPort());
+                addresses.add(address.behind(proxy.port()));
+            }
+            LocalCluster cluster = new LocalCluster(program, addresses, proxies, directory);
+            cluster.startAll();
+            return cluster;
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            proxies.forEach(DelayingProxy::close);
+            throw e;
+        }
+    }
+
+    /// Changes the round trip between any two members, also on open connections.
+    public void setRoundTrip(Duration roundTrip) {
+        if (proxies.isEmpty()) {
+            throw new IllegalStateException("the cluster was started without proxies");
+        }
+        proxies.forEach(proxy -> proxy.setDelay(roundTrip.dividedBy(2)));
     }
 
     private void startAll() throws IOException, InterruptedException {
@@ -74,7 +114,12 @@ public final class LocalCluster implements AutoCloseable {
         members.get(number).kill();
     }
 
-    /// Starts a killed member with its data, and returns when it responds.
+    /// Stops one member with SIGTERM, and kills it if it has not exited after ten seconds.
+    public void stop(int number) {
+        members.get(number).close();
+    }
+
+    /// Starts a killed or stopped member with its data, and returns when it responds.
     public void restart(int number) throws IOException, InterruptedException {
         MemberProcess started =
                 MemberProcess.start(program, addresses.get(number), addresses, directory);
@@ -161,5 +206,6 @@ public final class LocalCluster implements AutoCloseable {
     public void close() {
         members.forEach(MemberProcess::requestStop);
         members.forEach(MemberProcess::close);
+        proxies.forEach(DelayingProxy::close);
     }
 }

@@ -7,8 +7,11 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Name, client URL and peer URL of one member.
-record MemberAddress(String name, URI clientUrl, URI peerUrl) {
+/// Name and URLs of one member.
+///
+/// @param peerUrl where the member listens for its peers
+/// @param advertisedPeerUrl where its peers connect
+record MemberAddress(String name, URI clientUrl, URI peerUrl, URI advertisedPeerUrl) {
     /// Assigns loopback ports that are free at the time of the call to `count` members.
     static List<MemberAddress> free(int count) throws IOException {
         List<ServerSocket> held = new ArrayList<>();
@@ -20,7 +23,7 @@ record MemberAddress(String name, URI clientUrl, URI peerUrl) {
             for (int i = 0; i < count; i++) {
                 URI client = url(held.get(2 * i).getLocalPort());
                 URI peer = url(held.get(2 * i + 1).getLocalPort());
-                addresses.add(new MemberAddress("m" + (i + 1), client, peer));
+                addresses.add(new MemberAddress("m" + (i + 1), client, peer, peer));
             }
             return addresses;
         } finally {
@@ -28,6 +31,11 @@ record MemberAddress(String name, URI clientUrl, URI peerUrl) {
                 socket.close();
             }
         }
+    }
+
+    /// The same member, which its peers reach through another loopback port.
+    MemberAddress behind(int proxyPort) {
+        return new MemberAddress(name, clientUrl, peerUrl, url(proxyPort));
     }
 
     private static URI url(int port) {

@@ -35,7 +35,7 @@ final class MemberProcess implements AutoCloseable {
     private static List<String> flags(MemberAddress self, List<MemberAddress> all, Path directory) {
         String cluster =
                 all.stream()
-                        .map(member -> member.name() + "=" + member.peerUrl())
+                        .map(member -> member.name() + "=" + member.advertisedPeerUrl())
                         .collect(Collectors.joining(","));
         return List.of(
                 "--name=" + self.name(),
@@ -43,7 +43,7 @@ final class MemberProcess implements AutoCloseable {
                 "--listen-client-urls=" + self.clientUrl(),
                 "--advertise-client-urls=" + self.clientUrl(),
                 "--listen-peer-urls=" + self.peerUrl(),
-                "--initial-advertise-peer-urls=" + self.peerUrl(),
+                "--initial-advertise-peer-urls=" + self.advertisedPeerUrl(),
                 "--initial-cluster=" + cluster,
                 "--initial-cluster-state=new",
                 "--initial-cluster-token=bench");

@@ -27,9 +27,12 @@ record ClusterUnderTest(
             throws IOException, InterruptedException {
         Path directory = DataDirectory.create(parent);
         try {
-            LocalCluster cluster =
-                    LocalCluster.start(withQuota(scenario, program), scenario.members(), directory);
             int members = scenario.members();
+            ServerProgram started = withQuota(scenario, program);
+            LocalCluster cluster =
+                    scenario.kind().isProduction()
+                            ? LocalCluster.startBehindProxies(started, members, directory)
+                            : LocalCluster.start(started, members, directory);
             int perMember = (MIN_CONNECTIONS + members - 1) / members;
             Connections connections = Connections.open(cluster.target(), perMember * members);
             return new ClusterUnderTest(
@@ -44,9 +47,18 @@ record ClusterUnderTest(
         }
     }
 
-    /// Raises the quota for large stores, because etcd's default is 2 GB.
+    /// The same cluster with the prepared workload of a scenario that shares it. Only the original
+    /// is closed.
+    ClusterUnderTest preparedFor(Scenario scenario, Consumer<String> progress)
+            throws InterruptedException {
+        Workload next = Workloads.of(scenario, cluster, connections, progress);
+        next.prepare();
+        return new ClusterUnderTest(program, cluster, connections, next, directory);
+    }
+
+    /// Raises the quota for large stores and large values, because etcd's default is 2 GB.
     private static ServerProgram withQuota(Scenario scenario, ServerProgram program) {
-        return scenario.kind() == ScenarioKind.LARGE
+        return scenario.kind() == ScenarioKind.LARGE || scenario.kind().isProduction()
                 ? program.with("--quota-backend-bytes=" + LargeStoreWorkload.QUOTA_BYTES)
                 : program;
     }

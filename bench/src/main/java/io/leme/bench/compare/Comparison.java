@@ -2,6 +2,7 @@ package io.leme.bench.compare;
 
 import io.leme.bench.cluster.ServerProgram;
 import io.leme.bench.report.Results;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -30,17 +31,32 @@ public final class Comparison {
     /// Runs all scenarios. A server that fails to start or fails later is missing in the results,
     /// and listed as a problem.
     public Results run(String machine) throws InterruptedException {
-        for (Scenario scenario : scenarios) {
+        Runnable publish = () -> onResults.accept(collector.results(machine));
+        for (List<Scenario> group : groups(scenarios)) {
+            Scenario scenario = group.getFirst();
             List<ServerProgram> supported =
                     programs.stream().filter(program -> supports(program, scenario)).toList();
             ScenarioRunner runner = new ScenarioRunner(scenario, plan, collector);
             switch (scenario.kind().clusterLifetime()) {
+                case SEVERAL_SCENARIOS -> runner.runShared(supported, group, publish);
                 case ALL_ROUNDS -> runner.runTogether(supported);
                 case ONE_ROUND -> runner.runOneByOne(supported);
             }
-            onResults.accept(collector.results(machine));
+            publish.run();
         }
         return collector.results(machine);
+    }
+
+    /// Groups adjacent scenarios that run on the same clusters.
+    static List<List<Scenario>> groups(List<Scenario> scenarios) {
+        List<List<Scenario>> groups = new ArrayList<>();
+        for (Scenario scenario : scenarios) {
+            if (groups.isEmpty() || !groups.getLast().getLast().sharesClustersWith(scenario)) {
+                groups.add(new ArrayList<>());
+            }
+            groups.getLast().add(scenario);
+        }
+        return groups;
     }
 
     private static boolean supports(ServerProgram program, Scenario scenario) {

@@ -1,9 +1,12 @@
 package io.leme.bench.compare;
 
+import io.leme.bench.load.Pace;
+import io.leme.bench.report.Sample;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,10 +14,25 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// One load on a cluster of one size. Its text form is `put:3:256` (kind, members, in flight), or
-/// `watch:3:8:1000` for kinds that have a size.
-public record Scenario(ScenarioKind kind, int members, int inFlight, int size) {
+/// `watch:3:8:1000` for kinds that have a size. Under the conditions of production it is
+/// `open:2:1000:3000` (kind, round trip, load, bytes of a value).
+///
+/// @param load requests a second if they arrive at random times, else requests in flight
+public record Scenario(ScenarioKind kind, int members, int load, int size, int roundTripMillis) {
     private static final Pattern FORM =
             Pattern.compile("([a-z-]+):([135]):([1-9]\\d{0,4})(?::([1-9]\\d{0,7}))?");
+
+    private static final Pattern PRODUCTION_FORM =
+            Pattern.compile("([a-z-]+):(\\d{1,3}):([1-9]\\d{0,4})(?::([1-9]\\d{0,5}))?");
+
+    /// Scenarios that are named by their kind alone.
+    private static final Map<String, String> SHORT_FORMS =
+            Map.of("rolling-restart", "rolling-restart:2:1000:3000");
+
+    private static final int PRODUCTION_MEMBERS = 3;
+
+    /// Bounds the memory of the driver while a server stalls.
+    private static final int MAX_OPEN_IN_FLIGHT = 10_000;
 
     private static final String ALL = "all";
     private static final int MIN_WARM_UP_IN_FLIGHT = 64;
@@ -23,7 +41,7 @@ public record Scenario(ScenarioKind kind, int members, int inFlight, int size) {
         if (members != 1 && members != 3 && members != 5) {
             throw new IllegalArgumentException("1, 3 or 5 members, not " + members);
         }
-        if (inFlight < 1 || size < 1) {
+        if (load < 1 || size < 1) {
             throw new IllegalArgumentException("at least one in flight, and a size of one");
         }
         if (members < kind.minMembers()) {
@@ -36,6 +54,18 @@ public record Scenario(ScenarioKind kind, int members, int inFlight, int size) {
     /// All scenarios that the project publishes results of, in the order of its table.
     private static final List<String> TABLE =
             List.of(
+                    "open:0:100:3000",
+                    "open:2:100:3000",
+                    "open:2:300:3000",
+                    "open:2:1000:3000",
+                    "open:2:300:300",
+                    "open:2:300:30000",
+                    "open:10:1000:3000",
+                    "open:40:500:3000",
+                    "read:2:2000",
+                    "closed:0:256:256",
+                    "closed:0:64:30000",
+                    "rolling-restart",
                     "put:3:256",
                     "put:3:1000",
                     "put:3:1",
@@ -62,6 +92,32 @@ public record Scenario(ScenarioKind kind, int members, int inFlight, int size) {
                     "cold:3:256",
                     "cold:1:256");
 
+    /// The most requests in flight.
+    int inFlight() {
+        return kind.hasRandomArrivals() ? MAX_OPEN_IN_FLIGHT : load;
+    }
+
+    /// The pace, for the kinds whose pace does not depend on the plan.
+    Pace pace() {
+        return kind.hasRandomArrivals()
+                ? new Pace.OpenLoop(load, inFlight(), Pace.Arrivals.RANDOM)
+                : new Pace.ClosedLoop(load);
+    }
+
+    Optional<Sample.LoadPoint> point() {
+        return kind == ScenarioKind.OPEN
+                ? Optional.of(new Sample.LoadPoint(roundTripMillis, load, size))
+                : Optional.empty();
+    }
+
+    /// Whether `next` can run on the clusters of this scenario. Restarted members are no longer
+    /// warm.
+    boolean sharesClustersWith(Scenario next) {
+        return kind.isProduction()
+                && next.kind.isProduction()
+                && kind != ScenarioKind.ROLLING_RESTART;
+    }
+
     /// The number of operations in flight during the warm-up.
     ///
     /// It is higher than in the measurement, because with one operation at a time a JVM would need
@@ -70,7 +126,11 @@ public record Scenario(ScenarioKind kind, int members, int inFlight, int size) {
     /// entry would stay uncompiled.
     int warmUpInFlight() {
         return switch (kind) {
-            case PUT,
+            case OPEN,
+                    CLOSED,
+                    READ,
+                    ROLLING_RESTART,
+                    PUT,
                     PUT_OPEN,
                     TXN,
                     GET,
@@ -79,8 +139,8 @@ public record Scenario(ScenarioKind kind, int members, int inFlight, int size) {
                     RANGE_STREAM,
                     CATCH_UP,
                     STALLED_WATCH ->
-                    Math.max(inFlight, MIN_WARM_UP_IN_FLIGHT);
-            case WATCH, COUNT, WATCHERS, LARGE, FAILOVER, MOVE_LEADER, START, COLD -> inFlight;
+                    Math.max(load, MIN_WARM_UP_IN_FLIGHT);
+            case WATCH, COUNT, WATCHERS, LARGE, FAILOVER, MOVE_LEADER, START, COLD -> load;
         };
     }
 
@@ -93,20 +153,32 @@ public record Scenario(ScenarioKind kind, int members, int inFlight, int size) {
     }
 
     static Scenario parse(String text) {
-        Matcher form = FORM.matcher(text);
+        boolean production =
+                ScenarioKind.of(text.split(":", 2)[0])
+                        .filter(ScenarioKind::isProduction)
+                        .isPresent();
+        Matcher form =
+                (production ? PRODUCTION_FORM : FORM).matcher(SHORT_FORMS.getOrDefault(text, text));
         Optional<ScenarioKind> kind =
                 form.matches() ? ScenarioKind.of(form.group(1)) : Optional.empty();
         Optional<String> size = form.matches() ? sizeOf(form) : Optional.empty();
         if (kind.isEmpty() || (size.isPresent() && kind.get().size().isEmpty())) {
             throw new IllegalArgumentException(
-                    "a scenario is KIND:MEMBERS:IN_FLIGHT[:SIZE], not %s; %s"
-                            .formatted(text, kinds()));
+                    "a scenario is %s, not %s; %s"
+                            .formatted(
+                                    production
+                                            ? "KIND:ROUND_TRIP_MS:LOAD[:VALUE_BYTES]"
+                                            : "KIND:MEMBERS:IN_FLIGHT[:SIZE]",
+                                    text,
+                                    kinds()));
         }
+        int first = Integer.parseInt(form.group(2));
         return new Scenario(
                 kind.get(),
-                Integer.parseInt(form.group(2)),
+                production ? PRODUCTION_MEMBERS : first,
                 Integer.parseInt(form.group(3)),
-                size.map(Integer::valueOf).orElse(kind.get().defaultSize()));
+                size.map(Integer::valueOf).orElse(kind.get().defaultSize()),
+                production ? first : 0);
     }
 
     private static Optional<String> sizeOf(Matcher form) {
@@ -124,8 +196,11 @@ public record Scenario(ScenarioKind kind, int members, int inFlight, int size) {
         List<String> words = new ArrayList<>();
         words.add(kind.word());
         words.add(members + (members == 1 ? " member" : " members"));
+        if (kind.isProduction()) {
+            words.add("round trip " + roundTripMillis + " ms");
+        }
         if (kind != ScenarioKind.START) {
-            words.add(inFlight + " in flight");
+            words.add(load + (kind.hasRandomArrivals() ? " a second" : " in flight"));
         }
         kind.size().ifPresent(what -> words.add(String.format(Locale.ROOT, "%,d %s", size, what)));
         return String.join(", ", words);

@@ -5,6 +5,18 @@ import java.util.Optional;
 
 /// Kind of a scenario: the load, and its name on the command line.
 public enum ScenarioKind {
+    /// Updates as in [#TXN] at random times, under three watchers of all keys with previous values.
+    OPEN("open", "bytes", 3000, ClusterLifetime.SEVERAL_SCENARIOS, false),
+
+    /// Like [#OPEN], with a fixed number in flight.
+    CLOSED("closed", "bytes", 3000, ClusterLifetime.SEVERAL_SCENARIOS, false),
+
+    /// Linearizable reads of one key, at random times.
+    READ("read", "bytes", 3000, ClusterLifetime.SEVERAL_SCENARIOS, false),
+
+    /// Updates at random times while the members are stopped and started, one after the other.
+    ROLLING_RESTART("rolling-restart", "bytes", 3000, ClusterLifetime.SEVERAL_SCENARIOS, false),
+
     /// Puts of 256 bytes to 100,000 keys.
     PUT("put", "", 1, ClusterLifetime.ALL_ROUNDS, true),
 
@@ -67,8 +79,10 @@ public enum ScenarioKind {
     private final boolean ceiling;
 
     /// Lifetime of the clusters: all rounds, or one round each, if the scenario measures something
-    /// that happens once in a process or changes the cluster for good.
+    /// that happens once in a process or changes the cluster for good. Adjacent scenarios under the
+    /// conditions of production share their clusters, and so one warm-up.
     enum ClusterLifetime {
+        SEVERAL_SCENARIOS,
         ALL_ROUNDS,
         ONE_ROUND
     }
@@ -108,6 +122,17 @@ public enum ScenarioKind {
 
     ClusterLifetime clusterLifetime() {
         return clusterLifetime;
+    }
+
+    /// Whether it runs under the conditions of production: on three members with a round trip
+    /// between them.
+    boolean isProduction() {
+        return clusterLifetime == ClusterLifetime.SEVERAL_SCENARIOS;
+    }
+
+    /// Whether requests arrive at random times, at the rate that the scenario names.
+    boolean hasRandomArrivals() {
+        return isProduction() && this != CLOSED;
     }
 
     /// The minimum number of members: after the loss of a leader the others have to elect a new

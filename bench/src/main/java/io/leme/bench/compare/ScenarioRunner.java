@@ -79,7 +79,7 @@ final class ScenarioRunner {
 
     private Pace paceAlone() {
         if (!scenario.kind().changesLeader()) {
-            return new Pace.ClosedLoop(scenario.inFlight());
+            return scenario.pace();
         }
         double rate = plan.openRate() > 0 ? plan.openRate() : LEADER_CHANGE_RATE;
         return new Pace.OpenLoop(rate, scenario.inFlight());
@@ -98,14 +98,54 @@ final class ScenarioRunner {
             }
             Optional<Pace> pace = pace();
             if (pace.isPresent()) {
+                warmUpOpenLoop(running, pace.get());
                 alternate(running, pace.get());
             }
         } finally {
-            for (ClusterUnderTest tested : running) {
-                String description =
-                        "%s: %s, end".formatted(scenario.title(), tested.program().name());
-                results.attempt(description, tested::close);
+            close(running);
+        }
+    }
+
+    /// Runs a group of scenarios, of which this is the first, on the same clusters.
+    ///
+    /// @param between runs between two scenarios
+    void runShared(List<ServerProgram> programs, List<Scenario> group, Runnable between)
+            throws InterruptedException {
+        List<ClusterUnderTest> running = new ArrayList<>();
+        try {
+            for (ServerProgram program : programs) {
+                String description = "%s: %s, warm-up".formatted(scenario.title(), program.name());
+                results.attempt(
+                        description,
+                        () -> {
+                            running.add(start(program));
+                            ProductionWorkload.warmUp(running.getLast(), plan.warmUpOf(program));
+                        });
             }
+            runOn(running);
+            for (Scenario next : group.subList(1, group.size())) {
+                between.run();
+                new ScenarioRunner(next, plan, results).runOn(running);
+            }
+        } finally {
+            close(running);
+        }
+    }
+
+    private void runOn(List<ClusterUnderTest> running) throws InterruptedException {
+        List<ClusterUnderTest> prepared = new ArrayList<>();
+        for (ClusterUnderTest tested : running) {
+            results.attempt(
+                    "%s: %s, keys".formatted(scenario.title(), tested.program().name()),
+                    () -> prepared.add(tested.preparedFor(scenario, results::report)));
+        }
+        alternate(prepared, scenario.pace());
+    }
+
+    private void close(List<ClusterUnderTest> running) throws InterruptedException {
+        for (ClusterUnderTest tested : running) {
+            String description = "%s: %s, end".formatted(scenario.title(), tested.program().name());
+            results.attempt(description, tested::close);
         }
     }
 
@@ -124,7 +164,8 @@ final class ScenarioRunner {
         }
     }
 
-    private void alternate(List<ClusterUnderTest> running, Pace pace) throws InterruptedException {
+    private void warmUpOpenLoop(List<ClusterUnderTest> running, Pace pace)
+            throws InterruptedException {
         if (pace instanceof Pace.OpenLoop) {
             // The first warm-up was a closed loop, so the code of the open loop is not compiled
             // yet.
@@ -133,6 +174,9 @@ final class ScenarioRunner {
                 results.attempt(description, () -> warmUp(tested, pace));
             }
         }
+    }
+
+    private void alternate(List<ClusterUnderTest> running, Pace pace) throws InterruptedException {
         for (int round = 1; round <= plan.rounds(); round++) {
             int number = round;
             for (ClusterUnderTest tested : running) {
@@ -173,7 +217,7 @@ final class ScenarioRunner {
     /// Empty if an open loop needs the rate of a store and there is none.
     private Optional<Pace> pace() {
         if (scenario.kind() != ScenarioKind.PUT_OPEN) {
-            return Optional.of(new Pace.ClosedLoop(scenario.inFlight()));
+            return Optional.of(scenario.pace());
         }
         OptionalDouble slowest =
                 warmRates.entrySet().stream()
@@ -199,6 +243,13 @@ final class ScenarioRunner {
         figures.putAll(meter.figures(result.operations()));
         figures.putAll(result.figures());
         String name = tested.program().name();
-        results.add(new Sample(scenario.title(), name, round, figures, result.measurement()));
+        results.add(
+                new Sample(
+                        scenario.title(),
+                        name,
+                        round,
+                        figures,
+                        result.measurement(),
+                        scenario.point()));
     }
 }

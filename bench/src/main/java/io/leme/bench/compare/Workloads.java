@@ -34,6 +34,8 @@ final class Workloads {
         KeyGenerator keys = new KeyGenerator(PREFIX, PUT_KEYS, VALUE_BYTES);
         int size = scenario.size();
         return switch (scenario.kind()) {
+            case OPEN, CLOSED, READ, ROLLING_RESTART ->
+                    new ProductionWorkload(scenario, cluster, connections, progress);
             case PUT, PUT_OPEN -> new Requests(Loads.put(connections, keys));
             case TXN -> new Requests(new TxnLoad(connections, keys));
             case GET -> {

@@ -1,14 +1,16 @@
 package io.leme.bench.load;
 
+import java.util.SplittableRandom;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 
-/// Starts the requests of an open loop at a fixed rate, regardless of the responses. For one run.
+/// Starts the requests of an open loop, regardless of the responses. For one run.
 ///
-/// It wakes up at most a thousand times a second, and starts several requests at once at higher
-/// rates, because a wake-up for each of many thousand requests would cost more than the requests.
+/// For even arrivals it wakes up at most a thousand times a second, and starts several requests at
+/// once at higher rates, because a wake-up for each of many thousand requests would cost more than
+/// the requests.
 final class ArrivalSchedule {
     private static final double MAX_TICKS_PER_SECOND = 1000;
 
@@ -23,6 +25,25 @@ final class ArrivalSchedule {
     /// Calls `start` with the time at which each request is due, until `isOver` is true for such a
     /// time. [#ended] must be called once for each request.
     void run(LongPredicate isOver, LongConsumer start) throws InterruptedException {
+        switch (pace.arrivals()) {
+            case EVEN -> runEven(isOver, start);
+            case RANDOM -> runRandom(isOver, start);
+        }
+    }
+
+    /// The seed is fixed, so that all servers get the same bursts.
+    private void runRandom(LongPredicate isOver, LongConsumer start) throws InterruptedException {
+        SplittableRandom random = new SplittableRandom(1);
+        long dueAt = System.nanoTime();
+        while (!isOver.test(dueAt)) {
+            sleepUntil(dueAt);
+            slots.acquire();
+            start.accept(dueAt);
+            dueAt += (long) (random.nextExponential() * 1e9 / pace.perSecond());
+        }
+    }
+
+    private void runEven(LongPredicate isOver, LongConsumer start) throws InterruptedException {
         double ticksPerSecond = Math.min(pace.perSecond(), MAX_TICKS_PER_SECOND);
         double tickNanos = 1e9 / ticksPerSecond;
         long begin = System.nanoTime();

@@ -1,5 +1,6 @@
 package io.leme.bench.load;
 
+import java.net.ConnectException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -23,6 +24,7 @@ public final class BackgroundLoad implements AutoCloseable {
     private final SuccessTimes successes = new SuccessTimes();
     private final AtomicLong latestDueAt = new AtomicLong(startedAt);
     private final Thread thread;
+    private final AtomicLong turn = new AtomicLong();
     private volatile boolean stopped;
 
     private BackgroundLoad(Connections connections, Load load, Pace.OpenLoop pace) {
@@ -43,14 +45,25 @@ public final class BackgroundLoad implements AutoCloseable {
     private void run() {
         AtomicLong sequence = new AtomicLong();
         try {
-            arrivals.run(dueAt -> stopped, dueAt -> startAt(dueAt, sequence.getAndIncrement()));
+            arrivals.run(dueAt -> stopped, dueAt -> startAt(dueAt, sequence.getAndIncrement(), 1));
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void startAt(long dueAt, long number) {
-        int connection = connections.firstEstablished((int) (number % load.connectionCount()));
+    /// Skipped connections lose their turn, so that the others share the requests evenly.
+    private int nextConnection() {
+        int count = load.connectionCount();
+        int first = (int) (turn.get() % count);
+        int connection = connections.firstEstablished(first);
+        turn.addAndGet(1 + Math.floorMod(connection - first, count));
+        return connection;
+    }
+
+    /// @param resends how often the request may go to another server if it could not be sent,
+    ///   because its connection ended right after it was chosen
+    private void startAt(long dueAt, long number, int resends) {
+        int connection = nextConnection();
         load.start(
                 connection,
                 number,
@@ -66,6 +79,10 @@ public final class BackgroundLoad implements AutoCloseable {
 
                     @Override
                     public void failed(Throwable cause) {
+                        if (resends > 0 && cause.getCause() instanceof ConnectException) {
+                            startAt(dueAt, number, resends - 1);
+                            return;
+                        }
                         window.failed(cause);
                         arrivals.ended();
                     }

@@ -10,6 +10,7 @@ import java.util.Random;
 ///
 /// There are `count` keys, `prefix` and 12 digits each, in a pseudo-random order that is the same
 /// in every run. Values have `valueBytes` random bytes, so that they can't be compressed.
+/// [#ofObjects] differs in both.
 public final class KeyGenerator {
     private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
 
@@ -19,6 +20,13 @@ public final class KeyGenerator {
     /// compressor.
     private static final int POOL_BYTES = 16 << 20;
 
+    /// Text that alternates with [#RANDOM_RUN_BYTES] random bytes in the values of objects.
+    private static final byte[] FIELD_NAMES =
+            "\"},{\"resourceVersion\":\"".getBytes(StandardCharsets.UTF_8);
+
+    private static final int RANDOM_RUN_BYTES = 18;
+
+    private final boolean inTurn;
     private final byte[] prefixBytes;
     private final int count;
     private final int valueBytes;
@@ -26,24 +34,40 @@ public final class KeyGenerator {
 
     /// With the same value for all keys.
     public KeyGenerator(String prefix, int count, int valueBytes) {
-        this(prefix, count, valueBytes, valueBytes);
+        this(prefix, count, valueBytes, randomBytes(valueBytes), false);
     }
 
-    private KeyGenerator(String prefix, int count, int valueBytes, int poolBytes) {
+    private KeyGenerator(String prefix, int count, int valueBytes, byte[] pool, boolean inTurn) {
         if (count < 1) {
             throw new IllegalArgumentException("at least one key is required");
         }
         this.prefixBytes = prefix.getBytes(StandardCharsets.UTF_8);
         this.count = count;
         this.valueBytes = valueBytes;
-        byte[] bytes = new byte[poolBytes];
+        this.pool = UnsafeByteOperations.unsafeWrap(pool);
+        this.inTurn = inTurn;
+    }
+
+    private static byte[] randomBytes(int count) {
+        byte[] bytes = new byte[count];
         new Random(1).nextBytes(bytes);
-        this.pool = ByteString.copyFrom(bytes);
+        return bytes;
     }
 
     /// With different values, so that several values together can't be compressed either.
     public static KeyGenerator withDifferentValues(String prefix, int count, int valueBytes) {
-        return new KeyGenerator(prefix, count, valueBytes, POOL_BYTES);
+        return new KeyGenerator(prefix, count, valueBytes, randomBytes(POOL_BYTES), false);
+    }
+
+    /// With different values that compress to about a half, as objects of Kubernetes do. The keys
+    /// come in turn, so that concurrent updates do not conflict.
+    public static KeyGenerator ofObjects(String prefix, int count, int valueBytes) {
+        byte[] pool = randomBytes(POOL_BYTES);
+        int period = FIELD_NAMES.length + RANDOM_RUN_BYTES;
+        for (int at = 0; at + period <= pool.length; at += period) {
+            System.arraycopy(FIELD_NAMES, 0, pool, at, FIELD_NAMES.length);
+        }
+        return new KeyGenerator(prefix, count, valueBytes, pool, true);
     }
 
     public ByteString prefix() {
@@ -60,7 +84,7 @@ public final class KeyGenerator {
 
     /// The key number for request number `sequence`: 0 to `count` - 1.
     public int number(long sequence) {
-        long mixed = (sequence * MULTIPLIER) >>> 1;
+        long mixed = inTurn ? sequence : (sequence * MULTIPLIER) >>> 1;
         return (int) (mixed % count);
     }
 

@@ -15,6 +15,11 @@ public interface Load {
 
     /// Receives the end of a request, on the network thread of its connection.
     interface Done {
+        /// The [System#nanoTime] at which the request was due. Asked when the request starts.
+        default long dueAt() {
+            return System.nanoTime();
+        }
+
         void succeeded();
 
         void failed(Throwable cause);

@@ -108,6 +108,11 @@ public final class LoadDriver {
                 number,
                 new Load.Done() {
                     @Override
+                    public long dueAt() {
+                        return dueAt;
+                    }
+
+                    @Override
                     public void succeeded() {
                         window.succeeded(connection, dueAt, System.nanoTime());
                         arrivals.ended();

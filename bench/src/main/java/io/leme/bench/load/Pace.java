@@ -2,6 +2,14 @@ package io.leme.bench.load;
 
 /// Timing of requests: a closed or an open loop.
 public sealed interface Pace {
+    /// Distribution of the requests of an open loop in time.
+    enum Arrivals {
+        /// At equal intervals, with a resolution of 1 ms.
+        EVEN,
+        /// Independent of each other, as those of many clients are: a Poisson process.
+        RANDOM
+    }
+
     /// Always `inFlight` requests in flight: the next one starts when one ends.
     record ClosedLoop(int inFlight) implements Pace {
         public ClosedLoop {
@@ -12,10 +20,13 @@ public sealed interface Pace {
         }
     }
 
-    /// `perSecond` requests at a fixed rate with a resolution of 1 ms, regardless of the responses.
-    /// At most `maxInFlight` are in flight; the time that a request waits for its turn counts as
-    /// latency.
-    record OpenLoop(double perSecond, int maxInFlight) implements Pace {
+    /// `perSecond` requests a second, regardless of the responses. At most `maxInFlight` are in
+    /// flight; the time that a request waits for its turn counts as latency.
+    record OpenLoop(double perSecond, int maxInFlight, Arrivals arrivals) implements Pace {
+        public OpenLoop(double perSecond, int maxInFlight) {
+            this(perSecond, maxInFlight, Arrivals.EVEN);
+        }
+
         public OpenLoop {
             if (!(perSecond > 0) || maxInFlight < 1) {
                 throw new IllegalArgumentException(

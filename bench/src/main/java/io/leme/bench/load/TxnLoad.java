@@ -16,16 +16,31 @@ import java.util.concurrent.atomic.AtomicLongArray;
 /// The mod revisions come from the responses, so nearly every transaction puts. One of two
 /// concurrent transactions on the same key fails its comparison.
 public final class TxnLoad implements Load {
-    private final Load calls;
+    private final UnaryLoad<TxnRequest, TxnResponse> calls;
+    private final Values values;
     private final KeyGenerator keys;
     private final AtomicLongArray modRevisions;
 
+    /// Makes the value of a request from its number and the time at which it was due.
+    @FunctionalInterface
+    public interface Values {
+        ByteString of(long sequence, long dueAt);
+    }
+
     public TxnLoad(Connections connections, KeyGenerator keys) {
+        this(connections, keys, (sequence, dueAt) -> keys.value(sequence));
+    }
+
+    public TxnLoad(Connections connections, KeyGenerator keys, Values values) {
+        this.values = values;
         this.keys = keys;
         this.modRevisions = new AtomicLongArray(keys.count());
         this.calls =
                 new UnaryLoad<>(
-                        connections, KVGrpc.getTxnMethod(), this::request, this::updateModRevision);
+                        connections,
+                        KVGrpc.getTxnMethod(),
+                        sequence -> request(sequence, System.nanoTime()),
+                        this::updateModRevision);
     }
 
     @Override
@@ -40,10 +55,10 @@ public final class TxnLoad implements Load {
 
     @Override
     public void start(int connection, long sequence, Done done) {
-        calls.start(connection, sequence, done);
+        calls.send(connection, sequence, request(sequence, done.dueAt()), done);
     }
 
-    private TxnRequest request(long sequence) {
+    private TxnRequest request(long sequence, long dueAt) {
         int number = keys.number(sequence);
         ByteString key = keys.at(number);
         return TxnRequest.newBuilder()
@@ -58,7 +73,7 @@ public final class TxnLoad implements Load {
                                 .setRequestPut(
                                         PutRequest.newBuilder()
                                                 .setKey(key)
-                                                .setValue(keys.value(sequence))))
+                                                .setValue(values.of(sequence, dueAt))))
                 .addFailure(
                         RequestOp.newBuilder()
                                 .setRequestRange(RangeRequest.newBuilder().setKey(key)))

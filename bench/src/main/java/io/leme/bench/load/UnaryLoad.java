@@ -48,9 +48,13 @@ public final class UnaryLoad<Q, A> implements Load {
 
     @Override
     public void start(int connection, long sequence, Done done) {
+        send(connection, sequence, requests.apply(sequence), done);
+    }
+
+    void send(int connection, long sequence, Q request, Done done) {
         ClientCalls.asyncUnaryCall(
                 connections.get(connection).newCall(method, CallOptions.DEFAULT),
-                requests.apply(sequence),
+                request,
                 new DoneObserver<>(reader, sequence, done));
     }
 

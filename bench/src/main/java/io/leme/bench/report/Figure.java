@@ -13,6 +13,8 @@ public enum Figure {
     P50("p50Millis", "p50", "ms", Better.LESS),
     P99("p99Millis", "p99", "ms", Better.LESS),
     P999("p999Millis", "p99.9", "ms", Better.LESS),
+    EVENT_P50("eventP50Millis", "event p50", "ms", Better.LESS),
+    EVENT_P99("eventP99Millis", "event p99", "ms", Better.LESS),
     GAP("medianMillisWithoutPut", "no put succeeded, median", "ms", Better.LESS),
     LONGEST_GAP("longestMillisWithoutPut", "no put succeeded, longest", "ms", Better.LESS),
     FAILED_PUTS("failedPuts", "failed", "puts", Better.LESS),

@@ -37,9 +37,10 @@ public final class HtmlPage {
         StringBuilder body = new StringBuilder();
         body.append("<h1>Leme beside etcd</h1><p>")
                 .append(escape(results.machine()))
-                .append("</p><p>Bars are medians of the rounds; a whisker spans all rounds.")
+                .append("</p><p>Bars and points are medians; a whisker spans all rounds.")
                 .append(legend(results))
                 .append("</p>");
+        body.append(SweepChart.sections(results));
         for (String scenario : results.scenarios()) {
             body.append(section(results, scenario));
         }

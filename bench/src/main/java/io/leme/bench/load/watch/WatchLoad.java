@@ -43,11 +43,11 @@ public final class WatchLoad {
             streams.awaitCreated();
             Load stampedPuts =
                     new UnaryLoad<>(connections, KVGrpc.getPutMethod(), this::stampedPut);
-            recorder.window = new MeasurementWindow(System.nanoTime(), phases, count);
+            MeasurementWindow events = recorder.start(phases);
             Measurement puts =
                     new LoadDriver(stampedPuts, pace, phases).run(onMeasureStart, onMeasureEnd);
             puts.firstFailure().ifPresent(text -> recorder.failed(new IllegalStateException(text)));
-            return recorder.window.result();
+            return events.result();
         }
     }
 
@@ -67,13 +67,22 @@ public final class WatchLoad {
                 .build();
     }
 
-    private static final class EventRecorder implements WatchStreams.Listener {
+    /// Records the latencies of events.
+    static final class EventRecorder implements WatchStreams.Listener {
+        private final int connectionCount;
+
         /// Replaced when all watchers are created; there are no puts before that.
         private volatile MeasurementWindow window;
 
         EventRecorder(int connectionCount) {
+            this.connectionCount = connectionCount;
             Phases never = new Phases(Duration.ofDays(1), Duration.ofDays(1));
             window = new MeasurementWindow(System.nanoTime(), never, connectionCount);
+        }
+
+        MeasurementWindow start(Phases phases) {
+            window = new MeasurementWindow(System.nanoTime(), phases, connectionCount);
+            return window;
         }
 
         @Override
