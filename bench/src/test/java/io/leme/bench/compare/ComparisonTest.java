@@ -7,8 +7,8 @@ import io.leme.bench.ShortLivedJvm;
 import io.leme.bench.cluster.ServerProgram;
 import io.leme.bench.report.Figure;
 import io.leme.bench.report.Results;
+import io.leme.testing.Programs;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,13 +28,22 @@ class ComparisonTest {
     @TempDir private Path directory;
 
     @Test
-    void measuresLemeTheCeilingAndEtcdInTurn() throws IOException, InterruptedException {
-        List<ServerProgram> programs = new ArrayList<>();
-        programs.add(ServerProgram.leme(ShortLivedJvm.OPTIONS));
-        programs.add(ServerProgram.ceiling(ShortLivedJvm.OPTIONS));
-        if (isOnPath("etcd")) {
-            programs.add(ServerProgram.etcd("etcd", "etcd"));
-        }
+    void measuresLemeAndTheCeilingInTurn() throws IOException, InterruptedException {
+        assertMeasuredInTurn(
+                List.of(
+                        ServerProgram.leme(ShortLivedJvm.OPTIONS),
+                        ServerProgram.ceiling(ShortLivedJvm.OPTIONS)));
+    }
+
+    @Test
+    void measuresEtcd() throws IOException, InterruptedException {
+        Programs.require("etcd");
+
+        assertMeasuredInTurn(List.of(ServerProgram.etcd("etcd", "etcd")));
+    }
+
+    private void assertMeasuredInTurn(List<ServerProgram> programs)
+            throws IOException, InterruptedException {
         List<String> names = programs.stream().map(ServerProgram::name).toList();
 
         Results results = compare(programs, "put-open:1:8:50", "watch:1:2:3");
@@ -142,11 +150,5 @@ class ComparisonTest {
                         2, warmUp, Map.of(), Duration.ofMillis(50), MEASURE, 0, directory);
         return new Comparison(
                 programs, Scenario.parseAll(List.of(scenarios)), plan, progress, found);
-    }
-
-    private static boolean isOnPath(String program) {
-        return Stream.of(System.getenv().getOrDefault("PATH", "").split(":"))
-                .map(folder -> Path.of(folder, program))
-                .anyMatch(Files::isExecutable);
     }
 }

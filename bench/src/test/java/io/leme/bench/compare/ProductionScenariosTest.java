@@ -2,12 +2,11 @@ package io.leme.bench.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import io.leme.bench.cluster.ProgramVersion;
 import io.leme.bench.cluster.ServerProgram;
 import io.leme.bench.load.Phases;
 import io.leme.bench.report.Figure;
+import io.leme.testing.Programs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,7 +53,7 @@ class ProductionScenariosTest {
                 ServerProgram.etcd("etcd", "etcd")
                         .with("--heartbeat-interval=50")
                         .with("--election-timeout=500");
-        assumeFalse(ProgramVersion.of(List.of("etcd")).isEmpty(), "etcd is not on the PATH");
+        Programs.require("etcd");
         try (ClusterUnderTest tested = ClusterUnderTest.start(etcd, open, directory, text -> {})) {
             List<Long> processes = tested.cluster().processIds();
 
