@@ -25,9 +25,9 @@ import java.util.function.Consumer;
 /// deadlines are extended when a leader is elected, and a lease whose expiry was proposed exists
 /// until that is applied.
 ///
-/// Threads: any, with one lock. [#expireDue] is called every 20 ms and keeps at most 250 expiries
-/// pending. So when very many leases expire together, about ten thousand of them are removed each
-/// second, and the writes of clients do not wait behind long batches of them.
+/// Threads: any, with one lock. [#expireDue] is called every 20 ms while leases are due, and keeps
+/// at most 250 expiries pending. So when very many leases expire together, about ten thousand of
+/// them are removed each second, and the writes of clients do not wait behind long batches of them.
 public final class LeaseClock {
     /// The heap that a lease takes here, with its part of the deadlines of revoked ones.
     public static final int LEASE_BYTES = 160;
@@ -246,6 +246,11 @@ public final class LeaseClock {
             expiry.propose(lease.id, term)
                     .whenComplete((applied, failure) -> finished(lease, term));
         }
+    }
+
+    /// Whether [#expireDue] has left leases whose deadline may have passed.
+    public synchronized boolean hasDueLeases() {
+        return !deadlines.isEmpty() && deadlines.element().checkAt <= now();
     }
 
     private List<TimedLease> takeDue() {

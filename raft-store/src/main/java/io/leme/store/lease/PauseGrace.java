@@ -12,7 +12,7 @@ import java.time.Duration;
 ///
 /// Threads: any.
 public final class PauseGrace {
-    static final int GRACE_TICKS = 25;
+    static final int GRACE_TICKS = 5;
 
     private static final long PAUSE_NANOS = Duration.ofMillis(250).toNanos();
 
@@ -25,7 +25,7 @@ public final class PauseGrace {
         this.lastTickNanos = ticker.nanos();
     }
 
-    /// Has to be called every few milliseconds, before leases are expired.
+    /// Has to be called every 100 ms, before leases are expired.
     public synchronized void tick() {
         if (ticksLeft > 0) {
             ticksLeft--;

@@ -13,12 +13,18 @@ import java.time.Duration;
 
 /// Connects the lease clock of a member to its state, its log and its leadership.
 public final class MemberLeases implements Leadership.Listener {
-    private static final Duration EXPIRY_CHECK = Duration.ofMillis(20);
+    private static final Duration EXPIRY_CHECK = Duration.ofMillis(100);
+
+    /// Time between two batches while many leases expire.
+    private static final Duration NEXT_BATCH = Duration.ofMillis(20);
 
     private final Applier state;
     private final DeferredProposer proposer = new DeferredProposer();
     private final PauseGrace grace = new PauseGrace(Ticker.SYSTEM);
     private final LeaseClock clock;
+
+    /// Whether the next batch of expiries is scheduled. Used by the timer thread alone.
+    private boolean expiring;
 
     /// Loads the leases of `state`, whose log must not be open yet.
     public MemberLeases(Applier state, Duration electionTimeout) {
@@ -51,8 +57,19 @@ public final class MemberLeases implements Leadership.Listener {
                 EXPIRY_CHECK,
                 () -> {
                     grace.tick();
-                    clock.expireDue();
+                    if (!expiring) {
+                        expire(tasks);
+                    }
                 });
+    }
+
+    private void expire(PeriodicTasks tasks) {
+        expiring = false;
+        clock.expireDue();
+        if (clock.hasDueLeases()) {
+            expiring = true;
+            tasks.submitAfter(NEXT_BATCH, () -> expire(tasks));
+        }
     }
 
     @Override

@@ -1,6 +1,10 @@
 package io.leme.store.server;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -12,26 +16,39 @@ public final class PeriodicTasks implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeriodicTasks.class);
 
     private final ScheduledExecutorService timers;
+    private final Map<Duration, List<Runnable>> byPeriod = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
     public PeriodicTasks(ScheduledExecutorService timers) {
         this.timers = timers;
     }
 
-    /// Runs `task` again and again, with a pause of `period` between two runs.
+    /// Runs `task` again and again, with a pause of `period` between two runs. Tasks of the same
+    /// period run together, so that they wake the thread once.
     public void schedule(Duration period, Runnable task) {
+        byPeriod.computeIfAbsent(period, this::start).add(task);
+    }
+
+    private List<Runnable> start(Duration period) {
+        List<Runnable> tasks = new CopyOnWriteArrayList<>();
         var _ =
                 timers.scheduleWithFixedDelay(
-                        () -> run(task),
+                        () -> tasks.forEach(this::run),
                         period.toMillis(),
                         period.toMillis(),
                         TimeUnit.MILLISECONDS);
+        return tasks;
     }
 
     /// Runs `task` once, as soon as possible. While the member closes it is dropped.
     public void submit(Runnable task) {
+        submitAfter(Duration.ZERO, task);
+    }
+
+    /// As [#submit], after a delay.
+    public void submitAfter(Duration delay, Runnable task) {
         try {
-            timers.execute(() -> run(task));
+            var _ = timers.schedule(() -> run(task), delay.toNanos(), TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException closing) {
             LOG.debug("closing: a task is dropped");
         }

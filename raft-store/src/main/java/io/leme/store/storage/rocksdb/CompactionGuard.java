@@ -24,6 +24,11 @@ final class CompactionGuard implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CompactionGuard.class);
 
     private static final Duration CHECK = Duration.ofMillis(100);
+    private static final Duration RARE_CHECK = Duration.ofSeconds(1);
+
+    /// With more free space, no disk is filled between two rare checks.
+    private static final long AMPLE_BYTES = 32L << 30;
+
     private static final Duration RETRY = Duration.ofMinutes(1);
 
     /// An automatic compaction notices that it was aborted after at most this many rows.
@@ -38,6 +43,7 @@ final class CompactionGuard implements AutoCloseable {
     private final Path directory;
     private final Thread thread;
 
+    private volatile boolean ample;
     private boolean paused;
     private boolean closed;
     private long pausedNanos;
@@ -90,7 +96,7 @@ final class CompactionGuard implements AutoCloseable {
 
     private void watch() {
         while (check()) {
-            LockSupport.parkNanos(CHECK.toNanos());
+            LockSupport.parkNanos((ample ? RARE_CHECK : CHECK).toNanos());
         }
     }
 
@@ -101,6 +107,7 @@ final class CompactionGuard implements AutoCloseable {
         }
         FreeSpace space = FreeSpace.of(directory);
         long free = space.freeBytes();
+        ample = free > AMPLE_BYTES && !paused;
         long floor = space.margins().compactionFloorBytes();
         // At this rate, filling the disk takes five checks. Without a limit, it may take one.
         rate.setBytesPerSecond(2 * Math.clamp(free, floor, PLENTY_BYTES * 8));
