@@ -11,16 +11,25 @@ import org.jspecify.annotations.Nullable;
 /// Caches the latest versions of recently written or read keys, as rows of `live`, so that keys
 /// that are written repeatedly are not read from storage each time. Bounded by bytes.
 ///
+/// Large rows have a small cache of their own, for the commands of one entry, and enter it only
+/// when they are read. Beside what their size costs on the way through the log, a lookup is cheap.
+///
 /// Used by the apply thread only. The cached rows equal those in the tables, including the changes
 /// of the entry that is being applied.
 public final class LatestVersionCache {
     /// Marks a key that does not exist.
     static final Bytes NO_ROW = Bytes.EMPTY;
 
-    private final RowCache rows;
+    static final int MAX_SMALL_ROW_BYTES = 512;
+    private static final long MAX_LARGE_BYTES = 10 << 20;
+
+    private final RowCache small;
+    private final RowCache large;
 
     public LatestVersionCache(long maxBytes) {
-        rows = new RowCache(maxBytes);
+        long largeBytes = Math.min(maxBytes / 2, MAX_LARGE_BYTES);
+        small = new RowCache(maxBytes - largeBytes);
+        large = new RowCache(largeBytes);
     }
 
     /// A cache of its part of the member's budget, and at most 128 MiB.
@@ -29,32 +38,51 @@ public final class LatestVersionCache {
     }
 
     boolean contains(Bytes key) {
-        return rows.get(key) != null;
+        return find(key) != null;
+    }
+
+    private @Nullable ByteBuffer find(Bytes key) {
+        ByteBuffer row = small.get(key);
+        return row != null ? row : large.get(key);
     }
 
     /// The latest version of `key`, or null if the key does not exist. On a miss it is read from
     /// `tables` and cached.
     public @Nullable StoredVersion get(Bytes key, Reader tables) {
-        ByteBuffer cached = rows.get(key);
+        ByteBuffer cached = find(key);
         if (cached != null) {
             return cached.hasRemaining() ? StoredVersion.of(cached) : null;
         }
         Bytes row = tables.get(Table.LIVE, key);
-        put(key, row == null ? NO_ROW : row);
+        loaded(key, row == null ? NO_ROW : row);
         return row == null ? null : StoredVersion.of(row);
     }
 
+    /// Caches what was read for a key that is not cached.
+    ///
     /// @param row the row of the latest version, or [#NO_ROW]
+    void loaded(Bytes key, Bytes row) {
+        (row.length() <= MAX_SMALL_ROW_BYTES ? small : large).put(key, row);
+    }
+
+    /// Called when the row of a key is written.
     public void put(Bytes key, Bytes row) {
-        rows.put(key, row);
+        large.remove(key);
+        if (row.length() <= MAX_SMALL_ROW_BYTES) {
+            small.put(key, row);
+        } else {
+            small.remove(key);
+        }
     }
 
     public void remove(Bytes key) {
-        rows.remove(key);
+        small.remove(key);
+        large.remove(key);
     }
 
     /// Must be called when the tables were replaced.
     public void clear() {
-        rows.clear();
+        small.clear();
+        large.clear();
     }
 }

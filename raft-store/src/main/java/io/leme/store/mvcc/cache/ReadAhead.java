@@ -46,12 +46,15 @@ public final class ReadAhead implements AutoCloseable {
     /// Reads that take longer went to the disk; one from the page cache takes a few microseconds.
     private static final long SLOW_READ_NANOS = 40_000;
 
+    /// A large row may take this much longer for each byte, because it is decompressed and copied.
+    private static final long SLOW_NANOS_PER_BYTE = 5;
+
     /// Number of slow reads before other threads help. A single one may have other reasons, such as
     /// a preempted thread.
     private static final int SLOW_READS = 3;
 
     /// Bounds the memory for rows, because small commands may name many large ones.
-    private static final long MAX_BYTES = Math.min(8 << 20, StoreBudget.ofHeap().cacheBytes());
+    private static final long MAX_BYTES = Math.min(8 << 20, StoreBudget.ofHeap().cacheBytes() / 2);
 
     private static final Logger LOG = LoggerFactory.getLogger(ReadAhead.class);
 
@@ -128,7 +131,7 @@ public final class ReadAhead implements AutoCloseable {
         for (int i = 0; i < rows.length; i++) {
             Bytes row = rows[i];
             if (row != null) {
-                latest.put(keys.get(i), row);
+                latest.loaded(keys.get(i), row);
             }
         }
     }
@@ -162,12 +165,16 @@ public final class ReadAhead implements AutoCloseable {
         @Nullable Bytes[] readRows() {
             int slowReads = 0;
             long startNanos = System.nanoTime();
+            long startBytes = 0;
             while (readNext()) {
                 long endNanos = System.nanoTime();
-                if (endNanos - startNanos > SLOW_READ_NANOS && ++slowReads == SLOW_READS) {
+                long endBytes = bytes.get();
+                long slowNanos = SLOW_READ_NANOS + SLOW_NANOS_PER_BYTE * (endBytes - startBytes);
+                if (endNanos - startNanos > slowNanos && ++slowReads == SLOW_READS) {
                     startThreads();
                 }
                 startNanos = endNanos;
+                startBytes = endBytes;
             }
             awaitCompletion();
             return rows;

@@ -54,6 +54,9 @@ final class MemTable {
     /// A memtable with more chunks is not reused.
     private static final int MAX_RECYCLED_CHUNKS = 32;
 
+    private static final int LARGE_ROW_BYTES = 512;
+    private static final int ENOUGH_LARGE_BYTES = 2 << 20;
+
     /// A row begins with two numbers: the length of its key and that of its value.
     private static final int HEADER_BYTES = 2 * Integer.BYTES;
 
@@ -92,14 +95,14 @@ final class MemTable {
         }
     }
 
-    /// Empties the memtable, and keeps the chunks of the usual size.
+    /// Empties the memtable, and keeps the chunks of the usual size that it has used.
     private void clear() {
         Arrays.fill(chains, NONE);
         for (SortedIndex sortedIndex : sortedIndexes) {
             sortedIndex.clear();
         }
         chunks =
-                Arrays.stream(chunks)
+                Arrays.stream(chunks, 0, currentChunk + 1)
                         .filter(each -> each.length == CHUNK_BYTES)
                         .toArray(byte[][]::new);
         currentChunk = -1;
@@ -121,6 +124,11 @@ final class MemTable {
 
     long bytes() {
         return bytes;
+    }
+
+    /// Whether the rows are so large that a larger batch of them would cost the engine no less.
+    boolean hasEnoughLargeRows() {
+        return bytes >= ENOUGH_LARGE_BYTES && bytes / rowCount >= LARGE_ROW_BYTES;
     }
 
     /// Adds a row, which becomes visible with the next [#publish].

@@ -85,6 +85,9 @@ public final class MemTableBackend implements Backend {
         lock.lock();
         try {
             requireOpen();
+            if (latest.active().hasEnoughLargeRows()) {
+                rotate();
+            }
             while (isFull(latest.active()) && !rotate()) {
                 changed.awaitUninterruptibly();
                 requireHealthy();

@@ -1,0 +1,38 @@
+package io.leme.store.mvcc.cache;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.leme.store.base.Bytes;
+import org.junit.jupiter.api.Test;
+
+class LatestVersionCacheTest {
+    private static final Bytes KEY = Bytes.utf8("key");
+    private static final Bytes SMALL = Bytes.wrap(new byte[LatestVersionCache.MAX_SMALL_ROW_BYTES]);
+    private static final Bytes LARGE = Bytes.wrap(new byte[SMALL.length() + 1]);
+
+    private final LatestVersionCache cache = new LatestVersionCache(4 << 20);
+
+    @Test
+    void aLargeRowThatIsWrittenLeavesNoOlderOneBehind() {
+        cache.put(KEY, SMALL);
+        assertThat(cache.contains(KEY)).isTrue();
+        cache.put(KEY, LARGE);
+        assertThat(cache.contains(KEY)).isFalse();
+
+        cache.loaded(KEY, LARGE);
+        assertThat(cache.contains(KEY)).isTrue();
+        cache.put(KEY, LARGE);
+        assertThat(cache.contains(KEY)).isFalse();
+    }
+
+    @Test
+    void aLargeRowIsForgottenWhenItsKeyIsDeletedOrTheTablesAreReplaced() {
+        cache.loaded(KEY, LARGE);
+        cache.remove(KEY);
+        assertThat(cache.contains(KEY)).isFalse();
+
+        cache.loaded(KEY, LARGE);
+        cache.clear();
+        assertThat(cache.contains(KEY)).isFalse();
+    }
+}
