@@ -49,7 +49,10 @@ jvm() {
       # them for each small collection, which took 5 % of the processors of a cluster. With less
       # room for what is new, much that is short-lived moves to the old, where it stays for long.
       case $main in
-        *StoreMain | *CeilingMain) words+=(-XX:+UseSerialGC) young=160 ;;
+        # The survivor spaces hold the last segments of the Raft log, until these are dropped.
+        *StoreMain | *CeilingMain)
+          words+=(-XX:+UseSerialGC -XX:SurvivorRatio=2 -XX:TargetSurvivorRatio=90) young=160
+          ;;
         *) words+=(-XX:+UseParallelGC) young=64 ;;
       esac
       find_memory
@@ -61,10 +64,11 @@ jvm() {
       # Methods are joined to less large ones than by default: members of a cluster on few
       # processors would compile for minutes, and large code crowds the rest out of their caches.
       words+=(-XX:MaxInlineLevel=9 -XX:InlineSmallCode=1400 -XX:FreqInlineSize=175)
+      # A cache of classes that stays at the address for which it was made is shared by all processes.
+      # Otherwise each has a copy.
+      words+=(-XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0)
       if ((memory < 1024)); then
-        # Without huge pages less memory is unused, and a cache of classes that stays at the address
-        # for which it was made needs no copy: together 60 MB.
-        words+=(-XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0)
+        # No huge pages, because much of them stays unused.
         # Large buffers go back to the system when they are freed. glibc would raise this threshold.
         export GLIBC_TUNABLES=${GLIBC_TUNABLES:-glibc.malloc.mmap_threshold=262144}
       elif offers_huge_pages; then

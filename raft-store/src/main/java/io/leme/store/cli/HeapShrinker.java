@@ -1,7 +1,5 @@
 package io.leme.store.cli;
 
-import com.sun.management.HotSpotDiagnosticMXBean;
-import java.lang.management.ManagementFactory;
 import java.util.function.LongSupplier;
 
 /// Decides when the heap that a peak has left goes back to the system. The serial and the parallel
@@ -19,6 +17,7 @@ final class HeapShrinker {
     private final LongSupplier committedBytes;
     private final Runnable shrink;
     private long restingBytes;
+    private boolean quiet = true;
     private long startMillis;
     private long startProcessorMillis;
 
@@ -29,7 +28,7 @@ final class HeapShrinker {
     }
 
     static HeapShrinker ofProcess() {
-        return new HeapShrinker(Runtime.getRuntime()::totalMemory, HeapShrinker::collect);
+        return new HeapShrinker(Runtime.getRuntime()::totalMemory, () -> FullCollection.run(0, 30));
     }
 
     /// Takes the processor time of the process so far.
@@ -38,6 +37,7 @@ final class HeapShrinker {
         if (!busy && millis - startMillis < QUIET_MILLIS) {
             return;
         }
+        quiet = !busy;
         startMillis = millis;
         startProcessorMillis = processorMillis;
         if (!busy
@@ -48,15 +48,8 @@ final class HeapShrinker {
         }
     }
 
-    /// The ratios hold for this collection alone, because so tight a heap would be slow under load.
-    private static void collect() {
-        var jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-        String min = jvm.getVMOption("MinHeapFreeRatio").getValue();
-        String max = jvm.getVMOption("MaxHeapFreeRatio").getValue();
-        jvm.setVMOption("MinHeapFreeRatio", "0");
-        jvm.setVMOption("MaxHeapFreeRatio", "30");
-        System.gc();
-        jvm.setVMOption("MaxHeapFreeRatio", max);
-        jvm.setVMOption("MinHeapFreeRatio", min);
+    /// Whether the process was nearly idle in the last period that was observed whole.
+    boolean isQuiet() {
+        return quiet;
     }
 }
