@@ -55,7 +55,7 @@ public final class LeadershipHandover {
     }
 
     /// Called before this member stops. Does nothing if it doesn't lead; gives up after an election
-    /// timeout.
+    /// timeout, or when the successor no longer counts as alive, as when all members stop at once.
     public void transferBeforeStop() {
         if (!division.getInfo().isLeader() || observer.currentTerm().isEmpty()) {
             return;
@@ -72,11 +72,15 @@ public final class LeadershipHandover {
         return observer.currentTerm().flatMap(term -> successor(term, mayLead));
     }
 
-    /// Whether this member leads and got no reply of the follower for an election timeout.
-    private boolean isSilent(RaftPeerId follower) {
+    /// Whether this member leads and got no reply of the follower for so long.
+    private boolean isSilent(RaftPeerId follower, long nanos) {
         return observer.currentTerm()
-                .filter(term -> term.silenceNanos(follower) > electionTimeout.toNanos())
+                .filter(term -> term.silenceNanos(follower) > nanos)
                 .isPresent();
+    }
+
+    private long aliveNanos() {
+        return TimeUnit.MILLISECONDS.toNanos(MAX_MISSED_HEARTBEATS * observer.heartbeatMillis());
     }
 
     private Optional<RaftPeerId> successor(LeaderTerm term, Predicate<RaftPeerId> mayLead) {
@@ -89,21 +93,26 @@ public final class LeadershipHandover {
                                         appender.getFollower().getMatchIndex(),
                                         term.silenceNanos(appender.getFollowerId())))
                         .toList();
-        return successor(
-                others,
-                Quorum.voters(division.getRaftConf()),
-                TimeUnit.MILLISECONDS.toNanos(MAX_MISSED_HEARTBEATS * observer.heartbeatMillis()));
+        return successor(others, Quorum.voters(division.getRaftConf()), aliveNanos());
     }
 
     /// A transfer to `successor`, not begun. This member must lead.
     LeadershipTransfer transferTo(RaftPeerId successor) {
+        return transferTo(successor, electionTimeout.toNanos());
+    }
+
+    private LeadershipTransfer transferTo(RaftPeerId successor, long maxSilenceNanos) {
         return new LeadershipTransfer(
-                division, observer, successor, electionTimeout, () -> isSilent(successor));
+                division,
+                observer,
+                successor,
+                electionTimeout,
+                () -> isSilent(successor, maxSilenceNanos));
     }
 
     private void transferAndWait(RaftPeerId successor) {
         try {
-            transferTo(successor).run(electionTimeout).join();
+            transferTo(successor, aliveNanos()).run(electionTimeout).join();
             LOG.info("leadership given to {}", successor);
         } catch (CompletionException failed) {
             LOG.info("leaving without having given the leadership to {}", successor);

@@ -82,9 +82,7 @@ final class LeadershipTransfer {
     }
 
     private void attempt() {
-        if (silent.getAsBoolean()) {
-            refusal = "it is not heard";
-            done.completeExceptionally(new StoreErrorException(StoreError.TRANSFER_TIMEOUT));
+        if (failIfSilent()) {
             return;
         }
         attemptNanos = observer.ticker().nanos();
@@ -105,6 +103,15 @@ final class LeadershipTransfer {
         }
     }
 
+    private boolean failIfSilent() {
+        if (!silent.getAsBoolean()) {
+            return false;
+        }
+        refusal = "it is not heard";
+        done.completeExceptionally(new StoreErrorException(StoreError.TRANSFER_TIMEOUT));
+        return true;
+    }
+
     /// After this the leader takes entries again.
     private void endAttempt(CompletableFuture<RaftClientReply> reply) {
         if (!reply.isDone()) {
@@ -116,7 +123,7 @@ final class LeadershipTransfer {
         later(
                 REPEAT,
                 () -> {
-                    if (!reply.isDone()) {
+                    if (!reply.isDone() && !failIfSilent()) {
                         repeatRequest();
                         repeatLater(reply);
                     }
