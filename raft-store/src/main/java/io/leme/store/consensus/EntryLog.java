@@ -12,6 +12,13 @@ public interface EntryLog {
     /// Size of the largest entry that the log accepts.
     int maxEntryBytes();
 
+    /// Time that an entry of this member spends in the network until it is committed here, as
+    /// lately measured; 0 while that is not known. Never waits.
+    long roundTripNanos();
+
+    /// Completes when this member has applied all entries that were committed before the call.
+    CompletableFuture<Void> caughtUp();
+
     sealed interface Outcome {
         /// The entry is committed.
         record Committed() implements Outcome {}

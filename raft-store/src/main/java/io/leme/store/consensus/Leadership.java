@@ -21,6 +21,10 @@ public interface Leadership {
 
     long committedIndex();
 
+    /// On the leader, the last entry that any member may have applied. It can be above
+    /// [#committedIndex], because a follower may know of a commit first.
+    long readIndex();
+
     long appliedIndex();
 
     /// The voter that should lead next: the one with most of the log among those that `mayLead` and

@@ -236,7 +236,7 @@ final class LeaseRenewalBatcher {
                 .confirmLeadership()
                 .thenApply(confirmed -> {
                     Leadership log = leader.leadership();
-                    long unknown = log.committedIndex() <= log.appliedIndex() ? 0 : UNDECIDED;
+                    long unknown = log.readIndex() <= log.appliedIndex() ? 0 : UNDECIDED;
                     return Arrays.stream(ids).map(id -> ttl(clock.renew(id), unknown)).toArray();
                 });
     }

@@ -48,6 +48,12 @@ public final class AppointedLeadership implements Leadership {
 
     @Override
     public long committedIndex() {
+        // Only a follower knows of the commit.
+        return 0;
+    }
+
+    @Override
+    public long readIndex() {
         return committed;
     }
 

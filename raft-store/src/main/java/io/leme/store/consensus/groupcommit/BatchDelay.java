@@ -121,8 +121,12 @@ public final class BatchDelay {
     }
 
     private double stretch() {
-        double strain = Math.clamp((load.getAsDouble() - CALM) / (BUSY - CALM), 0, 1);
-        return calmStretch + strain * (MAX_STRETCH - calmStretch);
+        return calmStretch + strain(load.getAsDouble()) * (MAX_STRETCH - calmStretch);
+    }
+
+    /// How scarce processors are at this load: from 0 while they are calm to 1 while they are busy.
+    static double strain(double load) {
+        return Math.clamp((load - CALM) / (BUSY - CALM), 0, 1);
     }
 
     /// Whether the next batch should wait for more than `waiting`; `retry` runs later then.

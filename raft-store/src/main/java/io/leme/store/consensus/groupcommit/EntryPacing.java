@@ -1,56 +1,131 @@
 package io.leme.store.consensus.groupcommit;
 
-/// Decides when the next log entry of [GroupCommit] leaves.
-///
-/// While one is in flight, only a large batch is worth a second one. While none is, a small batch
-/// may wait a little for callers that were just answered ([BatchDelay]), and for watchers that lag
-/// behind ([WatchBackpressure]).
-///
-/// Guarded by the lock of [GroupCommit].
-final class EntryPacing {
-    private final GroupCommitLimits limits;
-    private final BatchDelay batchDelay;
-    private final WatchBackpressure watchBackpressure;
+import io.leme.store.base.Ticker;
+import java.time.Duration;
+import java.util.function.DoubleSupplier;
+import java.util.function.LongSupplier;
 
-    /// @param retry runs, without the lock, when a delay may be over
-    EntryPacing(
-            GroupCommitLimits limits,
-            GroupCommitEnvironment environment,
+/// Decides when the next batch of writes leaves: on each member for its commands, and on the leader
+/// for the envelopes of all members.
+///
+/// A batch has a fixed cost, so it waits while the one before it is with processors and disks, and
+/// never because that one is in the network. The *flight* of a batch is the time until its outcome,
+/// and its *service time* is the flight without the network's round trip. The *window* is one
+/// batch, and one more for each service time in a round trip: so many are in flight, evenly spaced.
+/// Busy processors make it smaller.
+///
+/// A large batch may exceed the window by one, because its fixed cost is negligible. When nothing
+/// is in flight, a batch only waits for callers that are known to come ([BatchDelay]).
+///
+/// Guarded by the owner's lock, which the alarm doesn't take.
+public final class EntryPacing {
+    static final int MAX_WINDOW = 16;
+
+    /// While processors are busy, a service time counts so many times.
+    static final double BUSY_FACTOR = 2.5;
+
+    /// More than two batches are in flight only below so many bytes.
+    static final int MAX_BYTES = 4 << 20;
+
+    /// Weight of the last flight in their average.
+    private static final double WEIGHT = 0.125;
+
+    private final long largeBytes;
+    private final Ticker ticker;
+    private final DoubleSupplier load;
+    private final LongSupplier roundTripNanos;
+    private final BatchDelay.Alarm alarm;
+    private final Runnable retry;
+    private final BatchDelay delay;
+    private int batches;
+    private long bytes;
+    private long lastLeftNanos;
+    private double flightNanos;
+    private volatile boolean alarmSet;
+
+    /// @param largeBytes size of a large batch
+    /// @param load part of all processors' time that was in use lately
+    /// @param roundTripNanos time that a batch spends in the network
+    /// @param retry runs, without the owner's lock, when a wait may be over
+    public EntryPacing(
+            long largeBytes,
+            Ticker ticker,
+            DoubleSupplier load,
+            LongSupplier roundTripNanos,
             BatchDelay.Alarm alarm,
             Runnable retry) {
-        this.limits = limits;
-        this.batchDelay = new BatchDelay(environment.ticker(), environment.load(), alarm, retry);
-        this.watchBackpressure =
-                new WatchBackpressure(
-                        environment.ticker(),
-                        environment.load(),
-                        environment.watcherReads(),
-                        alarm,
-                        retry);
+        this.largeBytes = largeBytes;
+        this.ticker = ticker;
+        this.load = load;
+        this.roundTripNanos = roundTripNanos;
+        this.alarm = alarm;
+        this.retry = retry;
+        this.delay = new BatchDelay(ticker, load, alarm, retry);
     }
 
-    /// An entry has a fixed cost, so a second one in flight needs many commands, and at least half
-    /// of all that are queued or in flight: one half is replicated while the other half's callers
-    /// are answered.
-    boolean mayLeave(ProposalQueue queue, InFlightEntries inFlight) {
-        int queued = queue.size();
-        boolean worthwhile =
-                queued >= Math.max(limits.worthwhileCommands(), (queued + inFlight.commands()) / 2)
-                        || queue.bytes() >= limits.maxBatchBytes();
-        return worthwhile
-                ? inFlight.slots() < limits.entriesInFlight()
-                : inFlight.slots() == 0
-                        && !batchDelay.shouldWait(queued)
-                        && !watchBackpressure.shouldWait();
+    /// Whether what waits may leave now. If not, a batch completes or `retry` runs.
+    ///
+    /// @param waiting number of callers
+    public boolean mayLeave(long waiting, long waitingBytes) {
+        if (batches == 0) {
+            return isLarge(waitingBytes) || !delay.shouldWait(waiting);
+        }
+        if (batches >= 2 && bytes >= MAX_BYTES) {
+            return false;
+        }
+        int window = window();
+        if (isLarge(waitingBytes) && waitingBytes >= bytes / batches) {
+            return batches <= window;
+        }
+        return batches < window && isDue(window);
     }
 
-    /// Called when an entry leaves.
-    void batchSent() {
-        watchBackpressure.batchSent();
+    /// Whether so many bytes are worth a batch of their own.
+    boolean isLarge(long waitingBytes) {
+        return waitingBytes >= largeBytes;
     }
 
-    /// Called when an entry has released its slot.
-    void batchCompleted(InFlightEntry entry, ProposalQueue queue) {
-        batchDelay.batchCompleted(entry.proposals.size(), entry.leftNanos, queue.size());
+    private int window() {
+        long roundTrip = roundTripNanos.getAsLong();
+        double serviceNanos = Math.max(1, flightNanos - roundTrip);
+        double factor = 1 + BatchDelay.strain(load.getAsDouble()) * (BUSY_FACTOR - 1);
+        return 1 + (int) Math.min(roundTrip / (factor * serviceNanos), MAX_WINDOW - 1);
+    }
+
+    private boolean isDue(int window) {
+        long waitNanos = lastLeftNanos + (long) (flightNanos / window) - ticker.nanos();
+        if (waitNanos > 0 && !alarmSet) {
+            alarmSet = true;
+            alarm.after(Duration.ofNanos(waitNanos), this::alarmed);
+        }
+        return waitNanos <= 0;
+    }
+
+    private void alarmed() {
+        alarmSet = false;
+        retry.run();
+    }
+
+    /// Called when a batch leaves.
+    public void left(long batchBytes) {
+        batches++;
+        bytes += batchBytes;
+        lastLeftNanos = ticker.nanos();
+    }
+
+    /// Called once for each batch that has left, when it is no longer in flight.
+    ///
+    /// @param answered number of its callers, which may come again
+    /// @param waiting number of callers that wait for the next one
+    public void completed(long batchBytes, long leftNanos, long answered, long waiting) {
+        batches--;
+        bytes -= batchBytes;
+        double nanos = ticker.nanos() - leftNanos;
+        // A flight of seconds, during an election, must not close the window for long.
+        flightNanos =
+                flightNanos == 0
+                        ? nanos
+                        : flightNanos + WEIGHT * (Math.min(nanos, 4 * flightNanos) - flightNanos);
+        delay.batchCompleted(answered, leftNanos, waiting);
     }
 }

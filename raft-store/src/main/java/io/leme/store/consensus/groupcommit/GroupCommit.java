@@ -27,12 +27,12 @@ import org.jspecify.annotations.Nullable;
 
 /// Puts many commands into one log entry (group commit).
 ///
-/// A command leaves at once when no entry is in flight. Otherwise it waits with others until that
-/// entry returns, so batches grow with the load. [EntryPacing] decides when the next entry leaves.
+/// A command leaves at once when no entry is in flight. Otherwise it waits with others until
+/// [EntryPacing] lets the next entry leave, so batches grow with the load.
 ///
 /// An entry that is certainly not in the log is sent again, under a new sequence number, until its
 /// commands time out. One whose outcome is unknown is never sent again: its commands are answered
-/// when this member applies it, or time out.
+/// when this member applies it, or fail when a new leader has not taken it over, or time out.
 ///
 /// Threads: [#propose] is called on event loops, outcomes arrive on the log's threads, [#applying]
 /// and [#applied] on the apply thread. One lock guards the queue and the entries in flight. It is
@@ -50,7 +50,6 @@ public final class GroupCommit implements Proposer, Leadership.Listener, AutoClo
     private final Ticker ticker;
     private final CompletionExecutors completions;
     private final ScheduledExecutorService timers;
-    private final EntryPacing pacing;
     private final LongAdder failed = new LongAdder();
 
     private final ReentrantLock lock = new ReentrantLock();
@@ -77,8 +76,23 @@ public final class GroupCommit implements Proposer, Leadership.Listener, AutoClo
         this.completions = environment.completions();
         this.timers = environment.timers();
         this.queue = new ProposalQueue(limits);
-        this.inFlight = new InFlightEntries(firstSequence);
-        this.pacing = new EntryPacing(limits, environment, this::later, this::sendDue);
+        this.inFlight =
+                new InFlightEntries(
+                        firstSequence,
+                        queue,
+                        new EntryPacing(
+                                limits.largeBatchBytes(),
+                                ticker,
+                                environment.load(),
+                                log::roundTripNanos,
+                                this::later,
+                                this::sendDue),
+                        new WatchBackpressure(
+                                ticker,
+                                environment.load(),
+                                environment.watcherReads(),
+                                this::later,
+                                this::sendDue));
         var _ =
                 timers.scheduleWithFixedDelay(
                         this::expire, TIMEOUT_CHECK_MS, TIMEOUT_CHECK_MS, TimeUnit.MILLISECONDS);
@@ -117,13 +131,35 @@ public final class GroupCommit implements Proposer, Leadership.Listener, AutoClo
         if (leader.isEmpty()) {
             return;
         }
+        List<InFlightEntry> uncertain;
         lock.lock();
         try {
-            inFlight.entries().stream().filter(entry -> entry.submitted).forEach(this::releaseSlot);
+            inFlight.entries().stream()
+                    .filter(entry -> entry.submitted)
+                    .forEach(inFlight::releaseSlot);
+            uncertain = inFlight.entries().stream().filter(entry -> entry.uncertain).toList();
         } finally {
             lock.unlock();
         }
         completions.execute(this::sendDue);
+        if (!uncertain.isEmpty()) {
+            completions.execute(() -> {
+                var _ = log.caughtUp().thenRun(() -> uncertain.forEach(this::abandon));
+            });
+        }
+    }
+
+    /// Fails an entry that was not among those that the new leader has taken over.
+    private void abandon(InFlightEntry entry) {
+        lock.lock();
+        try {
+            if (inFlight.remove(entry.sequence) == null) {
+                return;
+            }
+        } finally {
+            lock.unlock();
+        }
+        entry.proposals.forEach(proposal -> fail(proposal, StoreError.TIMEOUT_LEADER_FAILED));
     }
 
     /// Called on the apply thread before an entry of any member is applied.
@@ -147,7 +183,6 @@ public final class GroupCommit implements Proposer, Leadership.Listener, AutoClo
             }
             entry.applyingNanos = applyingNanos;
             entry.appliedNanos = ticker.nanos();
-            releaseSlot(entry);
         } finally {
             lock.unlock();
         }
@@ -160,7 +195,7 @@ public final class GroupCommit implements Proposer, Leadership.Listener, AutoClo
                     } finally {
                         for (int i = 0; i < results.size(); i++) {
                             if (executors.get(i).equals(executor)) {
-                                complete(entry.proposals.get(i), results.get(i));
+                                entry.proposals.get(i).answer(results.get(i));
                             }
                         }
                     }
@@ -213,9 +248,9 @@ public final class GroupCommit implements Proposer, Leadership.Listener, AutoClo
     private @Nullable InFlightEntry nextEntry() {
         lock.lock();
         try {
-            return closed || queue.isEmpty() || !pacing.mayLeave(queue, inFlight)
+            return closed || !inFlight.isNextDue()
                     ? null
-                    : begin(queue.removeBatch(), ticker.nanos());
+                    : inFlight.begin(queue.removeBatch(), ticker.nanos());
         } finally {
             lock.unlock();
         }
@@ -229,11 +264,6 @@ public final class GroupCommit implements Proposer, Leadership.Listener, AutoClo
         }
     }
 
-    private InFlightEntry begin(List<Proposal> batch, long leftNanos) {
-        pacing.batchSent();
-        return inFlight.begin(batch, leftNanos);
-    }
-
     private void submit(InFlightEntry entry) {
         List<Command> commands = entry.proposals.stream().map(Proposal::command).toList();
         byte[] encoded = EnvelopeCodec.encode(new Envelope(self, entry.sequence, commands));
@@ -241,7 +271,7 @@ public final class GroupCommit implements Proposer, Leadership.Listener, AutoClo
                 log.submit(encoded)
                         .whenComplete((outcome, failure) -> {
                             if (failure != null) {
-                                outcomeUnknown(entry);
+                                returned(entry, false);
                             } else {
                                 submitted(entry, outcome);
                             }
@@ -250,27 +280,17 @@ public final class GroupCommit implements Proposer, Leadership.Listener, AutoClo
 
     private void submitted(InFlightEntry entry, Outcome outcome) {
         switch (outcome) {
-            case Outcome.Committed committed -> committed(entry);
+            case Outcome.Committed committed -> returned(entry, true);
             case Outcome.NotAppended notAppended -> resubmitLater(entry);
-            case Outcome.Unknown unknown -> outcomeUnknown(entry);
+            case Outcome.Unknown unknown -> returned(entry, false);
         }
     }
 
-    private void committed(InFlightEntry entry) {
+    private void returned(InFlightEntry entry, boolean committed) {
         lock.lock();
         try {
-            releaseSlot(entry);
-        } finally {
-            lock.unlock();
-        }
-        sendDue();
-    }
-
-    private void outcomeUnknown(InFlightEntry entry) {
-        lock.lock();
-        try {
-            entry.uncertain = true;
-            releaseSlot(entry);
+            entry.uncertain = !committed;
+            inFlight.releaseSlot(entry);
         } finally {
             lock.unlock();
         }
@@ -301,9 +321,8 @@ public final class GroupCommit implements Proposer, Leadership.Listener, AutoClo
             long now = ticker.nanos();
             old.proposals.forEach(
                     proposal -> (isExpired(proposal, now) ? expired : alive).add(proposal));
-            releaseSlot(old);
             if (!alive.isEmpty()) {
-                next = begin(alive, old.leftNanos);
+                next = inFlight.begin(alive, old.leftNanos);
             }
         } finally {
             lock.unlock();
@@ -348,7 +367,7 @@ public final class GroupCommit implements Proposer, Leadership.Listener, AutoClo
             }
         }
         if (allExpired) {
-            releaseSlot(entry);
+            inFlight.releaseSlot(entry);
         }
         return allExpired;
     }
@@ -357,23 +376,9 @@ public final class GroupCommit implements Proposer, Leadership.Listener, AutoClo
         return now - proposal.createdNanos() >= limits.timeout().toNanos();
     }
 
-    private void releaseSlot(InFlightEntry entry) {
-        if (inFlight.releaseSlot(entry)) {
-            pacing.batchCompleted(entry, queue);
-        }
-    }
-
     private void fail(Proposal proposal, StoreError error) {
         if (proposal.completeExceptionally(new StoreErrorException(error))) {
             failed.increment();
-        }
-    }
-
-    private static void complete(CompletableFuture<Result> caller, Result result) {
-        if (result instanceof Result.Rejected rejected) {
-            caller.completeExceptionally(new StoreErrorException(rejected.error()));
-        } else {
-            caller.complete(result);
         }
     }
 

@@ -6,16 +6,26 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The log entries without results, by sequence number, and the slots that they hold. Guarded by
-/// the lock of [GroupCommit].
+/// The log entries without results, by sequence number, and when the next one may join them. An
+/// entry holds a *slot* until its outcome is known or no longer awaited.
+///
+/// Guarded by the lock of [GroupCommit].
 final class InFlightEntries {
     private final Map<Long, InFlightEntry> entries = new HashMap<>();
+    private final ProposalQueue queue;
+    private final EntryPacing pacing;
+    private final WatchBackpressure watchers;
     private long nextSequence;
-    private int slots;
-    private int commands;
 
-    InFlightEntries(long firstSequence) {
-        nextSequence = firstSequence;
+    InFlightEntries(
+            long firstSequence,
+            ProposalQueue queue,
+            EntryPacing pacing,
+            WatchBackpressure watchers) {
+        this.nextSequence = firstSequence;
+        this.queue = queue;
+        this.pacing = pacing;
+        this.watchers = watchers;
     }
 
     /// All entries, also those without a slot. A view that allows removal.
@@ -23,38 +33,37 @@ final class InFlightEntries {
         return entries.values();
     }
 
-    /// Number of slots held.
-    int slots() {
-        return slots;
-    }
-
-    /// Number of commands in the entries that hold slots.
-    int commands() {
-        return commands;
+    /// Whether the commands at the head of the queue may leave.
+    boolean isNextDue() {
+        return !queue.isEmpty()
+                && pacing.mayLeave(queue.size(), queue.bytes())
+                && (pacing.isLarge(queue.bytes()) || !watchers.shouldWait());
     }
 
     InFlightEntry begin(List<Proposal> batch, long leftNanos) {
         InFlightEntry entry = new InFlightEntry(nextSequence++, batch, leftNanos);
         batch.forEach(proposal -> proposal.setEntry(entry));
         entries.put(entry.sequence, entry);
-        slots++;
-        commands += batch.size();
+        pacing.left(entry.bytes);
+        watchers.batchSent();
         return entry;
     }
 
+    /// Removes an entry, and releases its slot.
     @Nullable InFlightEntry remove(long sequence) {
-        return entries.remove(sequence);
+        InFlightEntry entry = entries.remove(sequence);
+        if (entry != null) {
+            releaseSlot(entry);
+        }
+        return entry;
     }
 
-    /// @return whether the entry held a slot
-    boolean releaseSlot(InFlightEntry entry) {
-        if (!entry.holdsSlot) {
-            return false;
+    /// Does nothing if the entry holds none.
+    void releaseSlot(InFlightEntry entry) {
+        if (entry.holdsSlot) {
+            entry.holdsSlot = false;
+            pacing.completed(entry.bytes, entry.leftNanos, entry.proposals.size(), queue.size());
         }
-        entry.holdsSlot = false;
-        slots--;
-        commands -= entry.proposals.size();
-        return true;
     }
 
     void clear() {

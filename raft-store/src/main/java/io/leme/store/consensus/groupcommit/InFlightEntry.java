@@ -7,6 +7,7 @@ import java.util.List;
 final class InFlightEntry {
     final long sequence;
     final List<Proposal> proposals;
+    final long bytes;
 
     /// When its commands left for the first time.
     final long leftNanos;
@@ -14,7 +15,7 @@ final class InFlightEntry {
     long applyingNanos = CallStages.NEVER;
     long appliedNanos = CallStages.NEVER;
 
-    /// Whether it counts for the limit of entries in flight.
+    /// Whether it counts as in flight for [EntryPacing].
     boolean holdsSlot = true;
 
     /// False while it waits to be sent again.
@@ -26,6 +27,7 @@ final class InFlightEntry {
     InFlightEntry(long sequence, List<Proposal> proposals, long leftNanos) {
         this.sequence = sequence;
         this.proposals = proposals;
+        this.bytes = proposals.stream().mapToLong(Proposal::bytes).sum();
         this.leftNanos = leftNanos;
     }
 }

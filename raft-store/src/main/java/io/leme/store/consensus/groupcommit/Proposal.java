@@ -2,6 +2,7 @@ package io.leme.store.consensus.groupcommit;
 
 import io.leme.store.command.Command;
 import io.leme.store.command.Result;
+import io.leme.store.error.StoreErrorException;
 import io.leme.store.telemetry.CallStages;
 import io.leme.store.telemetry.StageRecorder;
 import java.util.List;
@@ -44,6 +45,15 @@ final class Proposal extends CompletableFuture<Result> implements StageRecorder 
 
     long createdNanos() {
         return createdNanos;
+    }
+
+    /// Completes with the result, or fails with the error of a rejected command.
+    void answer(Result result) {
+        if (result instanceof Result.Rejected rejected) {
+            completeExceptionally(new StoreErrorException(rejected.error()));
+        } else {
+            complete(result);
+        }
     }
 
     /// Called under the lock when the command leaves in this entry.

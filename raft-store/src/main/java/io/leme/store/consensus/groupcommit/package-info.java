@@ -8,8 +8,8 @@
 /// - An entry that may be in the log is never submitted again.
 /// - One lock guards the queue and the entries in flight. It is not held while an entry is encoded
 ///   or submitted, or a caller completed.
-/// - [EntryPacing] decides when an entry leaves. Small batches wait a little for more commands
-///   ([BatchDelay]) and for slow watchers ([WatchBackpressure]); a single caller is never delayed.
+/// - [EntryPacing] decides when an entry leaves, and [WatchBackpressure] holds small ones back for
+///   very many slow watchers. A single caller is never delayed.
 ///
 /// The services call it through [io.leme.store.consensus.Proposer], the state machine reports
 /// applied entries to it, and the leader batches the envelopes of all members once more

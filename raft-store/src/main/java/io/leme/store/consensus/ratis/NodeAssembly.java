@@ -6,9 +6,12 @@ import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.LogSpace;
 import io.leme.store.consensus.ReplicatedState;
 import io.leme.store.consensus.Voter;
+import io.leme.store.consensus.groupcommit.EntryPacing;
+import io.leme.store.consensus.ratis.append.EntryRoute;
 import io.leme.store.consensus.ratis.append.EnvelopeBatcher;
 import io.leme.store.consensus.ratis.append.LargeEntryCheck;
 import io.leme.store.consensus.ratis.append.LocalAppend;
+import io.leme.store.consensus.ratis.append.NetworkDelay;
 import io.leme.store.consensus.ratis.append.RatisLog;
 import io.leme.store.consensus.ratis.checkpoint.CheckpointFetch;
 import io.leme.store.consensus.ratis.checkpoint.CheckpointSender;
@@ -28,6 +31,7 @@ import io.leme.store.consensus.ratis.leadership.RoundTrips;
 import io.leme.store.consensus.ratis.log.HistoryMarker;
 import io.leme.store.consensus.ratis.log.LogInspection;
 import io.leme.store.consensus.ratis.patch.CommitNotifier;
+import io.leme.store.consensus.ratis.patch.NoticeSender;
 import io.leme.store.consensus.ratis.peer.PeerChannels;
 import io.leme.store.consensus.ratis.peer.PeerProtocol;
 import io.leme.store.consensus.ratis.peer.PeerService;
@@ -42,6 +46,7 @@ import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.impl.EntrySizeLimits;
@@ -53,6 +58,7 @@ final class NodeAssembly {
     private static final Logger LOG = LoggerFactory.getLogger(NodeAssembly.class);
 
     private static final long MAX_TICK_MILLIS = 100;
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(7);
 
     /// Periodic checks run this often within an election timeout.
     private static final int TICKS_PER_ELECTION_TIMEOUT = 10;
@@ -70,6 +76,7 @@ final class NodeAssembly {
     private final RatisServer server;
     private final LeadershipHandover handover;
     private final RatisLeadership leadership;
+    private final NetworkDelay network;
     private final RatisLog log;
     private final RatisReadIndex readIndex;
     private final QuorumWatchdog quorum;
@@ -127,11 +134,9 @@ final class NodeAssembly {
                 new RatisLeadership(
                         settings.self(), server.division(), observer, applied::index, handover);
         activity = new PeerActivity(traffic, observer, leadership, ticker, electionTimeout);
-        var large = new LargeEntryCheck(settings.maxEntryBytes(), membership, channels, ticker);
-        log =
-                new RatisLog(
-                        leadership, newBatcher(ticker), channels, large, threads.timer(), ticker);
+        network = newNetworkDelay(ticker);
         readIndex = newReadIndex(ticker);
+        log = newLog(ticker);
         quorum = new QuorumWatchdog(server.division(), observer, handover, clock, timeout);
         connections =
                 new ConnectionWatchdog(
@@ -196,14 +201,31 @@ final class NodeAssembly {
                 ProcessorLoad.SYSTEM);
     }
 
-    private EnvelopeBatcher newBatcher(Ticker ticker) {
-        return new EnvelopeBatcher(
-                this::memberCount,
-                new LocalAppend(server.division(), ticker)::append,
-                RatisLog.USUAL_ENVELOPE_BYTES,
+    private NetworkDelay newNetworkDelay(Ticker ticker) {
+        return new NetworkDelay(
                 ticker,
-                ProcessorLoad.SYSTEM,
-                threads::later);
+                new EntryRoute(leadership, membership, server.followerCommit()),
+                member -> channels.call(member, LargeEntryCheck.KIND, new byte[0], PROBE_TIMEOUT));
+    }
+
+    private RatisLog newLog(Ticker ticker) {
+        var batcher =
+                new EnvelopeBatcher(
+                        this::memberCount,
+                        new LocalAppend(server.division(), ticker)::append,
+                        RatisLog.USUAL_ENVELOPE_BYTES,
+                        ticker,
+                        retry ->
+                                new EntryPacing(
+                                        EnvelopeBatcher.LARGE_BYTES,
+                                        ticker,
+                                        ProcessorLoad.SYSTEM,
+                                        network::nanos,
+                                        threads::later,
+                                        retry));
+        var large = new LargeEntryCheck(settings.maxEntryBytes(), membership, channels, ticker);
+        var transport = new RatisLog.Transport(batcher, channels, large, network);
+        return new RatisLog(leadership, transport, readIndex, threads.timer(), ticker);
     }
 
     /// A single member has no messages to read, and no need to wake a thread for that.
@@ -228,11 +250,21 @@ final class NodeAssembly {
                 settings.timing().heartbeatMillis(),
                 confirmation,
                 new RoundTrips(traffic, ticker, silence),
-                member ->
-                        new CommitNotifier(
-                                ended -> channels.openNotices(member, ended),
-                                committed -> PeerProtocol.committed(settings.cluster(), committed),
-                                ticker));
+                member -> newNotifier(member, ticker));
+    }
+
+    private CommitNotifier newNotifier(long member, Ticker ticker) {
+        Function<LogPosition, byte[]> encoder =
+                entry -> PeerProtocol.notice(settings.cluster(), entry);
+        return new CommitNotifier(
+                NoticeSender.of(
+                        replies -> channels.openNotices(member, PeerProtocol.COMMITTED, replies),
+                        encoder,
+                        ticker),
+                NoticeSender.afterGreeting(
+                        replies -> channels.openNotices(member, PeerProtocol.FLUSHED, replies),
+                        encoder,
+                        ticker));
     }
 
     void start() throws IOException {
@@ -241,6 +273,7 @@ final class NodeAssembly {
         service.serve(LargeEntryCheck.KIND, LargeEntryCheck::answer);
         service.serve(RatisReadIndex.READ_INDEX, readIndex::answer);
         service.onCommit(server::committed);
+        service.onFlush(server.followerCommit()::leaderFlushed);
         server.start(settings, observer, clock, timeout, voter);
         confirmation.connect(server.division(), observer);
         every(tickLength(), threads.ticks(), this::checkLeadership);
@@ -286,6 +319,7 @@ final class NodeAssembly {
         leadership.refresh();
         readIndex.expire();
         activity.check();
+        network.check();
     }
 
     /// With a delay and not at a rate, because checks that were missed in a pause need not be made

@@ -140,6 +140,11 @@ public final class RatisNode implements AutoCloseable {
         return assembly.server().division();
     }
 
+    /// Whether this member commits entries by itself in the present term, as a follower.
+    boolean commitsAsFollower() {
+        return assembly.server().followerCommit().isUsedIn(leadership().term());
+    }
+
     /// Index of the first entry in the log.
     long firstLogIndex() {
         return division().getRaftLog().getStartIndex();

@@ -12,6 +12,7 @@ import io.leme.store.consensus.ratis.leadership.FollowerObserver;
 import io.leme.store.consensus.ratis.leadership.ObservedRpcType;
 import io.leme.store.consensus.ratis.leadership.RaftClock;
 import io.leme.store.consensus.ratis.log.FormerMembers;
+import io.leme.store.consensus.ratis.patch.FollowerCommit;
 import io.leme.store.consensus.ratis.patch.InlineAcknowledgements;
 import io.leme.store.consensus.ratis.peer.PeerPort;
 import io.leme.store.consensus.ratis.peer.PeerService;
@@ -155,6 +156,10 @@ final class RatisServer implements AutoCloseable {
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
+    }
+
+    FollowerCommit followerCommit() {
+        return port.followerCommit();
     }
 
     /// Called when another member reports this entry as committed.

@@ -1,5 +1,6 @@
 package org.apache.ratis.server.impl;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -7,10 +8,16 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionProperties;
 
 /// The election timer of a follower: stands for election after one to one and a half election
 /// timeouts of silence.
+///
+/// It waits much less when the leader's connection has ended, as it does when a process dies. The
+/// followers then stand one after the other, so that they don't split the vote. A leader that lives
+/// connects again in time, or keeps its place because the other members refuse the pre-vote.
 ///
 /// The timer of Ratis 3.3.0 is replaced, because it
 ///
@@ -32,6 +39,12 @@ final class ElectionTimer extends FollowerState {
     /// leader yet that they might have missed. (etcd: `--initial-election-tick-advance`)
     private static final double FOUNDING = 0.25;
 
+    /// Part of the timeout between the end of the leader's connection and the first candidate, and
+    /// between one candidate and the next.
+    private static final double DISCONNECTED = 0.15;
+
+    private static final long CONNECTED = Long.MAX_VALUE;
+
     /// Time between two looks when the timer is due, but entries are being appended.
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
@@ -46,6 +59,9 @@ final class ElectionTimer extends FollowerState {
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private volatile long heardNanos;
     private volatile boolean stopped;
+
+    /// The timeout since the leader's connection has ended; [#CONNECTED] while it hasn't.
+    private volatile long disconnectedTimeoutNanos = CONNECTED;
 
     /// @param reason why this member follows now, for the log
     /// @param clock nanoseconds; stands still while messages are not read
@@ -68,16 +84,34 @@ final class ElectionTimer extends FollowerState {
     @Override
     void updateLastRpcTime(UpdateType type) {
         if (type == UpdateType.APPEND_START || type == UpdateType.INSTALL_SNAPSHOT_NOTIFICATION) {
+            disconnectedTimeoutNanos = CONNECTED;
             leaderHeard.run();
         }
         heardNanos = clock.getAsLong();
         super.updateLastRpcTime(type);
     }
 
+    /// @param configured the election timeout before it has grown: a reset is no sign of a busy
+    ///   leader
+    void leaderDisconnected(Duration configured) {
+        RaftPeerId leader = server.getState().getLeaderId();
+        long before =
+                server.getRaftConf().getCurrentPeers().stream()
+                        .map(RaftPeer::getId)
+                        .filter(voter -> !voter.equals(leader))
+                        .filter(voter -> voter.toString().compareTo(server.getId().toString()) < 0)
+                        .count();
+        disconnectedTimeoutNanos =
+                silenceNanos() + (long) ((1 + before) * DISCONNECTED * configured.toNanos());
+        LockSupport.unpark(this);
+    }
+
     /// Whether this member refuses to vote for others, because it has a leader.
     @Override
     boolean isCurrentLeaderValid() {
-        return silenceNanos() < server.properties().minRpcTimeout().toLong(TimeUnit.NANOSECONDS);
+        return disconnectedTimeoutNanos == CONNECTED
+                && silenceNanos()
+                        < server.properties().minRpcTimeout().toLong(TimeUnit.NANOSECONDS);
     }
 
     /// @return completes when the thread has ended
@@ -148,6 +182,7 @@ final class ElectionTimer extends FollowerState {
                 timeouts.minRpcTimeoutMs()
                         + part * (timeouts.maxRpcTimeoutMs() - timeouts.minRpcTimeoutMs());
         boolean founding = server.getState().getCurrentTerm() == 0;
-        return (long) (millis * (founding ? FOUNDING : 1) * TimeUnit.MILLISECONDS.toNanos(1));
+        long usual = (long) (millis * (founding ? FOUNDING : 1) * TimeUnit.MILLISECONDS.toNanos(1));
+        return Math.min(usual, disconnectedTimeoutNanos);
     }
 }

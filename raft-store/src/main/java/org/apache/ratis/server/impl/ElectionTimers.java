@@ -1,5 +1,6 @@
 package org.apache.ratis.server.impl;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -61,6 +62,17 @@ public final class ElectionTimers extends RoleInfo {
         server.setFirstElection("all elections have the same timeouts");
     }
 
+    /// Called when the last connection from the leader has ended.
+    public static void leaderDisconnected(
+            RaftServer.Division division, Duration configuredTimeout) {
+        if (((RaftServerImpl) division).getRole() instanceof ElectionTimers timers) {
+            ElectionTimer timer = timers.current.get();
+            if (timer != null) {
+                timer.leaderDisconnected(configuredTimeout);
+            }
+        }
+    }
+
     boolean takesPart() {
         return takesPart.getAsBoolean();
     }
@@ -114,7 +126,10 @@ public final class ElectionTimers extends RoleInfo {
     @Override
     CompletableFuture<Void> shutdownLeaderElection() {
         LockedElection running = election.getAndSet(null);
-        return running == null ? CompletableFuture.completedFuture(null) : running.stop();
+        if (running != null) {
+            running.stop();
+        }
+        return CompletableFuture.completedFuture(null);
     }
 
     private record Timeouts(DivisionProperties others, LongSupplier timeoutMillis)

@@ -1,7 +1,6 @@
 package org.apache.ratis.server.impl;
 
 import java.io.IOException;
-import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.metrics.Timekeeper;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -19,6 +18,10 @@ import org.apache.ratis.util.TimeDuration;
 /// The election of Ratis 3.3.0 locks its adapter of the server, and not the server. So it begins a
 /// term and votes for itself while the member votes for another. Both then write the same temporary
 /// file, so that one write fails, or the older term and vote are saved last.
+///
+/// A candidate of Ratis also answers another candidate, or a leader, only when the thread of its
+/// own election has ended. That thread may wait a whole election timeout for the vote of a dead
+/// member. Here nobody has to wait for it.
 ///
 /// Test: `LockedElectionTest`.
 final class LockedElection implements ServerInterface {
@@ -40,11 +43,10 @@ final class LockedElection implements ServerInterface {
         election.start();
     }
 
-    /// @return completes when the thread has ended
-    CompletableFuture<Void> stop() {
-        CompletableFuture<Void> ended = election.shutdown();
+    /// The thread may go on waiting for votes, but changes nothing any more.
+    void stop() {
+        var _ = election.shutdown();
         stopped = true;
-        return ended;
     }
 
     /// @throws IOException also after [#stop], which the election then ignores
@@ -110,7 +112,11 @@ final class LockedElection implements ServerInterface {
 
     @Override
     public void rejected(long term, ResultAndTerm result) throws IOException {
-        unlocked.rejected(term, result);
+        synchronized (server) {
+            if (!stopped) {
+                unlocked.rejected(term, result);
+            }
+        }
     }
 
     @Override

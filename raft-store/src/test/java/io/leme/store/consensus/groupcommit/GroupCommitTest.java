@@ -6,6 +6,7 @@ import io.leme.store.base.Bytes;
 import io.leme.store.base.ManualTicker;
 import io.leme.store.command.Command;
 import io.leme.store.command.Envelope;
+import io.leme.store.command.EnvelopeCodec;
 import io.leme.store.command.Put;
 import io.leme.store.command.Result;
 import io.leme.store.consensus.EntryLog.Outcome;
@@ -35,13 +36,19 @@ class GroupCommitTest {
     private final HandTimers timers = new HandTimers();
     private final GroupCommit proposals = proposals(1);
 
-    private GroupCommit proposals(int worthwhileCommands) {
+    private GroupCommit proposals(int largeCommands) {
         return new GroupCommit(
                 SELF,
                 100,
                 log,
                 new GroupCommitLimits(
-                        2, worthwhileCommands, 3, 1 << 20, 10, 4 << 20, 1 << 20, TIMEOUT),
+                        largeCommands * EnvelopeCodec.encodedSize(put("a")),
+                        3,
+                        1 << 20,
+                        10,
+                        4 << 20,
+                        1 << 20,
+                        TIMEOUT),
                 leaders,
                 new GroupCommitEnvironment(
                         ticker,
@@ -245,6 +252,24 @@ class GroupCommitTest {
         answer(0, new Result.Putted(2, Optional.empty()));
 
         assertThat(command).isCompletedWithValue(new Result.Putted(2, Optional.empty()));
+    }
+
+    @Test
+    void whatANewLeaderHasNotTakenOverFailsAsSoonAsThatIsKnown() {
+        CompletableFuture<Result> kept = proposals.propose(put("a"));
+        CompletableFuture<Result> lost = proposals.propose(put("b"));
+        log.end(new Outcome.Unknown("connection reset"));
+        log.end(new Outcome.Unknown("connection reset"));
+        CompletableFuture<Result> waitingForALeader = proposals.propose(put("c"));
+
+        proposals.leaderChanged(OptionalLong.of(3));
+        answer(0, new Result.Putted(2, Optional.empty()));
+        assertThat(lost).isNotDone();
+        log.caughtUp.complete(null);
+
+        assertThat(kept).isCompletedWithValue(new Result.Putted(2, Optional.empty()));
+        assertFailed(lost, StoreError.TIMEOUT_LEADER_FAILED);
+        assertThat(waitingForALeader).isNotDone();
     }
 
     @Test

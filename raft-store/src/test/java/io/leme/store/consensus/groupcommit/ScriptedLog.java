@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 /// A log whose outcomes the test decides, entry by entry.
 final class ScriptedLog implements EntryLog {
     final List<Envelope> entries = new ArrayList<>();
+    final CompletableFuture<Void> caughtUp = new CompletableFuture<>();
     private final Queue<CompletableFuture<Outcome>> open = new ArrayDeque<>();
 
     @Override
@@ -26,6 +27,16 @@ final class ScriptedLog implements EntryLog {
     @Override
     public int maxEntryBytes() {
         return 4 << 20;
+    }
+
+    @Override
+    public long roundTripNanos() {
+        return 0;
+    }
+
+    @Override
+    public CompletableFuture<Void> caughtUp() {
+        return caughtUp;
     }
 
     /// Ends the oldest entry that is under way.

@@ -74,4 +74,32 @@ class ElectionTimerTest {
             }
         }
     }
+
+    @Test
+    void aFollowerWhoseLeaderHasDisconnectedVotesForOthersAndStandsEarly() {
+        try (Cluster cluster = Cluster.start(directory, 3)) {
+            RaftServerImpl server = (RaftServerImpl) cluster.follower().division();
+            Cluster.eventually("it follows", () -> server.getInfo().getLeaderId() != null);
+            ManualTicker clock = new ManualTicker();
+            AtomicInteger asked = new AtomicInteger();
+            ElectionTimer timer =
+                    new ElectionTimer(
+                            server,
+                            "test",
+                            clock::nanos,
+                            () -> {},
+                            () -> asked.incrementAndGet() < 0);
+            timer.start();
+
+            timer.leaderDisconnected(Duration.ofSeconds(1));
+            assertThat(timer.isCurrentLeaderValid()).isFalse();
+            timer.updateLastRpcTime(UpdateType.APPEND_START);
+            assertThat(timer.isCurrentLeaderValid()).as("it has connected again").isTrue();
+            timer.leaderDisconnected(Duration.ofSeconds(1));
+            clock.advance(Duration.ofMillis(310));
+
+            Cluster.eventually("the timer is due", () -> asked.get() > 0);
+            var _ = timer.stopRunning();
+        }
+    }
 }

@@ -34,6 +34,23 @@ class LockedElectionTest {
         }
     }
 
+    /// While the test holds the lock, the thread of the election cannot end.
+    @Test
+    void aCandidateFollowsWithoutWaitingForTheThreadOfItsElection() throws IOException {
+        try (Cluster cluster = Cluster.start(directory, 1)) {
+            RaftServerImpl server = (RaftServerImpl) cluster.leader().division();
+            long term = server.getState().getCurrentTerm();
+
+            synchronized (server) {
+                var _ = server.changeToFollowerAndPersistMetadata(term, false, "test");
+                server.changeToCandidate(false);
+                eventually(() -> electionIsBlocked(server));
+
+                assertThat(server.changeToFollowerAndPersistMetadata(term, false, "test")).isDone();
+            }
+        }
+    }
+
     private static boolean electionIsBlocked(RaftServerImpl server) {
         String name = server.getMemberId() + "-LeaderElection";
         return Thread.getAllStackTraces().keySet().stream()

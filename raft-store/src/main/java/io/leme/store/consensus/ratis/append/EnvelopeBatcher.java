@@ -2,13 +2,12 @@ package io.leme.store.consensus.ratis.append;
 
 import io.leme.store.base.Ticker;
 import io.leme.store.consensus.EntryLog.Outcome;
-import io.leme.store.consensus.groupcommit.BatchDelay;
+import io.leme.store.consensus.groupcommit.EntryPacing;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
@@ -17,31 +16,22 @@ import org.jspecify.annotations.Nullable;
 /// entries. The cost of an entry, a sync and a round of messages on every member, is shared by all
 /// of its callers.
 ///
-/// Envelopes that come while an entry is in flight wait for the next one: two entries in flight
-/// would be half as large, and cost twice. Only when enough waits to make that negligible does a
-/// second entry leave, so that processors work on one while the disks work on the other.
-///
-/// When no entry is in flight, envelopes only wait for the members whose last envelopes have just
-/// been committed ([BatchDelay]).
+/// [EntryPacing] decides when the next entry leaves.
 ///
 /// Holds the envelopes that have not left: no more than the members' limits of envelopes in flight
 /// allow. Threads: any. The lock is not held while an entry is appended.
 public final class EnvelopeBatcher {
     /// So many bytes are worth an entry of their own.
-    private static final int WORTHWHILE_BYTES = 72 << 10;
-
-    private static final int MAX_IN_FLIGHT = 2;
+    public static final int LARGE_BYTES = 72 << 10;
 
     private final IntSupplier members;
     private final Function<byte[], CompletableFuture<Outcome>> log;
     private final int maxEntryBytes;
     private final Ticker ticker;
-    private final BatchDelay delay;
+    private final EntryPacing pacing;
     private final ReentrantLock lock = new ReentrantLock();
     private final ArrayDeque<Pending> queue = new ArrayDeque<>();
     private long queuedBytes;
-    private int entriesInFlight;
-    private long bytesInFlight;
 
     private static final class Pending {
         final byte[] envelope;
@@ -58,19 +48,18 @@ public final class EnvelopeBatcher {
     /// @param members number of members
     /// @param log appends one entry
     /// @param maxEntryBytes size of the largest entry; an envelope of this size has one of its own
-    /// @param load part of all processors' time that is in use, see [BatchDelay]
+    /// @param pacing makes the pacing, given what it runs when a wait is over
     public EnvelopeBatcher(
             IntSupplier members,
             Function<byte[], CompletableFuture<Outcome>> log,
             int maxEntryBytes,
             Ticker ticker,
-            DoubleSupplier load,
-            BatchDelay.Alarm alarm) {
+            Function<Runnable, EntryPacing> pacing) {
         this.members = members;
         this.log = log;
         this.maxEntryBytes = maxEntryBytes;
         this.ticker = ticker;
-        this.delay = new BatchDelay(ticker, load, alarm, this::appendDue);
+        this.pacing = pacing.apply(this::appendDue);
     }
 
     /// The outcome of the entry that contains `envelope`.
@@ -113,25 +102,16 @@ public final class EnvelopeBatcher {
                 head = queue.peek();
             }
             queuedBytes -= bytes;
-            bytesInFlight += bytes;
-            entriesInFlight++;
+            pacing.left(bytes);
             return new Batch(batch, bytes, ticker.nanos());
         } finally {
             lock.unlock();
         }
     }
 
-    /// Half of all bytes are enough for a second entry, if they are worth one: one half is
-    /// replicated while the other half's callers are answered. A single member has no other
-    /// members' envelopes to wait for, and [io.leme.store.consensus.groupcommit.GroupCommit] has
-    /// already batched its own.
+    /// A single member has no envelopes of others to wait for, and has paced its own.
     private boolean mayLeave() {
-        if (members.getAsInt() == 1) {
-            return entriesInFlight < MAX_IN_FLIGHT;
-        }
-        return queuedBytes >= Math.max(WORTHWHILE_BYTES, (queuedBytes + bytesInFlight) / 2)
-                ? entriesInFlight < MAX_IN_FLIGHT
-                : entriesInFlight == 0 && !delay.shouldWait(queue.size());
+        return members.getAsInt() == 1 || pacing.mayLeave(queue.size(), queuedBytes);
     }
 
     private void append(Batch batch) {
@@ -150,13 +130,11 @@ public final class EnvelopeBatcher {
     private void completed(Batch batch) {
         lock.lock();
         try {
-            entriesInFlight--;
-            bytesInFlight -= batch.bytes;
             // One envelope of each member is expected, though some members may have sent two.
             int waiting = queue.size();
             int missing =
                     Math.clamp(members.getAsInt() - (long) waiting, 0, batch.envelopes.size());
-            delay.batchCompleted(missing, batch.leftNanos, waiting);
+            pacing.completed(batch.bytes, batch.leftNanos, missing, waiting);
         } finally {
             lock.unlock();
         }

@@ -15,7 +15,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// Threads: any.
 public final class LargeEntryCheck {
-    /// Kind of the peer call that every member answers that takes large entries.
+    /// Kind of the peer call that every member answers that takes large entries. Its request and
+    /// its answer are empty, so [NetworkDelay] uses it too.
     public static final byte KIND = 3;
 
     private static final Logger LOG = LoggerFactory.getLogger(LargeEntryCheck.class);

@@ -2,6 +2,7 @@ package io.leme.store.consensus.ratis.append;
 
 import io.leme.store.base.Ticker;
 import io.leme.store.consensus.EntryLog;
+import io.leme.store.consensus.ReadIndex;
 import io.leme.store.consensus.ratis.config.RatisSettings;
 import io.leme.store.consensus.ratis.leadership.RatisLeadership;
 import io.leme.store.consensus.ratis.peer.PeerChannels;
@@ -42,20 +43,40 @@ public final class RatisLog implements EntryLog {
     private final LargeEntryCheck large;
     private final ScheduledExecutorService retries;
     private final Ticker ticker;
+    private final NetworkDelay network;
+    private final ReadIndex reads;
 
-    public RatisLog(
-            RatisLeadership leadership,
+    /// The parts that bring an entry to the leader's log.
+    public record Transport(
             EnvelopeBatcher local,
             PeerChannels channels,
             LargeEntryCheck large,
+            NetworkDelay network) {}
+
+    public RatisLog(
+            RatisLeadership leadership,
+            Transport transport,
+            ReadIndex reads,
             ScheduledExecutorService retries,
             Ticker ticker) {
-        this.large = large;
         this.leadership = leadership;
-        this.local = local;
-        this.channels = channels;
+        this.local = transport.local();
+        this.channels = transport.channels();
+        this.large = transport.large();
+        this.network = transport.network();
+        this.reads = reads;
         this.retries = retries;
         this.ticker = ticker;
+    }
+
+    @Override
+    public long roundTripNanos() {
+        return network.nanos();
+    }
+
+    @Override
+    public CompletableFuture<Void> caughtUp() {
+        return reads.await();
     }
 
     @Override

@@ -2,7 +2,8 @@
 ///
 /// [RatisLog] finds the leader and submits the entry there: directly, or by a peer call. On the
 /// leader [EnvelopeBatcher] joins the envelopes of all members into few entries, and [LocalAppend]
-/// passes them to Ratis. A submission is repeated only while the entry is certainly in no log.
+/// passes them to Ratis. [NetworkDelay] measures the round trips that their pacing needs. A
+/// submission is repeated only while the entry is certainly in no log.
 ///
 /// Called by `consensus.groupcommit` through [io.leme.store.consensus.EntryLog].
 @NullMarked

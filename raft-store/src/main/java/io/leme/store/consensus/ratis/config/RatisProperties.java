@@ -69,7 +69,7 @@ public final class RatisProperties {
                             "raft.grpc.message.size.max",
                             Integer.toString(RatisSettings.MAX_ENTRY_BYTES + (1 << 20))),
                     Map.entry("raft.grpc.flow.control.window", "4MB"),
-                    Map.entry("raft.grpc.server.leader.outstanding.appends.max", "16"),
+                    Map.entry("raft.grpc.server.leader.outstanding.appends.max", "32"),
                     // 0 shares gRPC's default event loops between both directions, so that a
                     // reply leaves on the thread that has read the request. The launcher sets
                     // their number.

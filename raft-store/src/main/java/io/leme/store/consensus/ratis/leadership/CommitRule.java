@@ -1,5 +1,7 @@
 package io.leme.store.consensus.ratis.leadership;
 
+import io.leme.store.consensus.LogPosition;
+import io.leme.store.consensus.ratis.patch.InlineLogAppender;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.function.ToLongFunction;
@@ -9,6 +11,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.CommitIndex;
+import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.raftlog.LogEntryHeader;
 import org.apache.ratis.server.raftlog.RaftLog;
 
@@ -23,6 +26,9 @@ import org.apache.ratis.server.raftlog.RaftLog;
 ///
 /// Threads: any.
 final class CommitRule {
+    /// The most voters of which any two are a majority.
+    private static final int MAX_VOTERS_OF_TWO = 3;
+
     private CommitRule() {}
 
     /// @param term in which this member leads
@@ -62,6 +68,38 @@ final class CommitRule {
         return arePlain(log.getEntries(committed + 1, index + 1), index - committed)
                 && (CommitIndex.advance(division, index, term)
                         || log.getLastCommittedIndex() >= index);
+    }
+
+    /// Sends a flush notice to each follower that is a quorum with this member. Only for plain
+    /// entries of this term, and only while the members don't change.
+    ///
+    /// Called after a flush, and when entries are sent, because a fast disk has an entry before it
+    /// can be read.
+    static void sendFlushNotices(RaftServer.Division division, LeaderTerm term) {
+        RaftLog log = division.getRaftLog();
+        long committed = log.getLastCommittedIndex();
+        RaftConfiguration members = division.getRaftConf();
+        long flushed = log.getFlushIndex();
+        if (flushed <= Math.max(committed, term.noticedIndex())
+                || members.getLogEntryIndex() > committed
+                || !members.getPreviousPeers().isEmpty()
+                || members.getCurrentPeers().size() > MAX_VOTERS_OF_TWO
+                || members.getPeer(division.getId()) == null) {
+            return;
+        }
+        LogEntryHeader[] entries = log.getEntries(committed + 1, flushed + 1);
+        if (!arePlain(entries, flushed - committed)
+                || entries[entries.length - 1].getTerm() != term.number()
+                || term.hasEnded()) {
+            return;
+        }
+        term.noticing(flushed);
+        for (LogAppender appender : term.appenders()) {
+            if (appender instanceof InlineLogAppender ours
+                    && members.getPeer(ours.getFollowerId()) != null) {
+                ours.sendFlushNotice(new LogPosition(term.number(), flushed));
+            }
+        }
     }
 
     /// The last entry that a majority has on disk. It may not be committed yet, because Ratis

@@ -18,7 +18,7 @@ final class ConfirmationRound {
     private final CompletableFuture<Long> result = new CompletableFuture<>();
     private final Map<LogAppender, Long> firstCallIds = new ConcurrentHashMap<>();
     private final Set<RaftPeerId> confirmedBy = ConcurrentHashMap.newKeySet();
-    private volatile long commitIndex;
+    private volatile long readIndex;
 
     /// The followers that are asked first; empty for all. Set before the term.
     private Set<RaftPeerId> asked = Set.of();
@@ -29,13 +29,13 @@ final class ConfirmationRound {
     /// Set last when the round begins: before that no reply counts.
     private volatile @Nullable LeaderTerm term;
 
-    /// The commit index, when the round is confirmed.
+    /// The read index, when the round is confirmed.
     CompletableFuture<Long> result() {
         return result;
     }
 
     void complete() {
-        result.complete(commitIndex);
+        result.complete(readIndex);
     }
 
     /// Null until the round has begun.
@@ -52,10 +52,10 @@ final class ConfirmationRound {
     }
 
     /// @param inTerm the term in which this member leads
-    /// @param committed the commit index now
+    /// @param index the read index now
     /// @param first the followers to ask; empty for all
-    void begin(LeaderTerm inTerm, long committed, Set<RaftPeerId> first) {
-        commitIndex = committed;
+    void begin(LeaderTerm inTerm, long index, Set<RaftPeerId> first) {
+        readIndex = index;
         for (LogAppender appender : inTerm.appenders()) {
             firstCallIds.put(appender, appender.getCallId());
         }

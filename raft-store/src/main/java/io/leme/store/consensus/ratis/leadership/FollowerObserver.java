@@ -157,6 +157,9 @@ public final class FollowerObserver {
                 Quorum.isOnlyVoter(division.getRaftConf(), division.getId())
                         ? CommitRule.applyAsOnlyVoter(division)
                         : term != null && CommitRule.apply(division, term);
+        if (term != null) {
+            CommitRule.sendFlushNotices(division, term);
+        }
         if (done) {
             sendCommitIndex();
         }

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.leader.LeaderState;
@@ -22,6 +23,7 @@ public final class LeaderTerm {
     private final Set<RaftPeerId> followers = ConcurrentHashMap.newKeySet();
     private final Map<RaftPeerId, Long> repliedNanos = new ConcurrentHashMap<>();
     private volatile boolean ended;
+    private final AtomicLong noticedIndex = new AtomicLong(RaftLog.INVALID_LOG_INDEX);
 
     /// @param clock stands still while replies are not read ([RaftClock])
     LeaderTerm(LeaderState state, long number, Ticker clock) {
@@ -76,6 +78,21 @@ public final class LeaderTerm {
         return appender == null
                 ? RaftLog.INVALID_LOG_INDEX
                 : appender.getFollower().getMatchIndex();
+    }
+
+    /// Called before followers get a flush notice for this entry.
+    void noticing(long index) {
+        noticedIndex.accumulateAndGet(index, Math::max);
+    }
+
+    /// The last entry that a follower may have committed by itself.
+    long noticedIndex() {
+        return noticedIndex.get();
+    }
+
+    /// The last entry that any member may have applied in this term.
+    long readIndex(RaftLog log) {
+        return Math.max(log.getLastCommittedIndex(), noticedIndex());
     }
 
     void replied(RaftPeerId follower) {

@@ -15,8 +15,9 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.LogAppender;
 import org.jspecify.annotations.Nullable;
 
-/// Confirms that this member still leads, and returns the commit index from before the confirmation
-/// (the Raft thesis, section 6.4; etcd: ReadIndex).
+/// Confirms that this member still leads, and returns the read index from before the confirmation
+/// (the Raft thesis, section 6.4; etcd: ReadIndex). That is the commit index, or a later entry that
+/// a follower may have committed by itself ([LeaderTerm#readIndex]).
 ///
 /// One round is in flight and one gathers callers. A caller only joins a round that has not begun,
 /// so that every reply that counts was requested after the call.
@@ -53,7 +54,7 @@ public final class LeadershipConfirmation {
         division = ofThisMember;
     }
 
-    /// The commit index at a time after this call when this member led. Completes on the event loop
+    /// The read index at a time after this call when this member led. Completes on the event loop
     /// that has read the last reply. Fails with [NotLeading].
     public CompletableFuture<Long> confirm() {
         RaftServer.Division known = division;
@@ -99,7 +100,7 @@ public final class LeadershipConfirmation {
     /// The question proves the leadership. When the other member asked, it was in the term in which
     /// this member leads, so it had voted in no later one, and neither has this member now. So a
     /// leader of a later term had no quorum by then, and everything that was acknowledged before is
-    /// committed here.
+    /// within the read index here.
     ///
     /// @param asking the asking member
     /// @param inTerm the term in which it was when it asked
@@ -115,7 +116,7 @@ public final class LeadershipConfirmation {
         DivisionInfo info = known.getInfo();
         // The index is read last: before a leader is ready, its own may be behind.
         return isReadyLeader(info) && info.getCurrentTerm() == inTerm && !term.hasEnded()
-                ? OptionalLong.of(known.getRaftLog().getLastCommittedIndex())
+                ? OptionalLong.of(term.readIndex(known.getRaftLog()))
                 : OptionalLong.empty();
     }
 
@@ -182,8 +183,7 @@ public final class LeadershipConfirmation {
         if (askAll) {
             allAskedNanos = now;
         }
-        round.begin(
-                term, known.getRaftLog().getLastCommittedIndex(), askAll ? Set.of() : lastQuorum);
+        round.begin(term, term.readIndex(known.getRaftLog()), askAll ? Set.of() : lastQuorum);
         retryLater();
         // The term may have ended before its end could fail this round.
         if (term.hasEnded()) {

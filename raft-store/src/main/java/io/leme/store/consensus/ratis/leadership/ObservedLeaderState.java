@@ -2,6 +2,7 @@ package io.leme.store.consensus.ratis.leadership;
 
 import java.util.List;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
@@ -34,7 +35,23 @@ final class ObservedLeaderState implements LeaderState {
     @Override
     public void onAppendEntriesReply(LogAppender appender, AppendEntriesReplyProto reply) {
         delegate.onAppendEntriesReply(appender, reply);
+        if (reply.getResult() != AppendResult.NOT_LEADER) {
+            countCommitted(appender.getFollower(), reply.getFollowerCommit());
+        }
         observer.replied(term, appender, reply);
+    }
+
+    /// Counts the entries that a follower has committed by itself as acknowledged. If their
+    /// acknowledgement was lost it would never come again, because Ratis refuses entries that it
+    /// has committed.
+    private void countCommitted(FollowerInfo follower, long index) {
+        if (index <= term.noticedIndex()
+                && index > follower.getMatchIndex()
+                && index > division.getRaftLog().getLastCommittedIndex()
+                && follower.updateMatchIndex(index)) {
+            follower.updateNextIndex(index + 1);
+            onFollowerSuccessAppendEntries(follower);
+        }
     }
 
     @Override
@@ -53,6 +70,9 @@ final class ObservedLeaderState implements LeaderState {
                 initializing && !request.getInitializing()
                         ? request.toBuilder().setInitializing(true).build()
                         : request;
+        if (!entries.isEmpty()) {
+            CommitRule.sendFlushNotices(division, term);
+        }
         observer.roundTrips().sending(term, follower.getId(), corrected);
         return corrected;
     }

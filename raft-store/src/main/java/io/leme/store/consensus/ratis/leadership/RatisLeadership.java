@@ -86,6 +86,13 @@ public final class RatisLeadership implements Leadership {
     }
 
     @Override
+    public long readIndex() {
+        return observer.currentTerm()
+                .map(term -> term.readIndex(division.getRaftLog()))
+                .orElseGet(this::committedIndex);
+    }
+
+    @Override
     public long appliedIndex() {
         return appliedIndex.getAsLong();
     }

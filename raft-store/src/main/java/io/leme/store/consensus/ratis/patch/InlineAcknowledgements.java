@@ -6,6 +6,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.Channel;
 import org.apache.ratis.thirdparty.io.grpc.ClientCall;
@@ -25,8 +26,8 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 /// Ratis 3.3.0 hands every reply to another thread and has no setting for that. This class is
 /// installed in the copy of gRPC that Ratis brings along, for all channels of that copy.
 ///
-/// All other events of a stream are passed in order on a platform thread of their own, because they
-/// may block an event loop for ever:
+/// All other events of Ratis' streams are passed in order on a platform thread of their own,
+/// because they may block an event loop for ever:
 ///
 /// - On a connection that is down a stream ends while it is being opened. Ratis' appender would get
 ///   that event in the middle of opening the stream, and wait for the dead stream.
@@ -60,7 +61,11 @@ public final class InlineAcknowledgements implements InternalConfigurator, Clien
             return new ShutdownOrderFilter<>(next.newCall(method, options.withWaitForReady()));
         }
         ClientCall<Q, R> call = next.newCall(method, options);
-        return method.getType() == MethodType.BIDI_STREAMING ? new StreamCall<>(call) : call;
+        boolean isStreamOfRatis =
+                method.getType() == MethodType.BIDI_STREAMING
+                        && RaftServerProtocolServiceGrpc.SERVICE_NAME.equals(
+                                method.getServiceName());
+        return isStreamOfRatis ? new StreamCall<>(call) : call;
     }
 
     private static final class StreamCall<Q, R> extends SimpleForwardingClientCall<Q, R> {

@@ -259,7 +259,7 @@ public final class InlineLogAppender extends GrpcLogAppender {
             return;
         }
         TermIndex entry = getRaftLog().getTermIndex(committed);
-        if (entry != null && notices.send(new LogPosition(entry.getTerm(), committed))) {
+        if (entry != null && notices.committed(new LogPosition(entry.getTerm(), committed))) {
             var _ = follower.updateCommitIndex(committed);
         } else if (follower.getNextIndex() == follower.getMatchIndex() + 1) {
             // Only when no entries are in flight: until their replies come a heartbeat carries no
@@ -267,6 +267,11 @@ public final class InlineLogAppender extends GrpcLogAppender {
             // reply leads here again.
             triggerHeartbeat();
         }
+    }
+
+    /// Tells the follower that it may commit up to this entry what it has on disk.
+    public void sendFlushNotice(LogPosition flushed) {
+        notices.flushed(flushed);
     }
 
     /// Called when the connections to the follower are replaced.

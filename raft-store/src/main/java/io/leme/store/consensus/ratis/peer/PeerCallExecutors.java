@@ -34,7 +34,8 @@ final class PeerCallExecutors implements ServerCallExecutorSupplier, Executor, A
                     "appendEntries",
                     PeerProtocol.CALL.getBareMethodName(),
                     PeerProtocol.CALLS.getBareMethodName(),
-                    PeerProtocol.COMMITTED.getBareMethodName());
+                    PeerProtocol.COMMITTED.getBareMethodName(),
+                    PeerProtocol.FLUSHED.getBareMethodName());
 
     private static final int HANDSHAKE_THREADS = 2;
 

@@ -20,6 +20,7 @@ import org.slf4j.LoggerFactory;
 /// Builds connections to the peer ports of other members.
 public final class PeerChannelBuilder {
     private static final Duration KEEPALIVE = Duration.ofSeconds(10);
+    private static final int WINDOW_BYTES = 8 << 20;
 
     /// One for the process, like the log itself, because connections are built anew all the time.
     private static final HandshakeFailureLog FAILURES =
@@ -35,6 +36,8 @@ public final class PeerChannelBuilder {
                         .proxyDetector(target -> null)
                         .directExecutor()
                         .disableRetry()
+                        // A fixed window, because gRPC would send pings to find its size.
+                        .flowControlWindow(WINDOW_BYTES)
                         .maxInboundMessageSize(PeerProtocol.MAX_MESSAGE_BYTES)
                         .keepAliveTime(KEEPALIVE.toMillis(), TimeUnit.MILLISECONDS)
                         .keepAliveTimeout(KEEPALIVE.toMillis(), TimeUnit.MILLISECONDS);

@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.Context;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.stub.ClientCallStreamObserver;
 import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
@@ -125,7 +126,7 @@ public final class PeerChannels implements AutoCloseable, Leadership.Listener {
                                 member,
                                 request,
                                 deadline,
-                                replies -> open(member, channel, replies))
+                                replies -> open(member, channel, PeerProtocol.CALLS, replies))
                         : Optional.<CompletableFuture<byte[]>>empty())
                 .orElseGet(() ->
                         UnaryPeerCall.start(
@@ -141,14 +142,17 @@ public final class PeerChannels implements AutoCloseable, Leadership.Listener {
         return new PeerUnreachableException("no member " + Long.toHexString(member), false, null);
     }
 
-    /// Opens a stream for many calls.
+    /// Opens a stream that outlives the call on whose thread this runs.
     private ClientCallStreamObserver<byte[]> open(
-            long member, ManagedChannel channel, StreamObserver<byte[]> replies) {
+            long member,
+            ManagedChannel channel,
+            MethodDescriptor<byte[], byte[]> method,
+            StreamObserver<byte[]> replies) {
         Context here = Context.ROOT.attach();
         try {
             return (ClientCallStreamObserver<byte[]>)
                     ClientCalls.asyncBidiStreamingCall(
-                            channel.newCall(PeerProtocol.CALLS, streamOptions(member)), replies);
+                            channel.newCall(method, streamOptions(member)), replies);
         } finally {
             Context.ROOT.detach(here);
         }
@@ -174,23 +178,11 @@ public final class PeerChannels implements AutoCloseable, Leadership.Listener {
         }
     }
 
-    /// Opens a stream of commit notices to `member`, if its address is known.
+    /// Opens a stream of notices to `member`, if its address is known.
     public Optional<ClientCallStreamObserver<byte[]>> openNotices(
-            long member, StreamObserver<byte[]> ended) {
-        ManagedChannel channel = channels.get(member);
-        if (channel == null) {
-            return Optional.empty();
-        }
-        Context here = Context.ROOT.attach();
-        try {
-            return Optional.of(
-                    (ClientCallStreamObserver<byte[]>)
-                            ClientCalls.asyncClientStreamingCall(
-                                    channel.newCall(PeerProtocol.COMMITTED, streamOptions(member)),
-                                    ended));
-        } finally {
-            Context.ROOT.detach(here);
-        }
+            long member, MethodDescriptor<byte[], byte[]> method, StreamObserver<byte[]> replies) {
+        return Optional.ofNullable(channels.get(member))
+                .map(channel -> open(member, channel, method, replies));
     }
 
     /// Streams a checkpoint of `member` into `observer`.

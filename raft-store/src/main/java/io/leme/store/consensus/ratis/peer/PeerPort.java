@@ -7,9 +7,11 @@ import io.leme.store.consensus.ratis.config.RatisSettings.Address;
 import io.leme.store.consensus.ratis.config.RatisSettings.PeerListeners;
 import io.leme.store.consensus.ratis.config.RatisSettings.PeerTls;
 import io.leme.store.consensus.ratis.patch.AppendSerializer;
+import io.leme.store.consensus.ratis.patch.FollowerCommit;
 import io.leme.store.consensus.ratis.patch.VoteInterceptor;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -19,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.ElectionTimers;
 import org.apache.ratis.server.impl.LogWriteQueue;
 import org.apache.ratis.thirdparty.io.grpc.Grpc;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
@@ -43,6 +46,7 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContextBuilder;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SupportedCipherSuiteFilter;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -70,6 +74,7 @@ public final class PeerPort implements GrpcServices.Customizer, AutoCloseable {
     private final ServerServiceDefinition service;
     private final long self;
     private final long cluster;
+    private final Duration electionTimeout;
     private final PeerListeners listeners;
 
     /// If present, callers must show a certificate, except on the sockets that are plain text.
@@ -79,9 +84,11 @@ public final class PeerPort implements GrpcServices.Customizer, AutoCloseable {
     private final AppendSerializer appends =
             new AppendSerializer(LogWriteQueue::size, LogWriteQueue::isHalfFull);
     private final VoteInterceptor votes = new VoteInterceptor(appends);
+    private final FollowerCommit commits = new FollowerCommit();
     private final PeerCallExecutors threads = new PeerCallExecutors();
     private final EventLoopGroup unusedLoop = new DefaultEventLoopGroup(1);
     private Set<Long> former = Set.of();
+    private volatile RaftServer.@Nullable Division division;
 
     /// @param traffic counts the calls
     public PeerPort(ServerServiceDefinition service, RatisSettings settings, PeerTraffic traffic) {
@@ -89,6 +96,7 @@ public final class PeerPort implements GrpcServices.Customizer, AutoCloseable {
         this.service = service;
         this.self = settings.self();
         this.cluster = settings.cluster();
+        this.electionTimeout = Duration.ofMillis(settings.timing().electionMillis());
         this.listeners = settings.listeners();
         this.tls = settings.tls();
     }
@@ -102,6 +110,19 @@ public final class PeerPort implements GrpcServices.Customizer, AutoCloseable {
     public void connect(RaftServer.Division ofThisMember) {
         votes.connect(ofThisMember);
         appends.connect(ofThisMember);
+        commits.connect(ofThisMember);
+        division = ofThisMember;
+    }
+
+    public FollowerCommit followerCommit() {
+        return commits;
+    }
+
+    private void leaderDisconnected(long term) {
+        RaftServer.Division known = division;
+        if (known != null && known.getInfo().getCurrentTerm() == term) {
+            ElectionTimers.leaderDisconnected(known, electionTimeout);
+        }
     }
 
     @Override
@@ -126,6 +147,8 @@ public final class PeerPort implements GrpcServices.Customizer, AutoCloseable {
                 .addService(service)
                 .intercept(votes)
                 .intercept(appends)
+                .intercept(commits)
+                .intercept(new LeaderStreams(this::leaderDisconnected))
                 .intercept(new CallerInterceptor(traffic))
                 .intercept(new RaftCallFilter(self, cluster, former, Ticker.SYSTEM))
                 .addStreamTracerFactory(traffic)

@@ -32,13 +32,18 @@ public final class PeerProtocol {
     public static final MethodDescriptor<byte[], byte[]> COMMITTED =
             method("Committed", MethodDescriptor.MethodType.CLIENT_STREAMING);
 
+    /// A stream of flush notices ([io.leme.store.consensus.ratis.patch.FollowerCommit]). The
+    /// follower sends one empty message at its beginning, which older releases don't.
+    public static final MethodDescriptor<byte[], byte[]> FLUSHED =
+            method("Flushed", MethodDescriptor.MethodType.BIDI_STREAMING);
+
     static final int MAX_MESSAGE_BYTES = RatisSettings.MAX_ENTRY_BYTES + (1 << 20);
 
     /// Asks for the members of the cluster. The only call that may come with cluster id 0, from a
     /// member that doesn't know its cluster yet.
     static final byte DESCRIBE = 18;
 
-    private static final byte COMMIT = 0;
+    private static final byte NOTICE = 0;
 
     private static final int HEADER_BYTES = Long.BYTES + 1;
 
@@ -65,13 +70,13 @@ public final class PeerProtocol {
         return remaining;
     }
 
-    public static byte[] committed(long cluster, LogPosition position) {
+    public static byte[] notice(long cluster, LogPosition position) {
         byte[] payload =
                 ByteBuffer.allocate(2 * Long.BYTES)
                         .putLong(position.term())
                         .putLong(position.index())
                         .array();
-        return request(cluster, COMMIT, payload);
+        return request(cluster, NOTICE, payload);
     }
 
     /// @throws IllegalArgumentException if the frame is too short

@@ -30,6 +30,7 @@ public final class PeerService {
                             Status.UNAVAILABLE.withDescription("not started").asRuntimeException());
 
     private volatile Consumer<LogPosition> commitListener = committed -> {};
+    private volatile Consumer<LogPosition> flushListener = flushed -> {};
 
     /// @param traffic counts the calls
     public PeerService(long cluster, PeerTraffic traffic) {
@@ -52,6 +53,11 @@ public final class PeerService {
         commitListener = listener;
     }
 
+    /// @param listener gets each flush notice of a leader
+    public void onFlush(Consumer<LogPosition> listener) {
+        flushListener = listener;
+    }
+
     public PeerTraffic traffic() {
         return traffic;
     }
@@ -65,11 +71,20 @@ public final class PeerService {
                                 caller -> new CallStreamServer(caller, this::handle)))
                 .addMethod(
                         PeerProtocol.COMMITTED,
-                        ServerCalls.asyncClientStreamingCall(CommitStream::new))
+                        ServerCalls.asyncClientStreamingCall(caller ->
+                                new NoticeStream(caller, entry -> commitListener.accept(entry))))
+                .addMethod(
+                        PeerProtocol.FLUSHED,
+                        ServerCalls.asyncBidiStreamingCall(this::flushNotices))
                 .addMethod(
                         PeerProtocol.CHECKPOINT,
                         ServerCalls.asyncServerStreamingCall(this::checkpoint))
                 .build();
+    }
+
+    private StreamObserver<byte[]> flushNotices(StreamObserver<byte[]> leader) {
+        leader.onNext(new byte[0]);
+        return new NoticeStream(leader, entry -> flushListener.accept(entry));
     }
 
     private void call(byte[] frame, StreamObserver<byte[]> observer) {
@@ -155,12 +170,14 @@ public final class PeerService {
         return request;
     }
 
-    /// Receives the committed entries that one member reports.
-    private final class CommitStream implements StreamObserver<byte[]> {
+    /// Receives the commit notices, or the flush notices, of one member.
+    private final class NoticeStream implements StreamObserver<byte[]> {
         private final StreamObserver<byte[]> caller;
+        private final Consumer<LogPosition> listener;
 
-        private CommitStream(StreamObserver<byte[]> caller) {
+        private NoticeStream(StreamObserver<byte[]> caller, Consumer<LogPosition> listener) {
             this.caller = caller;
+            this.listener = listener;
         }
 
         @Override
@@ -173,7 +190,7 @@ public final class PeerService {
                 return;
             }
             if (position.remaining() == 2 * Long.BYTES) {
-                commitListener.accept(new LogPosition(position.getLong(), position.getLong()));
+                listener.accept(new LogPosition(position.getLong(), position.getLong()));
             }
         }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.base.ManualTicker;
 import io.leme.store.consensus.EntryLog.Outcome;
+import io.leme.store.consensus.groupcommit.EntryPacing;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,8 +28,14 @@ final class EnvelopeBatcherTest {
                     this::log,
                     MAX_ENTRY_BYTES,
                     ticker,
-                    () -> 0,
-                    (pause, task) -> alarms.add(task));
+                    retry ->
+                            new EntryPacing(
+                                    MUCH.length(),
+                                    ticker,
+                                    () -> 0,
+                                    () -> 0,
+                                    (pause, task) -> alarms.add(task),
+                                    retry));
 
     @Test
     void whatComesAloneLeavesAtOnce() {
@@ -144,7 +151,7 @@ final class EnvelopeBatcherTest {
         assertThat(entries).containsExactly("one", "two");
 
         append("three");
-        assertThat(entries).as("two are under way").hasSize(2);
+        assertThat(entries).containsExactly("one", "two", "three");
     }
 
     private void append(String envelope) {

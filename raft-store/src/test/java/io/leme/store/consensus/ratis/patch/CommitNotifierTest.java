@@ -51,7 +51,7 @@ class CommitNotifierTest {
             ManagedChannel channel =
                     PeerChannelBuilder.build(
                             new Address("127.0.0.1", cluster.port(1)), Optional.empty());
-            CommitNotifier notices = notices(cluster, channel);
+            NoticeSender notices = notices(cluster, channel);
 
             tell(notices, second.getTerm() - 1, second.getIndex() + 1);
             tell(notices, second.getTerm(), second.getIndex() + 5);
@@ -71,8 +71,8 @@ class CommitNotifierTest {
     void aMemberThatNobodyKnowsYetIsToldLater() {
         ManualTicker ticker = new ManualTicker();
         AtomicInteger asked = new AtomicInteger();
-        CommitNotifier notices =
-                new CommitNotifier(
+        NoticeSender notices =
+                NoticeSender.of(
                         ended -> {
                             asked.incrementAndGet();
                             return Optional.empty();
@@ -88,12 +88,12 @@ class CommitNotifierTest {
         assertThat(asked).hasValue(2);
     }
 
-    private static void tell(CommitNotifier notices, long term, long index) {
+    private static void tell(NoticeSender notices, long term, long index) {
         Cluster.eventually("it is told", () -> notices.send(new LogPosition(term, index)));
     }
 
-    private static CommitNotifier notices(Cluster cluster, ManagedChannel channel) {
-        return new CommitNotifier(
+    private static NoticeSender notices(Cluster cluster, ManagedChannel channel) {
+        return NoticeSender.of(
                 ended ->
                         Optional.of(
                                 (ClientCallStreamObserver<byte[]>)
@@ -102,7 +102,7 @@ class CommitNotifierTest {
                                                         PeerProtocol.COMMITTED,
                                                         CallOptions.DEFAULT),
                                                 ended)),
-                committed -> PeerProtocol.committed(cluster.settings(1).cluster(), committed),
+                committed -> PeerProtocol.notice(cluster.settings(1).cluster(), committed),
                 Ticker.SYSTEM);
     }
 }

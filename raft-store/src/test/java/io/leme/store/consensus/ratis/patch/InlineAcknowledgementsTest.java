@@ -2,6 +2,7 @@ package io.leme.store.consensus.ratis.patch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.store.consensus.ratis.peer.PeerProtocol;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,6 +105,15 @@ class InlineAcknowledgementsTest {
         var method = RaftServerProtocolServiceGrpc.getStartLeaderElectionMethod();
         ClientCall<?, ?> call =
                 new InlineAcknowledgements().interceptCall(method, CallOptions.DEFAULT, channel);
+
+        assertThat(call).isSameAs(wire.call);
+    }
+
+    @Test
+    void aStreamOfOurOwnIsLeftAlone() {
+        ClientCall<?, ?> call =
+                new InlineAcknowledgements()
+                        .interceptCall(PeerProtocol.FLUSHED, CallOptions.DEFAULT, wire);
 
         assertThat(call).isSameAs(wire.call);
     }

@@ -1,0 +1,98 @@
+package io.leme.store.consensus.ratis.patch;
+
+import io.leme.store.consensus.LogPosition;
+import java.util.Comparator;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BinaryOperator;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.CommitIndex;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
+import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
+import org.jspecify.annotations.Nullable;
+
+/// Lets a follower commit the entries that it and the leader have on disk, where these two are a
+/// quorum. A write that this member has forwarded then takes one round trip, and not two.
+///
+/// The follower applies the leader's rule to the leader's evidence: its own acknowledgement, and
+/// the leader's *flush notice*, both of the term in which it still is, for an entry of that term.
+/// The acknowledgement counts and not Ratis' flush index, which is too high while a truncation
+/// waits. docs/replication.md has the argument.
+///
+/// Tests: `FollowerCommitTest`, `FollowerCommitModelTest`.
+///
+/// Threads: any. Each side writes its position before it reads the other's.
+public final class FollowerCommit implements ServerInterceptor {
+    private static final String METHOD = "appendEntries";
+    private static final BinaryOperator<LogPosition> LATER =
+            BinaryOperator.maxBy(
+                    Comparator.comparingLong(LogPosition::term)
+                            .thenComparingLong(LogPosition::index));
+
+    private volatile RaftServer.@Nullable Division division;
+    private volatile LogPosition acknowledged = LogPosition.NONE;
+    private final AtomicReference<LogPosition> flushedByLeader =
+            new AtomicReference<>(LogPosition.NONE);
+
+    /// Called once, before the port opens.
+    public void connect(RaftServer.Division ofThisMember) {
+        division = ofThisMember;
+    }
+
+    /// Called for a flush notice: the leader of this term has its log on disk up to this index.
+    public void leaderFlushed(LogPosition notice) {
+        flushedByLeader.accumulateAndGet(notice, LATER);
+        commit();
+    }
+
+    /// Whether the leader of this term has sent a flush notice.
+    public boolean isUsedIn(long term) {
+        return flushedByLeader.get().term() == term;
+    }
+
+    /// The entry that is committed if it is in the follower's log; [LogPosition#NONE] if none is.
+    static LogPosition committed(LogPosition acknowledged, LogPosition notice, long currentTerm) {
+        return acknowledged.term() == currentTerm && notice.term() == currentTerm
+                ? new LogPosition(currentTerm, Math.min(acknowledged.index(), notice.index()))
+                : LogPosition.NONE;
+    }
+
+    private void commit() {
+        RaftServer.Division known = division;
+        if (known == null || !known.getInfo().getLifeCycleState().isRunning()) {
+            return;
+        }
+        LogPosition entry =
+                committed(acknowledged, flushedByLeader.get(), known.getInfo().getCurrentTerm());
+        if (entry.index() > known.getRaftLog().getLastCommittedIndex()) {
+            CommitIndex.advanceIfPresent(known, entry.index(), entry.term());
+        }
+    }
+
+    @Override
+    public <Q, R> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+        boolean appends = METHOD.equals(call.getMethodDescriptor().getBareMethodName());
+        return next.startCall(appends ? new AcknowledgingCall<>(call) : call, headers);
+    }
+
+    private final class AcknowledgingCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
+        private AcknowledgingCall(ServerCall<Q, R> call) {
+            super(call);
+        }
+
+        @Override
+        public void sendMessage(R message) {
+            var reply = (AppendEntriesReplyProto) message;
+            if (reply.getResult() == AppendResult.SUCCESS && !reply.getIsHearbeat()) {
+                acknowledged = new LogPosition(reply.getTerm(), reply.getMatchIndex());
+                commit();
+            }
+            super.sendMessage(message);
+        }
+    }
+}
