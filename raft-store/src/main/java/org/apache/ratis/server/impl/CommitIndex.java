@@ -9,7 +9,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 /// follower, and on a follower when the leader's next heartbeat comes. Here the thread that learns
 /// of the commit moves the index.
 ///
-/// Test: `CommitNoticesTest`.
+/// Test: `CommitNotifierTest`.
 public final class CommitIndex {
     private CommitIndex() {}
 

@@ -87,7 +87,8 @@ public final class RatisLeadership implements Leadership {
 
     @Override
     public long readIndex() {
-        return observer.currentTerm()
+        // Also of a term that has ended since the caller has confirmed it.
+        return observer.lastTerm()
                 .map(term -> term.readIndex(division.getRaftLog()))
                 .orElseGet(this::committedIndex);
     }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// on the first:
 ///
 /// - The log doesn't wait for its turn then but throws, and the follower's election timer stops for
-///   ever ([org.apache.ratis.server.impl.StuckElectionTimer]).
+///   ever (`ElectionTimer`).
 /// - Ratis checks the term of entries first and appends them later, without a lock. A vote in
 ///   between would be given for a log without these entries, which this member then acknowledges to
 ///   an outdated leader: they could be reported as committed, and lost.

@@ -34,7 +34,7 @@ public final class CommitNotifier {
     }
 
     void flushed(LogPosition entry) {
-        if (flushes.send(entry)) {
+        if (flushes.trySend(entry)) {
             flushedIndex = entry.index();
         }
     }

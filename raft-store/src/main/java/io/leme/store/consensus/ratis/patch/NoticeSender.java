@@ -4,6 +4,7 @@ import io.leme.store.base.Ticker;
 import io.leme.store.consensus.LogPosition;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import org.apache.ratis.thirdparty.io.grpc.stub.ClientCallStreamObserver;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
@@ -19,6 +20,8 @@ public final class NoticeSender {
     private final Function<LogPosition, byte[]> encoder;
     private final Ticker ticker;
     private final boolean awaitsGreeting;
+    private final ReentrantLock lock = new ReentrantLock();
+    private volatile boolean closed;
     private @Nullable Notices current;
     private long triedNanos;
 
@@ -55,11 +58,33 @@ public final class NoticeSender {
     }
 
     /// @return false when the message cannot leave at once
-    synchronized boolean send(LogPosition position) {
+    boolean send(LogPosition position) {
+        lock.lock();
+        try {
+            return sendLocked(position);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// As [#send], for callers that hold Ratis' locks: does not wait for another sender, on whose
+    /// thread gRPC may run continuations that need these locks.
+    boolean trySend(LogPosition position) {
+        if (!lock.tryLock()) {
+            return false;
+        }
+        try {
+            return sendLocked(position);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private boolean sendLocked(LogPosition position) {
         Notices known = current;
         if (known == null || known.ended || known.stream == null) {
             long now = ticker.nanos();
-            if (now - triedNanos < RETRY.toNanos()) {
+            if (closed || now - triedNanos < RETRY.toNanos()) {
                 return false;
             }
             triedNanos = now;
@@ -79,17 +104,22 @@ public final class NoticeSender {
     }
 
     /// The next message opens another stream.
-    synchronized void reconnect() {
-        Notices known = current;
-        if (known != null && known.stream != null && !known.ended) {
-            known.stream.onCompleted();
+    void reconnect() {
+        lock.lock();
+        try {
+            Notices known = current;
+            if (known != null && known.stream != null && !known.ended) {
+                known.stream.onCompleted();
+            }
+            current = null;
+        } finally {
+            lock.unlock();
         }
-        current = null;
     }
 
-    synchronized void close() {
+    void close() {
+        closed = true;
         reconnect();
-        triedNanos = ticker.nanos() + Duration.ofDays(1).toNanos();
     }
 
     /// A stream, and what has come back by it.
