@@ -29,7 +29,7 @@ final class HeapGrower {
         liveBytes = oldBytes.getAsLong();
     }
 
-    /// Never collects with another collector.
+    /// The result does nothing unless the JVM uses the serial collector.
     static HeapGrower ofProcess() {
         for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
             if (pool.getName().equals("Tenured Gen")) {

@@ -21,10 +21,10 @@ import java.util.function.LongSupplier;
 public final class EntryPacing {
     static final int MAX_WINDOW = 16;
 
-    /// While processors are busy, a service time counts so many times.
+    /// Multiplies the service time while processors are busy, which shrinks the window.
     static final double BUSY_FACTOR = 2.5;
 
-    /// More than two batches are in flight only below so many bytes.
+    /// A third or later batch leaves only while fewer bytes than this are in flight.
     static final int MAX_BYTES = 4 << 20;
 
     /// Weight of the last flight in their average.

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /// Caches the latest versions of recently written or read keys, as rows of `live`, so that keys
 /// that are written repeatedly are not read from storage each time. Bounded by bytes.
 ///
-/// Large rows have a small cache of their own, for the commands of one entry, and enter it only
-/// when they are read. Beside what their size costs on the way through the log, a lookup is cheap.
+/// Large rows have a small cache of their own, which they enter only when they are read, because
+/// looking one up costs little compared with replicating it.
 ///
 /// Used by the apply thread only. The cached rows equal those in the tables, including the changes
 /// of the entry that is being applied.

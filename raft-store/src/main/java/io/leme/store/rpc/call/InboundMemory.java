@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 /// The memory for the requests of one connection. Belongs to the connection's event loop.
 public final class InboundMemory {
-    /// A body in JSON may always have this size, however small the largest message is.
+    /// The limit of a JSON body is at least this, also with a small `--max-request-bytes`.
     public static final int MIN_JSON_BYTES = 4 << 20;
 
     private final Limits limits;

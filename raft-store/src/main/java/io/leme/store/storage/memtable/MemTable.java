@@ -126,7 +126,7 @@ final class MemTable {
         return bytes;
     }
 
-    /// Whether the rows are so large that a larger batch of them would cost the engine no less.
+    /// Whether to drain early, because large rows gain nothing from a larger batch.
     boolean hasEnoughLargeRows() {
         return bytes >= ENOUGH_LARGE_BYTES && bytes / rowCount >= LARGE_ROW_BYTES;
     }

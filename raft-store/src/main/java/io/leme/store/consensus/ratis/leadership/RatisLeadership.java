@@ -87,7 +87,7 @@ public final class RatisLeadership implements Leadership {
 
     @Override
     public long readIndex() {
-        // Also of a term that has ended since the caller has confirmed it.
+        // Uses the last term, because it may have ended since the caller confirmed it.
         return observer.lastTerm()
                 .map(term -> term.readIndex(division.getRaftLog()))
                 .orElseGet(this::committedIndex);

@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 /// Lets a follower commit the entries that it and the leader have on disk, where these two are a
 /// quorum. A write that this member has forwarded then takes one round trip, and not two.
 ///
-/// The follower applies the leader's rule to the leader's evidence: its own acknowledgement, and
-/// the leader's *flush notice*, both of the term in which it still is, for an entry of that term.
-/// The acknowledgement counts and not Ratis' flush index, which is too high while a truncation
-/// waits. docs/replication.md has the argument.
+/// The follower commits an entry of its current term when it has acknowledged that entry and the
+/// leader's *flush notice* covers it, both in that term. It uses its acknowledgement instead of
+/// Ratis' flush index, because that index is too high while a truncation is queued.
+/// docs/replication.md explains why this is safe.
 ///
 /// Tests: `FollowerCommitTest`, `FollowerCommitModelTest`.
 ///
