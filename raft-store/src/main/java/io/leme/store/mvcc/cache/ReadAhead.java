@@ -205,7 +205,7 @@ public final class ReadAhead implements AutoCloseable {
             }
             try {
                 if (bytes.get() < MAX_BYTES) {
-                    Bytes row = snapshot.get(Table.LIVE, keys.get(next));
+                    Bytes row = snapshot.getToReplace(Table.LIVE, keys.get(next));
                     rows[next] = row == null ? LatestVersionCache.NO_ROW : row;
                     bytes.addAndGet(row == null ? 0 : row.length());
                 }

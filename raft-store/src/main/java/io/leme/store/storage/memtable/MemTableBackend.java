@@ -160,7 +160,7 @@ public final class MemTableBackend implements Backend {
     @Override
     public @Nullable Bytes get(Table table, Bytes key) {
         try (Snapshot now = snapshot()) {
-            return now.get(table, key);
+            return now.getToReplace(table, key);
         }
     }
 

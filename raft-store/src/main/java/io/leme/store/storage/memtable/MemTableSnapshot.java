@@ -28,6 +28,12 @@ final class MemTableSnapshot implements Snapshot {
     }
 
     @Override
+    public @Nullable Bytes getToReplace(Table table, Bytes key) {
+        requireOpen();
+        return superVersion.getToReplace(table, key, rowCount);
+    }
+
+    @Override
     public Cursor cursor(Table table, Bytes from, @Nullable Bytes until) {
         requireOpen();
         return superVersion.cursor(table, from, until, rowCount);

@@ -73,6 +73,11 @@ final class SuperVersion {
         return get(table, key, rowCount, engineSnapshot::get);
     }
 
+    /// Reads a row in the same way, as [Snapshot#getToReplace] does.
+    @Nullable Bytes getToReplace(Table table, Bytes key, int rowCount) {
+        return get(table, key, rowCount, engineSnapshot::getToReplace);
+    }
+
     /// Reads a row in the same way, without waiting for the disk.
     ///
     /// @throws NotInMemoryException when the row may have to be read from disk

@@ -40,6 +40,8 @@ public final class RocksBackend implements Backend {
     private final RocksDB database;
     private final ColumnFamilies families;
     private final ReadOptions latest = new ReadOptions();
+    private final ReadOptions latestOnce = new ReadOptions().setFillCache(false);
+    private final CacheAdmission admission = new CacheAdmission();
     private final ReadOptions persistedOnly =
             new ReadOptions().setReadTier(ReadTier.PERSISTED_TIER);
     private final CompactionGuard guard;
@@ -164,9 +166,11 @@ public final class RocksBackend implements Backend {
         return e.getStatus() != null && e.getStatus().getCode() == Status.Code.Incomplete;
     }
 
+    /// Does not fill the cache, because only sweeps and offline tools scan without a snapshot, and
+    /// they read each row once.
     @Override
     public Cursor cursor(Table table, Bytes from, @Nullable Bytes until) {
-        return cursor(table, from, until, latest);
+        return cursor(table, from, until, latestOnce);
     }
 
     Cursor cursor(Table table, Bytes from, @Nullable Bytes until, ReadOptions readOptions) {
@@ -183,7 +187,7 @@ public final class RocksBackend implements Backend {
     @Override
     public Snapshot snapshot() {
         closeGuard.enter();
-        return new RocksSnapshot(this, database.getSnapshot());
+        return new RocksSnapshot(this, database.getSnapshot(), admission);
     }
 
     void release(org.rocksdb.Snapshot snapshot) {
@@ -293,6 +297,7 @@ public final class RocksBackend implements Backend {
             families.close();
             compaction.close();
             latest.close();
+            latestOnce.close();
             persistedOnly.close();
             closeDatabase();
             options.close();

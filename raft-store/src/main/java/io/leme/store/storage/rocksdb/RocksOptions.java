@@ -1,6 +1,8 @@
 package io.leme.store.storage.rocksdb;
 
 import io.leme.store.storage.Table;
+import java.util.Objects;
+import java.util.Properties;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.ColumnFamilyOptions;
@@ -23,6 +25,9 @@ final class RocksOptions implements AutoCloseable {
 
     /// Fraction of the cache that is reserved for index and filter blocks.
     private static final double INDEX_CACHE_FRACTION = 0.6;
+
+    /// High enough that all blocks of a deleted file are looked up, also if few of them are cached.
+    private static final String UNCACHE_AGGRESSIVENESS = "10000";
 
     private static final int MEMTABLES_PER_FAMILY = 4;
 
@@ -126,7 +131,7 @@ final class RocksOptions implements AutoCloseable {
                         .setCacheIndexAndFilterBlocks(true)
                         .setCacheIndexAndFilterBlocksWithHighPriority(true)
                         .setPinL0FilterAndIndexBlocksInCache(true);
-        return new ColumnFamilyOptions()
+        return uncachingDeletedFiles()
                 .setTableFormatConfig(table)
                 .setDisableAutoCompactions(!compactsAtOpen)
                 .setWriteBufferSize(settings.memtableBytes() / 2)
@@ -140,6 +145,16 @@ final class RocksOptions implements AutoCloseable {
                 .setLevelCompactionDynamicLevelBytes(true)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
                 .setForceConsistencyChecks(true);
+    }
+
+    /// Options with which the blocks of a deleted file leave the cache at once, and not only when
+    /// it is full. RocksDB's Java API has no method for this option.
+    private static ColumnFamilyOptions uncachingDeletedFiles() {
+        var properties = new Properties();
+        properties.setProperty("uncache_aggressiveness", UNCACHE_AGGRESSIVENESS);
+        return Objects.requireNonNull(
+                ColumnFamilyOptions.getColumnFamilyOptionsFromProps(properties),
+                "RocksDB does not know uncache_aggressiveness");
     }
 
     boolean compactsAtOpen() {

@@ -5,6 +5,7 @@ import io.leme.store.storage.Cursor;
 import io.leme.store.storage.Reader;
 import io.leme.store.storage.Snapshot;
 import io.leme.store.storage.Table;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.ReadTier;
@@ -17,23 +18,46 @@ import org.rocksdb.ReadTier;
 final class RocksSnapshot implements Snapshot {
     private final RocksBackend backend;
     private final org.rocksdb.Snapshot snapshot;
-    private volatile @Nullable ReadOptions options;
-    private volatile @Nullable ReadOptions memoryOptions;
+    private final CacheAdmission admission;
+    private final AtomicReferenceArray<@Nullable ReadOptions> options =
+            new AtomicReferenceArray<>(Access.values().length);
     private volatile boolean closed;
 
-    RocksSnapshot(RocksBackend backend, org.rocksdb.Snapshot snapshot) {
+    /// How a read uses the block cache.
+    private enum Access {
+        WITH_FILL(0),
+        WITHOUT_FILL(1),
+        IN_MEMORY(2);
+
+        private final int number;
+
+        Access(int number) {
+            this.number = number;
+        }
+    }
+
+    RocksSnapshot(RocksBackend backend, org.rocksdb.Snapshot snapshot, CacheAdmission admission) {
+        this.admission = admission;
         this.backend = backend;
         this.snapshot = snapshot;
     }
 
     @Override
     public @Nullable Bytes get(Table table, Bytes key) {
-        return backend.get(table, key, options());
+        return backend.get(table, key, options(Access.WITH_FILL));
+    }
+
+    @Override
+    public @Nullable Bytes getToReplace(Table table, Bytes key) {
+        Access access = admission.admits(table) ? Access.WITH_FILL : Access.WITHOUT_FILL;
+        Bytes row = backend.get(table, key, options(access));
+        admission.read(table, row);
+        return row;
     }
 
     @Override
     public Cursor cursor(Table table, Bytes from, @Nullable Bytes until) {
-        return backend.cursor(table, from, until, options());
+        return backend.cursor(table, from, until, options(Access.WITH_FILL));
     }
 
     @Override
@@ -41,39 +65,26 @@ final class RocksSnapshot implements Snapshot {
         return new InMemory();
     }
 
-    private ReadOptions options() {
-        requireOpen();
-        ReadOptions current = options;
-        return current != null ? current : createOptions();
-    }
-
-    private ReadOptions memoryOptions() {
-        requireOpen();
-        ReadOptions current = memoryOptions;
-        return current != null ? current : createMemoryOptions();
-    }
-
-    private void requireOpen() {
+    private ReadOptions options(Access access) {
         if (closed) {
             throw new IllegalStateException("snapshot is closed");
         }
+        ReadOptions current = options.get(access.number);
+        return current != null ? current : createOptions(access);
     }
 
-    private synchronized ReadOptions createOptions() {
-        ReadOptions current = options;
-        if (current == null) {
-            current = new ReadOptions().setSnapshot(snapshot);
-            options = current;
-        }
-        return current;
-    }
-
-    private synchronized ReadOptions createMemoryOptions() {
-        ReadOptions current = memoryOptions;
+    private synchronized ReadOptions createOptions(Access access) {
+        ReadOptions current = options.get(access.number);
         if (current == null) {
             current =
-                    new ReadOptions().setSnapshot(snapshot).setReadTier(ReadTier.BLOCK_CACHE_TIER);
-            memoryOptions = current;
+                    new ReadOptions()
+                            .setSnapshot(snapshot)
+                            .setFillCache(access != Access.WITHOUT_FILL)
+                            .setReadTier(
+                                    access == Access.IN_MEMORY
+                                            ? ReadTier.BLOCK_CACHE_TIER
+                                            : ReadTier.READ_ALL_TIER);
+            options.set(access.number, current);
         }
         return current;
     }
@@ -84,7 +95,8 @@ final class RocksSnapshot implements Snapshot {
             return;
         }
         closed = true;
-        for (ReadOptions current : new ReadOptions[] {options, memoryOptions}) {
+        for (int i = 0; i < options.length(); i++) {
+            ReadOptions current = options.get(i);
             if (current != null) {
                 current.close();
             }
@@ -96,7 +108,7 @@ final class RocksSnapshot implements Snapshot {
     private final class InMemory implements Reader {
         @Override
         public @Nullable Bytes get(Table table, Bytes key) {
-            return backend.get(table, key, memoryOptions());
+            return backend.get(table, key, options(Access.IN_MEMORY));
         }
 
         @Override
