@@ -171,6 +171,10 @@
       <disallow pkg="io.leme.store.command"/>
       <allow pkg="org.apache.ratis"/>
       <allow pkg="io.leme.store.consensus.ratis"/>
+
+      <subpackage name="transport">
+        <allow pkg="io.netty"/>
+      </subpackage>
     </subpackage>
   </subpackage>
 

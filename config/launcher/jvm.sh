@@ -22,10 +22,8 @@ jvm() {
     -XX:-OmitStackTraceInFastThrow
     -XX:MetaspaceSize=128m
     -Dio.netty.leakDetection.level=disabled
-    -Dorg.apache.ratis.thirdparty.io.netty.leakDetection.level=disabled
     # Netty would start the Flight Recorder for events of its buffers.
     -Dio.netty.jfr.enabled=false
-    -Dorg.apache.ratis.thirdparty.io.netty.jfr.enabled=false
     # Ratis stores its term in a file with a date, whose format would load the names of time zones.
     -Djava.properties.date=-
     # Netty encrypts keys with a password for key stores that never leave the memory.
@@ -35,10 +33,6 @@ jvm() {
     -Dsun.net.inetaddr.ttl=1
     -Dsun.net.inetaddr.negative.ttl=1
     -Dnetworkaddress.cache.ttl=1
-    # One pool for all connections to members: each takes megabytes, also where nothing happens.
-    -Dorg.apache.ratis.thirdparty.io.netty.allocator.numDirectArenas=1
-    # One thread reads and writes all of them: a second one would have to be woken by the first.
-    -Dorg.apache.ratis.thirdparty.io.netty.eventLoopThreads=1
   )
   case $main in
     *StoreMain | *GatewayMain | *LemeMain | *CeilingMain)

@@ -17,7 +17,6 @@ public final class ServerJvm {
                     // As the launcher: config/launcher/jvm.sh has the reasons.
                     "-XX:MetaspaceSize=128m",
                     "-Dio.netty.jfr.enabled=false",
-                    "-Dorg.apache.ratis.thirdparty.io.netty.jfr.enabled=false",
                     "-Djava.properties.date=-",
                     "-Dkeystore.pkcs12.keyPbeIterationCount=1",
                     "-Djdk.reflect.useNativeAccessorOnly=true");

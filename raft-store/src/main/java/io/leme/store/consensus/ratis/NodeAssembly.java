@@ -18,7 +18,6 @@ import io.leme.store.consensus.ratis.checkpoint.CheckpointSender;
 import io.leme.store.consensus.ratis.config.RatisProperties;
 import io.leme.store.consensus.ratis.config.RatisSettings;
 import io.leme.store.consensus.ratis.config.RatisSettings.Retention;
-import io.leme.store.consensus.ratis.leadership.ConnectionWatchdog;
 import io.leme.store.consensus.ratis.leadership.ElectionTimeout;
 import io.leme.store.consensus.ratis.leadership.FollowerObserver;
 import io.leme.store.consensus.ratis.leadership.LeadershipConfirmation;
@@ -30,10 +29,7 @@ import io.leme.store.consensus.ratis.leadership.RatisLeadership;
 import io.leme.store.consensus.ratis.leadership.RoundTrips;
 import io.leme.store.consensus.ratis.log.HistoryMarker;
 import io.leme.store.consensus.ratis.log.LogInspection;
-import io.leme.store.consensus.ratis.patch.CommitNotifier;
-import io.leme.store.consensus.ratis.patch.NoticeSender;
 import io.leme.store.consensus.ratis.peer.PeerChannels;
-import io.leme.store.consensus.ratis.peer.PeerProtocol;
 import io.leme.store.consensus.ratis.peer.PeerService;
 import io.leme.store.consensus.ratis.peer.PeerTraffic;
 import io.leme.store.consensus.ratis.peer.RatisPeerCalls;
@@ -46,7 +42,6 @@ import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.impl.EntrySizeLimits;
@@ -80,7 +75,6 @@ final class NodeAssembly {
     private final RatisLog log;
     private final RatisReadIndex readIndex;
     private final QuorumWatchdog quorum;
-    private final ConnectionWatchdog connections;
     private final PeerActivity activity;
     private final RatisMembership membership;
     private final RatisVoter voter;
@@ -101,8 +95,8 @@ final class NodeAssembly {
         Duration electionTimeout = Duration.ofMillis(settings.timing().electionMillis());
         clock = new RaftClock(ticker, tickLength(), this::afterReading);
         timeout = new ElectionTimeout(ticker, electionTimeout);
-        service = new PeerService(settings.cluster(), traffic);
-        channels = new PeerChannels(settings, traffic);
+        service = new PeerService(settings.cluster());
+        channels = new PeerChannels(settings, threads.messages(), traffic);
         confirmation = new LeadershipConfirmation(threads.completions(), threads.timer());
         observer = newObserver(traffic, ticker, electionTimeout);
         applied = new AppliedIndex(state.applied(), threads.completions());
@@ -121,7 +115,7 @@ final class NodeAssembly {
                                 settings, retention, LogInspection.entryBound(settings.segments())),
                         bridge,
                         observer,
-                        service,
+                        new RatisServer.Transport(service, channels),
                         supervisor);
         bridge.connect(server.division(), checkpoints);
         voter = new RatisVoter(history, server.division());
@@ -138,14 +132,6 @@ final class NodeAssembly {
         readIndex = newReadIndex(ticker);
         log = newLog(ticker);
         quorum = new QuorumWatchdog(server.division(), observer, handover, clock, timeout);
-        connections =
-                new ConnectionWatchdog(
-                        server.division(),
-                        observer,
-                        clock,
-                        timeout,
-                        channels,
-                        threads.completions());
     }
 
     RatisServer server() {
@@ -233,7 +219,7 @@ final class NodeAssembly {
         if (memberCount() == 1) {
             task.run();
         } else {
-            threads.messages().afterReading(task);
+            var _ = threads.messages().execute(task);
         }
     }
 
@@ -250,21 +236,7 @@ final class NodeAssembly {
                 settings.timing().heartbeatMillis(),
                 confirmation,
                 new RoundTrips(traffic, ticker, silence),
-                member -> newNotifier(member, ticker));
-    }
-
-    private CommitNotifier newNotifier(long member, Ticker ticker) {
-        Function<LogPosition, byte[]> encoder =
-                entry -> PeerProtocol.notice(settings.cluster(), entry);
-        return new CommitNotifier(
-                NoticeSender.of(
-                        replies -> channels.openNotices(member, PeerProtocol.COMMITTED, replies),
-                        encoder,
-                        ticker),
-                NoticeSender.afterGreeting(
-                        replies -> channels.openNotices(member, PeerProtocol.FLUSHED, replies),
-                        encoder,
-                        ticker));
+                channels);
     }
 
     void start() throws IOException {
@@ -305,17 +277,11 @@ final class NodeAssembly {
         clock.tick();
         timeout.check();
         server.check();
-        observer.checkTimeouts();
         quorum.check();
-        connections.check();
     }
 
     private void checkCallers() {
         channels.check();
-        if (voter.history() == Voter.History.UNKNOWN) {
-            // It waits for answers of members that may just be starting.
-            channels.endBackoff();
-        }
         leadership.refresh();
         readIndex.expire();
         activity.check();

@@ -1,5 +1,6 @@
 package io.leme.store.consensus.ratis;
 
+import io.leme.store.consensus.ratis.transport.PeerEventLoop;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -7,17 +8,16 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import org.apache.ratis.server.impl.PeerEventLoops;
 
 /// The threads of a member's log, besides Ratis' own.
 ///
-/// @param messages read the messages of other members
+/// @param messages reads the messages of other members
 /// @param ticks the periodic checks of the leadership: nothing that clients wait for delays them
 /// @param timer retries and events: short tasks only
 /// @param completions continuations of callers, and other tasks that may block: a thread each
 /// @param slow flushes and checkpoints, one after the other
 record RaftThreads(
-        PeerEventLoops messages,
+        PeerEventLoop messages,
         ScheduledExecutorService ticks,
         ScheduledExecutorService timer,
         ExecutorService completions,
@@ -25,9 +25,9 @@ record RaftThreads(
         implements AutoCloseable {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
-    static RaftThreads start(String member) {
+    static RaftThreads start(String member, Duration electionTimeout) {
         return new RaftThreads(
-                new PeerEventLoops(),
+                new PeerEventLoop(electionTimeout),
                 scheduler("raft-tick-" + member),
                 scheduler("raft-timer-" + member),
                 Executors.newThreadPerTaskExecutor(

@@ -24,8 +24,6 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.impl.PeerProxies;
-import org.apache.ratis.server.impl.PeerProxies.Target;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LogAppender;
 import org.slf4j.Logger;
@@ -39,7 +37,6 @@ final class RatisMembership implements Membership {
     private final RatisServer server;
     private final PeerChannels channels;
     private final FollowerObserver observer;
-    private final PeerProxies proxies;
     private final Executor blocking;
     private final ClientId client = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
@@ -51,7 +48,6 @@ final class RatisMembership implements Membership {
             FollowerObserver observer,
             Executor blocking) {
         this.blocking = blocking;
-        proxies = PeerProxies.install(server.division(), peer -> target(channels, peer));
         this.server = server;
         this.channels = channels;
         this.observer = observer;
@@ -127,13 +123,6 @@ final class RatisMembership implements Membership {
     @Override
     public void setAddress(long id, PeerEndpoint endpoint) {
         channels.setAddress(new Member(id, endpoint));
-        blocking.execute(proxies::update);
-    }
-
-    private static Target target(PeerChannels channels, RaftPeer peer) {
-        return channels.address(PeerIds.member(peer.getId()))
-                .map(member -> new Target(member.address().toString(), member.secure()))
-                .orElseGet(() -> new Target(peer.getAddress(), true));
     }
 
     @Override

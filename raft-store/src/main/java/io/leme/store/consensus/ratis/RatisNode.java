@@ -18,6 +18,7 @@ import io.leme.store.consensus.ratis.config.RatisSettings.Retention;
 import io.leme.store.consensus.ratis.log.LogDirectoryOwner;
 import io.leme.store.consensus.ratis.log.LogInspection;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.apache.ratis.server.RaftServer;
@@ -60,7 +61,10 @@ public final class RatisNode implements AutoCloseable {
             throws IOException {
         LogDirectoryOwner.claim(settings, state.applied());
         new LogInspection(settings.segments(), state.durable()).run();
-        RaftThreads threads = RaftThreads.start(Long.toHexString(settings.self()));
+        RaftThreads threads =
+                RaftThreads.start(
+                        Long.toHexString(settings.self()),
+                        Duration.ofMillis(settings.timing().electionMillis()));
         RatisNode node;
         try {
             node = new RatisNode(new NodeAssembly(settings, state, halt, retention, threads));

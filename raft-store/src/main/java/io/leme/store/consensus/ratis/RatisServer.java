@@ -6,27 +6,25 @@ import io.leme.store.consensus.ratis.config.PeerIds;
 import io.leme.store.consensus.ratis.config.RatisSettings;
 import io.leme.store.consensus.ratis.config.RatisSettings.Address;
 import io.leme.store.consensus.ratis.config.RatisSettings.Member;
-import io.leme.store.consensus.ratis.config.RatisSettings.PeerTls;
 import io.leme.store.consensus.ratis.leadership.ElectionTimeout;
 import io.leme.store.consensus.ratis.leadership.FollowerObserver;
 import io.leme.store.consensus.ratis.leadership.ObservedRpcType;
 import io.leme.store.consensus.ratis.leadership.RaftClock;
 import io.leme.store.consensus.ratis.log.FormerMembers;
-import io.leme.store.consensus.ratis.patch.FollowerCommit;
-import io.leme.store.consensus.ratis.patch.InlineAcknowledgements;
+import io.leme.store.consensus.ratis.peer.PeerChannels;
 import io.leme.store.consensus.ratis.peer.PeerPort;
+import io.leme.store.consensus.ratis.peer.PeerRpc;
 import io.leme.store.consensus.ratis.peer.PeerService;
+import io.leme.store.consensus.ratis.replication.FollowerCommit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.grpc.GrpcConfigKeys;
-import org.apache.ratis.grpc.GrpcTlsConfig;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftPeer;
@@ -43,18 +41,12 @@ import org.apache.ratis.server.impl.StickySignal;
 import org.apache.ratis.server.impl.TransferControl;
 import org.apache.ratis.server.impl.UnsyncedLog;
 import org.apache.ratis.server.storage.RaftStorage;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 import org.apache.ratis.util.ExitUtils;
 import org.apache.ratis.util.LifeCycle;
 
 /// Ratis' server with its one group: built, patched, started, checked and closed.
 final class RatisServer implements AutoCloseable {
     private static final Duration PURGE_TIMEOUT = Duration.ofSeconds(10);
-
-    /// The copy of gRPC inside Ratis logs here, to standard error. Referenced, because a logger
-    /// without a reference is collected and loses its level.
-    private static final java.util.logging.Logger SHADED_GRPC =
-            java.util.logging.Logger.getLogger("org.apache.ratis.thirdparty");
 
     private final RaftServer server;
     private final RaftServer.Division division;
@@ -70,27 +62,29 @@ final class RatisServer implements AutoCloseable {
         this.port = port;
     }
 
+    /// The two sides of the calls between members.
+    record Transport(PeerService service, PeerChannels channels) {}
+
     static RatisServer build(
             RatisSettings settings,
             RaftProperties properties,
             StateMachineBridge bridge,
             FollowerObserver observer,
-            PeerService service,
+            Transport transport,
             Supervisor supervisor)
             throws IOException {
         RatisInternals.check();
-        // Ratis would end the process when it cannot bind its port, without saying why.
+        // Ratis would end the process over some failures, without saying why.
         ExitUtils.disableSystemExit();
-        SHADED_GRPC.setLevel(java.util.logging.Level.SEVERE);
-        InlineAcknowledgements.install();
-        PeerPort port = new PeerPort(service.definition(), settings, service.traffic());
-        port.refuse(FormerMembers.read(settings.directory()));
+        PeerPort port = new PeerPort(settings, transport.service(), transport.channels());
+        Duration callTimeout = Duration.ofMillis(2L * settings.timing().electionMillis());
         Parameters parameters = new Parameters();
-        ObservedRpcType.install(observer, properties, parameters);
-        GrpcConfigKeys.Server.setServicesCustomizer(parameters, port);
-        settings.tls()
-                .map(RatisServer::tls)
-                .ifPresent(tls -> GrpcConfigKeys.Server.setTlsConf(parameters, tls));
+        ObservedRpcType.install(
+                observer,
+                type -> new PeerRpc(type, transport.channels(), callTimeout),
+                properties,
+                parameters);
+        Set<Long> former = FormerMembers.read(settings.directory());
         RaftGroup group =
                 RaftGroup.valueOf(
                         PeerIds.group(settings.cluster()),
@@ -109,7 +103,7 @@ final class RatisServer implements AutoCloseable {
                         .setThreadGroup(supervisor)
                         .build();
         RaftServer.Division division = server.getDivision(group.getGroupId());
-        port.connect(division);
+        port.connect(division, former);
         return new RatisServer(server, division, supervisor, port);
     }
 
@@ -145,14 +139,7 @@ final class RatisServer implements AutoCloseable {
             started = true;
             StickySignal.installForApply(division);
             FlushListener.install(division, () -> observer.flushed(division));
-        } catch (ExitUtils.ExitException e) {
-            Throwable cause = e.getCause() == null ? e : e.getCause();
-            String addresses =
-                    settings.listeners().addresses().stream()
-                            .map(Address::toString)
-                            .collect(Collectors.joining(", "));
-            throw new IOException(
-                    "cannot listen for peers on " + addresses + ": " + rootMessage(cause), e);
+            port.open();
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
@@ -224,26 +211,5 @@ final class RatisServer implements AutoCloseable {
                 .setId(PeerIds.peer(member.id()))
                 .setAddress(member.address().toString())
                 .build();
-    }
-
-    /// Ratis connects to peers with BoringSSL, which does not take Ed25519 certificates.
-    private static GrpcTlsConfig tls(PeerTls tls) {
-        GrpcTlsConfig.Builder config =
-                GrpcTlsConfig.newBuilder()
-                        .setKeyManager(tls.keys())
-                        .setTrustManager(tls.trust())
-                        .setMutualTls(true);
-        boolean edwards =
-                tls.keys().getClientAliases("EdDSA", null).length > 0
-                        || tls.keys().getServerAliases("EdDSA", null).length > 0;
-        return (edwards ? config.setSslProvider(SslProvider.JDK) : config).build();
-    }
-
-    private static String rootMessage(Throwable failure) {
-        Throwable cause = failure;
-        while (cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        return String.valueOf(cause.getMessage());
     }
 }

@@ -3,18 +3,14 @@ package org.apache.ratis.server.impl;
 import java.nio.ByteBuffer;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
-import org.apache.ratis.server.leader.LogAppenderBase;
 import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.server.raftlog.RaftLog.EntryWithData;
-import org.apache.ratis.util.DataQueue;
-import org.apache.ratis.util.SizeInBytes;
 
 /// Raises Ratis' limits when an entry above them is about to be appended.
 ///
-/// Ratis 3.3.0 has one size for the largest entry that it appends, writes, sends and reads, and
-/// allocates a buffer of that size at the start. A follower with a lower limit than its leader ends
-/// over a larger entry. Members may have different limits for requests, as in etcd, so each begins
-/// with the usual size and takes whatever its leader sends.
+/// Ratis 3.3.0 has one size for the largest entry that it appends, writes and reads, and allocates
+/// a buffer of that size at the start. A follower with a lower limit than its leader ends over a
+/// larger entry. Members may have different limits for requests, as in etcd, so each begins with
+/// the usual size and takes whatever its leader sends.
 ///
 /// Test: `LargeEntryTest`.
 public final class EntrySizeLimits {
@@ -74,22 +70,5 @@ public final class EntrySizeLimits {
         RatisInternals.FILE_BUFFER.set(
                 RatisInternals.SEGMENT_FILE.get(RatisInternals.WORKER_SEGMENT.get(worker)), larger);
         bufferedBytes = limit;
-    }
-
-    /// Has a message to a follower take one entry of any size, or entries up to `usualBytes`.
-    public static void install(LogAppenderBase appender, int usualBytes) {
-        int entries =
-                ((DataQueue<?>) RatisInternals.APPENDER_BUFFER.get(appender)).getElementLimit();
-        RatisInternals.APPENDER_BUFFER.set(
-                appender,
-                new DataQueue<EntryWithData>(
-                        appender, SizeInBytes.ZERO, entries, EntryWithData::getSerializedSize) {
-                    @Override
-                    public boolean offer(EntryWithData entry) {
-                        return (isEmpty()
-                                        || getNumBytes() + entry.getSerializedSize() <= usualBytes)
-                                && super.offer(entry);
-                    }
-                });
     }
 }

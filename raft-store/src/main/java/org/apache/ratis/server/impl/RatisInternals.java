@@ -7,19 +7,11 @@ import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import org.apache.ratis.grpc.server.GrpcLogAppender;
-import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.server.leader.LogAppenderBase;
 import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
 import org.apache.ratis.server.storage.RaftStorageImpl;
-import org.apache.ratis.thirdparty.io.grpc.internal.SharedResourceHolder.Resource;
-import org.apache.ratis.thirdparty.io.netty.channel.EventLoopGroup;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.apache.ratis.util.DataQueue;
-import org.apache.ratis.util.PeerProxyMap;
 import org.apache.ratis.util.SizeInBytes;
-import org.apache.ratis.util.TimeDuration;
 import org.apache.ratis.util.VersionInfo;
 import org.jspecify.annotations.Nullable;
 
@@ -65,12 +57,6 @@ public final class RatisInternals {
 
     static final PrivateField METADATA_FILE = field(METADATA.type(), "ref");
 
-    /// The event loops that all connections of gRPC share.
-    private static final PrivateField EVENT_LOOPS =
-            field(
-                    classOf("org.apache.ratis.thirdparty.io.grpc.netty.Utils"),
-                    "DEFAULT_WORKER_EVENT_LOOP_GROUP");
-
     /// The thread that writes the log, with its queue.
     static final PrivateField LOG_WORKER = field(SegmentedRaftLog.class, "fileLogWorker");
 
@@ -105,51 +91,6 @@ public final class RatisInternals {
     static final PrivateField QUEUE_BYTES = field(DataQueue.class, "byteLimit");
     static final PrivateField WORKER_BUFFER = field(LOG_WORKER.type(), "writeBuffer");
     static final PrivateField FILE_BUFFER = field(SEGMENT_FILE.type(), "writeBuffer");
-    static final PrivateField APPENDER_BUFFER = field(LogAppenderBase.class, "buffer");
-
-    static final PrivateField APPENDER_TIMEOUTS = field(GrpcLogAppender.class, "scheduler");
-
-    static final PrivateField APPENDER_LOCK = field(GrpcLogAppender.class, "lock");
-
-    /// The two streams to a follower; null while there is no connection.
-    static final PrivateField APPENDER_STREAMS =
-            field(GrpcLogAppender.class, "appendLogRequestObserver");
-
-    static final PrivateField ENTRY_STREAM = field(APPENDER_STREAMS.type(), "appendLog");
-
-    static final PrivateField HEARTBEAT_STREAM = field(APPENDER_STREAMS.type(), "heartbeat");
-
-    /// Whether a message waits until its stream is ready.
-    static final PrivateField STREAMS_WAIT = field(APPENDER_STREAMS.type(), "running");
-
-    /// The connections to another member, and what creates them.
-    private static final Class<?> PROXY =
-            classOf("org.apache.ratis.grpc.server.GrpcServerProtocolClient");
-
-    static final PrivateField CREATE_PROXY = field(PeerProxyMap.class, "createProxy");
-    static final MethodHandle NEW_PROXY =
-            constructor(
-                    PROXY,
-                    RaftPeer.class,
-                    int.class,
-                    int.class,
-                    TimeDuration.class,
-                    SslContext.class,
-                    boolean.class,
-                    EventLoopGroup.class);
-    static final MethodHandle END_CONNECT_BACKOFF =
-            method(PROXY, "resetConnectBackoff", void.class);
-
-    static final MethodHandle INSTALL_SNAPSHOT =
-            method(GrpcLogAppender.class, "installSnapshot", boolean.class);
-
-    static final MethodHandle APPEND_LOG =
-            method(GrpcLogAppender.class, "appendLog", void.class, boolean.class);
-
-    static final MethodHandle HAS_TOO_MANY_PENDING =
-            method(GrpcLogAppender.class, "haveTooManyPendingRequests", boolean.class);
-
-    static final MethodHandle MAY_WAIT = method(GrpcLogAppender.class, "mayWait", void.class);
 
     private RatisInternals() {}
 
@@ -162,21 +103,6 @@ public final class RatisInternals {
                                     EXPECTED_VERSION,
                                     VersionInfo.getSoftwareInfoVersion(),
                                     String.join(", ", MISSING)));
-        }
-    }
-
-    @SuppressWarnings("unchecked")
-    static Resource<EventLoopGroup> eventLoops() {
-        // A static field has no owner.
-        return (Resource<EventLoopGroup>) EVENT_LOOPS.get(RatisInternals.class);
-    }
-
-    private static Class<?> classOf(String name) {
-        try {
-            return Class.forName(name);
-        } catch (ClassNotFoundException otherVersion) {
-            MISSING.add(name);
-            return void.class;
         }
     }
 
@@ -203,16 +129,6 @@ public final class RatisInternals {
         } catch (ReflectiveOperationException otherVersion) {
             MISSING.add(owner.getSimpleName() + "." + name);
             return MethodHandles.empty(type.insertParameterTypes(0, owner));
-        }
-    }
-
-    private static MethodHandle constructor(Class<?> owner, Class<?>... parameters) {
-        try {
-            return MethodHandles.privateLookupIn(owner, MethodHandles.lookup())
-                    .findConstructor(owner, MethodType.methodType(void.class, parameters));
-        } catch (ReflectiveOperationException otherVersion) {
-            MISSING.add("constructor of " + owner.getSimpleName());
-            return MethodHandles.empty(MethodType.methodType(owner, parameters));
         }
     }
 

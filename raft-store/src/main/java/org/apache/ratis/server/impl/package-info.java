@@ -5,7 +5,7 @@
 /// up, and stops the start with another version of Ratis.
 ///
 /// Called by `io.leme.store.consensus.ratis` only. Patches that need no more than Ratis' public API
-/// are in `io.leme.store.consensus.ratis.patch`.
+/// are in `io.leme.store.consensus.ratis.replication`.
 @NullMarked
 package org.apache.ratis.server.impl;
 

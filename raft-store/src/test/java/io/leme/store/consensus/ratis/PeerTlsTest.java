@@ -10,6 +10,8 @@ import io.leme.store.consensus.ratis.config.RatisSettings.Member;
 import io.leme.store.consensus.ratis.config.RatisSettings.PeerTls;
 import io.leme.store.consensus.ratis.config.RatisSettings.Retention;
 import io.leme.store.consensus.ratis.peer.PeerChannels;
+import io.leme.store.consensus.ratis.peer.PeerTraffic;
+import io.leme.store.consensus.ratis.transport.PeerEventLoop;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -72,7 +74,8 @@ class PeerTlsTest {
                         here.listen(),
                         here.timing(),
                         tls);
-        try (PeerChannels channels = new PeerChannels(stranger)) {
+        try (var loop = new PeerEventLoop(Duration.ZERO);
+                var channels = new PeerChannels(stranger, loop, new PeerTraffic())) {
             get(channels.call(1, RatisLog.FORWARD, new byte[1], Duration.ofMinutes(1)));
             return true;
         } catch (CompletionException e) {

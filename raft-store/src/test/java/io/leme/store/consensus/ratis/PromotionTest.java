@@ -48,7 +48,10 @@ class PromotionTest {
                             IntStream.rangeClosed(1, 3)
                                     .allMatch(member -> isVoter(cluster, member, 4)));
             assertThat(isVoter(cluster, 4, 4)).isFalse();
+            // Without a handover, in which the leader would give its own vote.
+            cluster.isolate(leader);
             cluster.stop(leader);
+            // All members know the learner by this address.
             cluster.relay(leader, 4).heal();
             goesOn(cluster, 4);
         }

@@ -4,7 +4,7 @@ import io.leme.store.consensus.Leadership;
 import io.leme.store.consensus.Membership;
 import io.leme.store.consensus.Membership.Peer;
 import io.leme.store.consensus.ratis.append.NetworkDelay.Route;
-import io.leme.store.consensus.ratis.patch.FollowerCommit;
+import io.leme.store.consensus.ratis.replication.FollowerCommit;
 import java.util.List;
 import java.util.function.Supplier;
 

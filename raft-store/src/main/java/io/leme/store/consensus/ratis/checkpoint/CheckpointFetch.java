@@ -5,6 +5,8 @@ import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.PeerCounters;
 import io.leme.store.consensus.ratis.log.Directories;
 import io.leme.store.consensus.ratis.peer.PeerChannels;
+import io.leme.store.consensus.ratis.transport.PeerStream;
+import io.leme.store.consensus.ratis.transport.StreamException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -87,11 +89,18 @@ public final class CheckpointFetch {
                         LOG.warn("fetching a checkpoint failed: {}", failure.toString());
                     }
                 });
-        channels.checkpoint(
-                leader,
-                ByteBuffer.allocate(Long.BYTES).putLong(atLeast).array(),
-                TIMEOUT,
-                new CheckpointReceiver(directory, transfer));
+        var frames = new CheckpointReceiver(directory, transfer);
+        PeerStream stream =
+                channels.checkpoint(
+                        leader, ByteBuffer.allocate(Long.BYTES).putLong(atLeast).array(), frames);
+        frames.listenTo(stream);
+        var _ =
+                transfer.copy()
+                        .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                        .exceptionally(failure -> {
+                            stream.fail(StreamException.of(failure));
+                            return LogPosition.NONE;
+                        });
         return result;
     }
 }

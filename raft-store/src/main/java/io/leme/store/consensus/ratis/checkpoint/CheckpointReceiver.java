@@ -2,7 +2,12 @@ package io.leme.store.consensus.ratis.checkpoint;
 
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.ratis.log.Directories;
+import io.leme.store.consensus.ratis.transport.PeerStream;
+import io.leme.store.consensus.ratis.transport.StreamException;
+import io.leme.store.consensus.ratis.transport.StreamListener;
+import io.leme.store.consensus.ratis.transport.StreamStatus;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -10,16 +15,16 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.CompletableFuture;
 import java.util.zip.CRC32C;
-import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.jspecify.annotations.Nullable;
 
 /// Writes the files of one checkpoint stream, checks them and syncs them to disk.
 ///
-/// Called by one network thread at a time. It is blocked while the disk is slow, and gRPC's flow
-/// control makes the sender wait.
-final class CheckpointReceiver implements StreamObserver<byte[]> {
+/// Each frame is written on a thread of its own, one after the other. While the disk is slow, the
+/// flow control of the stream makes the sender wait.
+final class CheckpointReceiver implements StreamListener {
     private final Path directory;
     private final CompletableFuture<LogPosition> result;
+    private final CompletableFuture<PeerStream> stream = new CompletableFuture<>();
     private @Nullable LogPosition position;
     private @Nullable IncomingFile file;
     private int files;
@@ -30,20 +35,27 @@ final class CheckpointReceiver implements StreamObserver<byte[]> {
         this.result = result;
     }
 
-    @Override
-    public void onNext(byte[] frame) {
-        if (result.isDone()) {
-            return;
-        }
-        try {
-            accept(CheckpointFrame.decode(frame));
-        } catch (IOException | RuntimeException e) {
-            onError(e);
-        }
+    /// Called once with the stream that this listens to, as soon as it is opened.
+    void listenTo(PeerStream opened) {
+        stream.complete(opened);
     }
 
     @Override
-    public void onError(Throwable failure) {
+    public void onMessage(byte[] frame) {
+        stream.join()
+                .offload(
+                        "raft-checkpoint",
+                        () -> {
+                            try {
+                                accept(CheckpointFrame.decode(frame));
+                            } catch (IOException unwritten) {
+                                throw new UncheckedIOException(unwritten);
+                            }
+                        });
+    }
+
+    @Override
+    public void onFailure(StreamException failure) {
         closeFile();
         result.completeExceptionally(failure);
     }
@@ -52,10 +64,12 @@ final class CheckpointReceiver implements StreamObserver<byte[]> {
     public void onCompleted() {
         LogPosition at = position;
         if (!complete || at == null) {
-            onError(new IOException("the checkpoint stream ended early"));
+            onFailure(
+                    new StreamException(StreamStatus.UNKNOWN, "the checkpoint stream ended early"));
             return;
         }
-        result.complete(at);
+        // What follows uses the disk too.
+        Thread.ofVirtual().name("raft-checkpoint").start(() -> result.complete(at));
     }
 
     private void accept(CheckpointFrame frame) throws IOException {

@@ -6,7 +6,10 @@ import io.leme.store.consensus.PeerCounters;
 import io.leme.store.consensus.ReplicatedState;
 import io.leme.store.consensus.ratis.log.Directories;
 import io.leme.store.consensus.ratis.peer.PeerService;
-import io.leme.store.consensus.ratis.peer.PeerTraffic;
+import io.leme.store.consensus.ratis.transport.OutboundMessage;
+import io.leme.store.consensus.ratis.transport.PeerStream;
+import io.leme.store.consensus.ratis.transport.StreamException;
+import io.leme.store.consensus.ratis.transport.StreamStatus;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -16,8 +19,6 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.zip.CRC32C;
-import org.apache.ratis.thirdparty.io.grpc.Status;
-import org.apache.ratis.thirdparty.io.grpc.stub.ServerCallStreamObserver;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,27 +45,17 @@ public final class CheckpointSender implements PeerService.CheckpointSource {
     }
 
     @Override
-    public void stream(byte[] payload, ServerCallStreamObserver<byte[]> observer) {
+    public void stream(byte[] payload, PeerStream receiver) {
         if (payload.length != Long.BYTES) {
-            observer.onError(Status.INVALID_ARGUMENT.asRuntimeException());
-            return;
+            throw new StreamException(StreamStatus.INVALID_ARGUMENT, "no index of the log");
         }
         if (!permits.tryAcquire()) {
-            observer.onError(
-                    Status.RESOURCE_EXHAUSTED
-                            .withDescription("too many checkpoint transfers")
-                            .asRuntimeException());
-            return;
+            throw new StreamException(
+                    StreamStatus.RESOURCE_EXHAUSTED, "too many checkpoint transfers");
         }
         PeerCounters.Transfers transfers =
-                PeerTraffic.incoming()
-                        .flatMap(PeerTraffic.Incoming::caller)
-                        .orElseGet(PeerCounters::new)
-                        .sentSnapshots();
+                receiver.counters().orElseGet(PeerCounters::new).sentSnapshots();
         long atLeast = ByteBuffer.wrap(payload).getLong();
-        FlowControl receiver = new FlowControl(observer);
-        observer.setOnReadyHandler(receiver::changed);
-        observer.setOnCancelHandler(receiver::changed);
         Thread.ofPlatform()
                 .daemon()
                 .name("checkpoint-send")
@@ -81,49 +72,48 @@ public final class CheckpointSender implements PeerService.CheckpointSource {
                 });
     }
 
-    private boolean send(long atLeast, FlowControl receiver) {
+    private boolean send(long atLeast, PeerStream receiver) {
         Path directory = root.resolve(Long.toString(numbers.incrementAndGet()));
         try {
             Files.createDirectories(root);
             LogPosition position = state.checkpoint(directory);
             if (position.index() < atLeast) {
-                receiver.observer.onError(
-                        Status.UNAVAILABLE
-                                .withDescription("applied only to " + position.index())
-                                .asRuntimeException());
+                receiver.fail(
+                        new StreamException(
+                                StreamStatus.UNAVAILABLE, "applied only to " + position.index()));
                 return false;
             }
             LOG.info("sending a checkpoint at {} to a member that needs it", position.index());
-            receiver.write(new CheckpointFrame.Position(position));
+            write(receiver, new CheckpointFrame.Position(position));
             List<Path> files = Directories.files(directory);
             for (Path file : files) {
                 send(directory, file, receiver);
             }
-            receiver.write(new CheckpointFrame.End(files.size()));
-            receiver.observer.onCompleted();
+            write(receiver, new CheckpointFrame.End(files.size()));
+            receiver.complete();
             return true;
         } catch (IOException | RuntimeException e) {
             LOG.warn("sending a checkpoint failed: {}", e.toString());
-            receiver.fail(e);
+            receiver.fail(new StreamException(StreamStatus.UNAVAILABLE, e));
             return false;
         } finally {
             deleteQuietly(directory);
         }
     }
 
-    private static void send(Path directory, Path file, FlowControl receiver) throws IOException {
+    private static void send(Path directory, Path file, PeerStream receiver) throws IOException {
         String name = directory.relativize(file).toString().replace('\\', '/');
-        receiver.write(new CheckpointFrame.FileStart(name, Files.size(file)));
+        write(receiver, new CheckpointFrame.FileStart(name, Files.size(file)));
         CRC32C crc = new CRC32C();
         ByteBuffer piece = ByteBuffer.allocate(CheckpointFrame.PIECE_BYTES);
         try (FileChannel channel = FileChannel.open(file)) {
             while (channel.read(piece.clear()) >= 0) {
                 piece.flip();
                 crc.update(piece.duplicate());
-                receiver.write(new CheckpointFrame.Piece(piece));
+                write(receiver, new CheckpointFrame.Piece(piece));
             }
         }
-        receiver.write(new CheckpointFrame.FileEnd(crc.getValue()));
+        write(receiver, new CheckpointFrame.FileEnd(crc.getValue()));
     }
 
     private static void deleteQuietly(Path directory) {
@@ -134,40 +124,16 @@ public final class CheckpointSender implements PeerService.CheckpointSource {
         }
     }
 
-    /// Blocks the sending thread until the receiver takes more, so that nothing is buffered here.
-    private static final class FlowControl {
-        private final ServerCallStreamObserver<byte[]> observer;
-
-        private FlowControl(ServerCallStreamObserver<byte[]> observer) {
-            this.observer = observer;
-        }
-
-        private synchronized void changed() {
-            notifyAll();
-        }
-
-        private void write(CheckpointFrame frame) throws IOException {
-            synchronized (this) {
-                try {
-                    while (!observer.isReady() && !observer.isCancelled()) {
-                        wait();
-                    }
-                } catch (InterruptedException e) {
-                    Thread.currentThread().interrupt();
-                    throw new IOException("interrupted", e);
-                }
-            }
-            if (observer.isCancelled()) {
+    /// Waits until the receiver takes more, so that little is buffered here.
+    private static void write(PeerStream receiver, CheckpointFrame frame) throws IOException {
+        try {
+            if (!receiver.awaitRoom()) {
                 throw new IOException("the receiver is gone");
             }
-            observer.onNext(CheckpointFrame.encode(frame));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
         }
-
-        private void fail(Exception cause) {
-            if (!observer.isCancelled()) {
-                observer.onError(
-                        Status.UNAVAILABLE.withDescription(cause.toString()).asRuntimeException());
-            }
-        }
+        receiver.send(OutboundMessage.of(CheckpointFrame.encode(frame)));
     }
 }

@@ -33,4 +33,13 @@ public final class PeerIds {
                 ? Optional.of(id.getLong(id.position() + Long.BYTES))
                 : Optional.empty();
     }
+
+    /// The member with this id in hexadecimal digits; empty if it is no id.
+    public static Optional<Long> parseMember(String digits) {
+        try {
+            return Optional.of(Long.parseUnsignedLong(digits, 16));
+        } catch (NumberFormatException noId) {
+            return Optional.empty();
+        }
+    }
 }

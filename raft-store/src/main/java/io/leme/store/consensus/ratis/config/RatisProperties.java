@@ -28,9 +28,6 @@ public final class RatisProperties {
                             Integer.toString(2 * RatisSettings.MAX_ENTRY_BYTES)),
                     Map.entry("raft.server.log.queue.element-limit", "4096"),
 
-                    // A message must fit into half of the queue above, see LogWriteQueue.
-                    Map.entry("raft.server.log.appender.buffer.element-limit", "1024"),
-                    Map.entry("raft.server.log.appender.wait-time.min", "100us"),
                     // Ratis copies no snapshots: it only tells the follower to fetch one.
                     Map.entry("raft.server.log.appender.install.snapshot.enabled", "false"),
                     Map.entry("raft.server.log.force.sync.num", "1024"),
@@ -41,11 +38,6 @@ public final class RatisProperties {
                     Map.entry("raft.server.log.log-metadata.enabled", "false"),
                     Map.entry("raft.server.log.append-entries.compose.enabled", "false"),
                     Map.entry("raft.server.log.read.lock.enabled", "false"),
-                    // Retries without end. A member that was away for long waits for its leader for
-                    // the longest of these pauses at most.
-                    Map.entry(
-                            "raft.server.log.appender.retry.policy",
-                            "1ms,10, 100ms,20, 500ms,1000000000"),
                     Map.entry("raft.server.log.corruption.policy", "EXCEPTION"),
                     // With more, the kernel caches the file in pages so large that each write takes
                     // up to twice the processor time.
@@ -64,22 +56,7 @@ public final class RatisProperties {
                     // The state is flushed when it is closed.
                     Map.entry("raft.server.snapshot.trigger-when-stop.enabled", "false"),
                     // Allows a second member to join a single one: Ratis refuses to add a majority.
-                    Map.entry("raft.server.leaderelection.member.majority-add", "true"),
-                    Map.entry(
-                            "raft.grpc.message.size.max",
-                            Integer.toString(RatisSettings.MAX_ENTRY_BYTES + (1 << 20))),
-                    Map.entry("raft.grpc.flow.control.window", "4MB"),
-                    Map.entry("raft.grpc.server.leader.outstanding.appends.max", "32"),
-                    // 0 shares gRPC's default event loops between both directions, so that a
-                    // reply leaves on the thread that has read the request. The launcher sets
-                    // their number.
-                    Map.entry("raft.grpc.server.boss-group.size", "0"),
-                    Map.entry("raft.grpc.server.worker-group.size", "0"),
-                    Map.entry("raft.grpc.client.worker-group.size", "0"),
-                    // Any other port keeps these services off the peer port. PeerPort replaces
-                    // their server by one that listens on no port.
-                    Map.entry("raft.grpc.client.port", "1"),
-                    Map.entry("raft.grpc.admin.port", "2"));
+                    Map.entry("raft.server.leaderelection.member.majority-add", "true"));
 
     private RatisProperties() {}
 
@@ -102,9 +79,7 @@ public final class RatisProperties {
                         "raft.server.rpc.timeout.max", election * 3 / 2 + "ms",
                         "raft.server.rpc.request.timeout", 2 * election + "ms",
                         "raft.server.notification.no-leader.timeout", 5 * election + "ms",
-                        "raft.server.leaderelection.leader.step-down.wait-time", election + "ms",
-                        "raft.grpc.server.host", settings.listen().host(),
-                        "raft.grpc.server.port", Integer.toString(settings.listen().port()))
+                        "raft.server.leaderelection.leader.step-down.wait-time", election + "ms")
                 .forEach(properties::set);
         properties.set(
                 "raft.server.log.segment.size.max", Integer.toString(retention.segmentBytes()));

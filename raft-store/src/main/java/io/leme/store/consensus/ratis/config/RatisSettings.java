@@ -95,7 +95,7 @@ public record RatisSettings(
         return directory.resolve(PeerIds.group(cluster).getUuid().toString()).resolve("current");
     }
 
-    /// The address that Ratis is told to listen on. Without listeners it is never opened.
+    /// The first address of the peer port. Without listeners it is one that is never opened.
     public Address listen() {
         List<Address> all = listeners.addresses();
         return all.isEmpty() ? new Address("localhost", 65535) : all.getFirst();

@@ -1,7 +1,7 @@
 package io.leme.store.consensus.ratis.leadership;
 
 import io.leme.store.consensus.LogPosition;
-import io.leme.store.consensus.ratis.patch.InlineLogAppender;
+import io.leme.store.consensus.ratis.replication.InlineLogAppender;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.function.ToLongFunction;

@@ -2,14 +2,11 @@ package io.leme.store.consensus.ratis.leadership;
 
 import io.leme.store.base.Ticker;
 import io.leme.store.consensus.ratis.config.PeerIds;
-import io.leme.store.consensus.ratis.patch.AppendTimeouts;
-import io.leme.store.consensus.ratis.patch.CommitNotifier;
-import io.leme.store.consensus.ratis.patch.InlineLogAppender;
+import io.leme.store.consensus.ratis.peer.PeerChannels;
+import io.leme.store.consensus.ratis.replication.InlineLogAppender;
 import java.util.Optional;
-import java.util.function.LongFunction;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
-import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.IdleLeaderCheck;
 import org.apache.ratis.server.leader.FollowerInfo;
@@ -31,21 +28,18 @@ public final class FollowerObserver {
     private final long heartbeatMillis;
     private final LeadershipConfirmation confirmation;
     private final RoundTrips roundTrips;
-    private final LongFunction<CommitNotifier> notices;
-    private final AppendTimeouts timeouts;
+    private final PeerChannels channels;
     private volatile @Nullable LeaderTerm lastTerm;
 
-    /// @param notices creates what tells a member of commits
     public FollowerObserver(
             Ticker ticker,
             RaftClock clock,
             long heartbeatMillis,
             LeadershipConfirmation confirmation,
             RoundTrips roundTrips,
-            LongFunction<CommitNotifier> notices) {
-        this.notices = notices;
+            PeerChannels channels) {
+        this.channels = channels;
         this.roundTrips = roundTrips;
-        this.timeouts = new AppendTimeouts(ticker);
         this.ticker = ticker;
         this.clock = clock;
         this.heartbeatMillis = heartbeatMillis;
@@ -64,34 +58,16 @@ public final class FollowerObserver {
         return heartbeatMillis;
     }
 
-    /// Checks for messages without a reply. Called on every tick.
-    public void checkTimeouts() {
-        timeouts.check();
-    }
-
     InlineLogAppender newAppender(
             RaftServer.Division division, LeaderState state, FollowerInfo follower) {
+        long member = PeerIds.member(follower.getId());
         return new InlineLogAppender(
                 division,
                 state,
                 follower,
-                ticker,
-                heartbeatMillis,
-                notices.apply(PeerIds.member(follower.getId())),
-                timeouts);
-    }
-
-    /// Called when the connections to this member are replaced.
-    void reconnect(RaftPeerId member) {
-        LeaderTerm term = lastTerm;
-        if (term == null) {
-            return;
-        }
-        for (LogAppender appender : term.appenders()) {
-            if (appender instanceof InlineLogAppender ours && ours.getFollowerId().equals(member)) {
-                ours.reconnect();
-            }
-        }
+                new InlineLogAppender.Pace(ticker, heartbeatMillis),
+                (method, listener) -> channels.open(member, method, listener),
+                channels.newNotifier(member));
     }
 
     /// The last term in which this member led and had followers; it may have ended.
@@ -135,10 +111,6 @@ public final class FollowerObserver {
         // A follower that replies INCONSISTENCY also accepts this member as leader of the term.
         if (reply.getResult() == AppendResult.NOT_LEADER || term.hasEnded()) {
             return;
-        }
-        if (reply.getResult() == AppendResult.SUCCESS
-                && appender instanceof InlineLogAppender ours) {
-            ours.accepted();
         }
         term.replied(appender.getFollowerId());
         confirmation.replied(term, appender, reply.getServerReply().getCallId());

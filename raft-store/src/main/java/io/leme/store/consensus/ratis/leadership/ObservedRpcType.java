@@ -1,28 +1,38 @@
 package io.leme.store.consensus.ratis.leadership;
 
-import io.leme.store.consensus.ratis.patch.DuplicateFollowerAppender;
-import io.leme.store.consensus.ratis.patch.InlineLogAppender;
+import io.leme.store.consensus.ratis.peer.PeerRpc;
+import io.leme.store.consensus.ratis.replication.DuplicateFollowerAppender;
+import io.leme.store.consensus.ratis.replication.InlineLogAppender;
+import java.util.function.Function;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.grpc.GrpcFactory;
+import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerRpc;
+import org.apache.ratis.server.ServerFactory;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 
-/// Ratis' gRPC transport, with appenders whose replies [FollowerObserver] sees.
+/// Gives Ratis our transport ([PeerRpc]), and appenders whose replies [FollowerObserver] sees.
 ///
-/// Public, with a constructor without parameters, because Ratis creates it by its class name;
-/// [FollowerObserver] travels in Ratis' `Parameters`.
+/// Public, with a constructor without parameters, because Ratis creates it by its class name; the
+/// parts travel in Ratis' `Parameters`.
 public final class ObservedRpcType implements RpcType {
-    private static final String OBSERVER = "io.leme.observer";
+    private static final String FACTORY = "io.leme.factory";
 
     /// Has Ratis use this transport.
     public static void install(
-            FollowerObserver observer, RaftProperties properties, Parameters parameters) {
+            FollowerObserver observer,
+            Function<RpcType, PeerRpc> transport,
+            RaftProperties properties,
+            Parameters parameters) {
         properties.set("raft.rpc.type", ObservedRpcType.class.getName());
-        parameters.put(OBSERVER, observer, FollowerObserver.class);
+        parameters.put(
+                FACTORY,
+                new Factory(observer, transport.apply(new ObservedRpcType())),
+                Factory.class);
     }
 
     @Override
@@ -31,16 +41,19 @@ public final class ObservedRpcType implements RpcType {
     }
 
     @Override
-    public GrpcFactory newFactory(Parameters parameters) {
-        return new Factory(parameters);
+    public RpcFactory newFactory(Parameters parameters) {
+        return parameters.getNonNull(FACTORY, Factory.class);
     }
 
-    private static final class Factory extends GrpcFactory {
-        private final FollowerObserver observer;
+    private record Factory(FollowerObserver observer, PeerRpc transport) implements ServerFactory {
+        @Override
+        public RpcType getRpcType() {
+            return transport.getRpcType();
+        }
 
-        private Factory(Parameters parameters) {
-            super(parameters);
-            observer = parameters.getNonNull(OBSERVER, FollowerObserver.class);
+        @Override
+        public RaftServerRpc newRaftServerRpc(RaftServer server) {
+            return transport;
         }
 
         @Override

@@ -12,9 +12,9 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
 
-/// Counts the messages between a leader and its followers, and measures the round trips of
-/// heartbeats. Entries are not measured, because their replies wait for the follower's disk. One
-/// heartbeat at a time is measured for each follower.
+/// Counts the messages that followers leave unanswered, and measures the round trips of heartbeats.
+/// Entries are not measured, because their replies wait for the follower's disk. One heartbeat at a
+/// time is measured for each follower.
 ///
 /// Threads: any.
 public final class RoundTrips {
@@ -38,7 +38,6 @@ public final class RoundTrips {
             return;
         }
         PeerCounters peer = known.get();
-        peer.sent(request.getSerializedSize());
         long now = ticker.nanos();
         boolean heartbeat = request.getEntriesCount() == 0;
         if (isSilent(term, follower)) {
@@ -59,7 +58,6 @@ public final class RoundTrips {
     void replied(RaftPeerId follower, AppendEntriesReplyProto reply) {
         counts(follower)
                 .ifPresent(peer -> {
-                    peer.received(reply.getSerializedSize());
                     Heartbeat sent = inFlight.get(follower);
                     if (sent != null
                             && sent.callId == reply.getServerReply().getCallId()

@@ -1,53 +1,60 @@
 package io.leme.store.consensus.ratis.peer;
 
+import io.leme.store.consensus.ratis.transport.OutboundMessage;
+import io.leme.store.consensus.ratis.transport.PeerStream;
+import io.leme.store.consensus.ratis.transport.StreamException;
+import io.leme.store.consensus.ratis.transport.StreamListener;
+import io.leme.store.consensus.ratis.transport.StreamStatus;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
-import org.apache.ratis.thirdparty.io.grpc.stub.ClientCallStreamObserver;
-import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.jspecify.annotations.Nullable;
 
 /// Calls to one member that share a stream. Each has a number, which its reply repeats. A stream
-/// for every call would cost more in gRPC than most of our calls do.
+/// for every call would cost more than most of our calls do.
 ///
-/// Accepts only calls that can leave at once. A call that was accepted may have arrived, however
-/// the stream ends. Holds the calls without a reply: as many as callers make.
+/// Holds the calls without a reply: as many as callers make.
 ///
 /// Threads: any.
-final class CallStream implements StreamObserver<byte[]> {
+final class CallStream implements StreamListener {
     private final Map<Long, PendingCall> pending = new ConcurrentHashMap<>();
-    private final @Nullable ClientCallStreamObserver<byte[]> requests;
-    private long lastNumber;
-    private volatile boolean closed;
+    private final AtomicLong numbers = new AtomicLong();
+    private final PeerStream stream;
+    private volatile @Nullable StreamException failure;
+    private boolean completed;
 
     private record PendingCall(CompletableFuture<byte[]> reply, long untilNanos) {}
 
     /// @param open opens the stream
-    CallStream(Function<StreamObserver<byte[]>, ClientCallStreamObserver<byte[]>> open) {
-        requests = open.apply(this);
+    CallStream(Function<StreamListener, PeerStream> open) {
+        stream = open.apply(this);
     }
 
-    /// The reply, which may be a [PeerUnreachableException]; empty when the call cannot leave at
-    /// once.
-    synchronized Optional<CompletableFuture<byte[]>> call(byte[] request, long untilNanos) {
-        if (closed || requests == null || !requests.isReady()) {
-            return Optional.empty();
+    /// The reply, which may be a [PeerUnreachableException]; empty when the stream takes no calls
+    /// now.
+    Optional<CompletableFuture<byte[]>> call(byte[] header, byte[] payload, long untilNanos) {
+        long number = numbers.incrementAndGet();
+        var call = new PendingCall(new CompletableFuture<>(), untilNanos);
+        synchronized (this) {
+            if (completed || !stream.isReady()) {
+                return Optional.empty();
+            }
+            pending.put(number, call);
+            stream.send(OutboundMessage.of(PeerProtocol.number(number), header, payload));
         }
-        long number = ++lastNumber;
-        PendingCall call = new PendingCall(new CompletableFuture<>(), untilNanos);
-        pending.put(number, call);
-        requests.onNext(PeerProtocol.numbered(number, request));
-        if (closed) {
-            fail(number, "the connection has ended");
+        StreamException ended = failure;
+        if (ended != null) {
+            fail(number, ended, stream.wasOpened());
         }
         return Optional.of(call.reply);
     }
 
-    boolean isClosed() {
-        return closed;
+    boolean isUsable() {
+        return stream.isUsable();
     }
 
     boolean isIdle() {
@@ -55,40 +62,46 @@ final class CallStream implements StreamObserver<byte[]> {
     }
 
     /// Accepts no more calls; pending ones still get their replies.
-    synchronized void retire() {
-        if (!closed && requests != null) {
-            closed = true;
-            requests.onCompleted();
-        }
+    synchronized void complete() {
+        completed = true;
+        stream.complete();
     }
 
-    /// Fails the calls whose time is up.
-    ///
-    /// @return whether there were any
-    boolean expire(long nowNanos) {
-        boolean expired = false;
-        for (Map.Entry<Long, PendingCall> call : pending.entrySet()) {
-            if (nowNanos - call.getValue().untilNanos >= 0) {
-                expired = true;
-                fail(call.getKey(), "no answer in time");
+    /// Fails the calls whose time is up. They may arrive later, also if the stream is not open yet.
+    void expire(long nowNanos) {
+        pending.forEach((number, call) -> {
+            if (nowNanos - call.untilNanos >= 0) {
+                fail(
+                        number,
+                        new StreamException(StreamStatus.DEADLINE_EXCEEDED, "no answer in time"),
+                        true);
             }
-        }
-        return expired;
+        });
     }
 
-    private void fail(long number, String why) {
+    /// Fails all calls at once, because this member stops.
+    void close() {
+        var stopped = new StreamException(StreamStatus.CANCELLED, "this member has stopped");
+        stream.fail(stopped);
+        pending.keySet().forEach(number -> fail(number, stopped, true));
+    }
+
+    private void fail(long number, StreamException why, boolean mayHaveArrived) {
         PendingCall call = pending.remove(number);
         if (call != null) {
-            call.reply.completeExceptionally(new PeerUnreachableException(why, true, null));
+            call.reply.completeExceptionally(new PeerUnreachableException(why, mayHaveArrived));
         }
     }
 
     @Override
-    public void onNext(byte[] numbered) {
+    public void onMessage(byte[] numbered) {
         ByteBuffer reply = ByteBuffer.wrap(numbered);
         long number = reply.getLong();
         if (!reply.hasRemaining()) {
-            fail(number, "the call has failed there");
+            fail(
+                    number,
+                    new StreamException(StreamStatus.UNKNOWN, "the call has failed there"),
+                    true);
             return;
         }
         PendingCall call = pending.remove(number);
@@ -98,14 +111,13 @@ final class CallStream implements StreamObserver<byte[]> {
     }
 
     @Override
-    public void onError(Throwable failure) {
-        closed = true;
-        pending.keySet().forEach(number -> fail(number, String.valueOf(failure.getMessage())));
+    public void onCompleted() {
+        onFailure(new StreamException(StreamStatus.UNKNOWN, "no answer"));
     }
 
     @Override
-    public void onCompleted() {
-        closed = true;
-        pending.keySet().forEach(number -> fail(number, "no answer"));
+    public void onFailure(StreamException why) {
+        failure = why;
+        pending.keySet().forEach(number -> fail(number, why, stream.wasOpened()));
     }
 }

@@ -2,15 +2,13 @@ package io.leme.store.consensus.ratis.peer;
 
 import io.leme.store.consensus.ratis.config.RatisSettings.Address;
 import io.leme.store.consensus.ratis.config.RatisSettings.PeerTls;
+import io.leme.store.consensus.ratis.transport.OutboundMessage;
+import io.leme.store.consensus.ratis.transport.PeerEventLoop;
+import io.leme.store.consensus.ratis.transport.PeerLink;
+import io.leme.store.consensus.ratis.transport.PeerTlsHandlers;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import org.apache.ratis.thirdparty.io.grpc.CallOptions;
-import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
-import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
-import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
 
 /// Asks a member of a running cluster for the members of that cluster. The caller need not know the
 /// cluster.
@@ -22,28 +20,25 @@ public final class DescribeClusterCall {
     /// @throws IOException when there is none
     public static byte[] send(Address member, Optional<PeerTls> tls, Duration timeout)
             throws IOException {
-        return send(member, tls, 0, timeout);
+        return send(member, PeerTlsHandlers.of(tls), 0, timeout);
     }
 
     /// @param cluster the only one that may answer; 0 for any
-    static byte[] send(Address member, Optional<PeerTls> tls, long cluster, Duration timeout)
+    static byte[] send(
+            Address member, Optional<PeerTlsHandlers> tls, long cluster, Duration timeout)
             throws IOException {
-        ManagedChannel channel = PeerChannelBuilder.build(member, tls);
-        try {
-            CallOptions options =
-                    CallOptions.DEFAULT.withDeadlineAfter(
-                            timeout.toMillis(), TimeUnit.MILLISECONDS);
+        try (var loop = new PeerEventLoop(timeout)) {
+            var link = new PeerLink(loop, 0, member, tls);
+            var request = OutboundMessage.of(PeerProtocol.header(cluster, PeerProtocol.DESCRIBE));
             return PeerReply.unwrap(
-                    ClientCalls.blockingUnaryCall(
-                            channel,
-                            PeerProtocol.CALL,
-                            options,
-                            PeerProtocol.request(cluster, PeerProtocol.DESCRIBE, new byte[0])));
-        } catch (StatusRuntimeException failure) {
-            Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
-            throw new IOException("no answer from " + member + ": " + cause.getMessage());
-        } finally {
-            channel.shutdownNow();
+                    UnaryPeerCall.await(
+                            UnaryPeerCall.start(
+                                    reply -> link.open(PeerProtocol.CALL, reply),
+                                    request,
+                                    timeout)));
+        } catch (IOException failure) {
+            throw new IOException(
+                    "no answer from " + member + ": " + failure.getMessage(), failure);
         }
     }
 

@@ -2,85 +2,93 @@ package io.leme.store.consensus.ratis.peer;
 
 import io.leme.store.base.Ticker;
 import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.PeerCounters;
 import io.leme.store.consensus.PeerEndpoint;
 import io.leme.store.consensus.ratis.config.RatisSettings;
 import io.leme.store.consensus.ratis.config.RatisSettings.Address;
 import io.leme.store.consensus.ratis.config.RatisSettings.Member;
-import io.leme.store.consensus.ratis.config.RatisSettings.PeerTls;
+import io.leme.store.consensus.ratis.replication.CommitNotifier;
+import io.leme.store.consensus.ratis.replication.NoticeSender;
+import io.leme.store.consensus.ratis.transport.OutboundMessage;
+import io.leme.store.consensus.ratis.transport.PeerEventLoop;
+import io.leme.store.consensus.ratis.transport.PeerLink;
+import io.leme.store.consensus.ratis.transport.PeerStream;
+import io.leme.store.consensus.ratis.transport.PeerTlsHandlers;
+import io.leme.store.consensus.ratis.transport.StreamException;
+import io.leme.store.consensus.ratis.transport.StreamListener;
+import io.leme.store.consensus.ratis.transport.StreamStatus;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
-import org.apache.ratis.thirdparty.io.grpc.CallOptions;
-import org.apache.ratis.thirdparty.io.grpc.Context;
-import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
-import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
-import org.apache.ratis.thirdparty.io.grpc.stub.ClientCallStreamObserver;
-import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
-import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
-/// Connections to the other members for our own calls.
+/// Calls the other members, each at its latest address and on one connection.
 ///
-/// A connection may be broken by a network partition without a sign. It is replaced when a call on
-/// it gets no reply, and when its peer becomes leader, because a member that was cut off learns of
-/// a leader then.
-///
-/// Replies complete on the event loop that reads them, and on any thread that finds a connection
-/// down: continuations must not block.
+/// Replies complete on the event loop that reads them: continuations must not block.
 public final class PeerChannels implements AutoCloseable, Leadership.Listener {
     /// Larger requests get a stream of their own, because they would delay the others.
     private static final int MAX_SHARED_BYTES = 256 << 10;
 
-    /// A checkpoint is written to disk by the thread that receives it.
-    private static final Executor CHECKPOINT_THREAD =
-            task -> Thread.ofVirtual().name("raft-checkpoint").start(task);
-
     private final long cluster;
     private final long self;
-    private final Optional<PeerTls> tls;
+    private final PeerEventLoop loop;
+    private final Optional<PeerTlsHandlers> tls;
     private final PeerTraffic traffic;
     private final Map<Long, Member> addresses = new ConcurrentHashMap<>();
-    private final CallStreamPool streams = new CallStreamPool(Ticker.SYSTEM);
-    private final Map<Long, ManagedChannel> channels = new ConcurrentHashMap<>();
+    private final Map<Long, PeerLink> links = new ConcurrentHashMap<>();
+    private final Map<Long, CallStream> shared = new ConcurrentHashMap<>();
 
-    public PeerChannels(RatisSettings settings) throws IOException {
-        this(settings, new PeerTraffic());
-    }
+    /// Streams that take no more calls, and may still bring replies.
+    private final Queue<CallStream> completed = new ConcurrentLinkedQueue<>();
 
     /// @param traffic counts the calls
-    public PeerChannels(RatisSettings settings, PeerTraffic traffic) throws IOException {
+    public PeerChannels(RatisSettings settings, PeerEventLoop loop, PeerTraffic traffic)
+            throws IOException {
+        this.loop = loop;
         this.traffic = traffic;
         cluster = settings.cluster();
         self = settings.self();
-        tls = settings.tls();
-        for (Member member : settings.members()) {
-            open(member);
-        }
+        tls = PeerTlsHandlers.of(settings.tls());
+        settings.members().forEach(this::setAddress);
     }
 
     public PeerTraffic traffic() {
         return traffic;
     }
 
-    /// Sets the address of a member, and closes a connection to an older one.
+    PeerEventLoop loop() {
+        return loop;
+    }
+
+    Optional<PeerTlsHandlers> tls() {
+        return tls;
+    }
+
+    /// Sets the address of a member, and retires a connection to an older one.
     public void setAddress(Member member) {
-        try {
-            open(member);
-        } catch (IOException unusable) {
-            throw new UncheckedIOException(unusable);
+        if (member.id() == self) {
+            return;
+        }
+        var _ = traffic.of(member.id());
+        if (!member.equals(addresses.put(member.id(), member))) {
+            Optional.ofNullable(links.remove(member.id())).ifPresent(PeerLink::close);
         }
     }
 
-    /// Where a member is called; empty for an unknown one.
-    public Optional<Member> address(long member) {
-        return Optional.ofNullable(addresses.get(member));
+    /// Sets the address from Ratis' configuration, which counts until [#setAddress] is called.
+    void setDefaultAddress(Member member) {
+        if (member.id() != self) {
+            addresses.putIfAbsent(member.id(), member);
+        }
     }
 
     /// Returns when a member of this cluster has answered at `endpoint`.
@@ -90,128 +98,122 @@ public final class PeerChannels implements AutoCloseable, Leadership.Listener {
                         Address.of(endpoint), tls.filter(_ -> endpoint.secure()), cluster, timeout);
     }
 
-    /// Ends the pauses that gRPC makes after it could not connect.
-    public void endBackoff() {
-        channels.values().forEach(ManagedChannel::resetConnectBackoff);
+    /// Begins a call of any method of the peer port.
+    public PeerStream open(long member, String method, StreamListener listener) {
+        if (!addresses.containsKey(member)) {
+            return PeerStream.failed(
+                    loop,
+                    listener,
+                    new StreamException(
+                            StreamStatus.UNAVAILABLE, "no member " + Long.toHexString(member)));
+        }
+        PeerStream stream = links.computeIfAbsent(member, this::newLink).open(method, listener);
+        stream.countFor(traffic.of(member));
+        return stream;
     }
 
-    private synchronized void open(Member target) throws IOException {
-        long member = target.id();
-        if (member == self || target.equals(addresses.put(member, target))) {
-            return;
-        }
-        var _ = traffic.of(member);
-        ManagedChannel old =
-                channels.put(
-                        member,
-                        PeerChannelBuilder.build(
-                                target.address(), tls.filter(_ -> target.secure())));
-        if (old != null) {
-            streams.retire(member);
-            old.shutdown();
-        }
+    private PeerLink newLink(long id) {
+        Member member = Objects.requireNonNull(addresses.get(id));
+        return new PeerLink(loop, self, member.address(), tls.filter(_ -> member.secure()));
     }
 
-    /// Fails with [PeerUnreachableException].
+    /// A call of our own service. Fails with [PeerUnreachableException].
     public CompletableFuture<byte[]> call(
             long member, byte kind, byte[] payload, Duration deadline) {
-        ManagedChannel channel = channels.get(member);
-        if (channel == null) {
-            return CompletableFuture.failedFuture(unknown(member));
-        }
-        PeerCounters peer = traffic.of(member);
-        byte[] request = PeerProtocol.request(cluster, kind, payload);
-        return (request.length <= MAX_SHARED_BYTES
-                        ? streams.call(
+        byte[] header = PeerProtocol.header(cluster, kind);
+        Optional<CompletableFuture<byte[]>> onShared =
+                payload.length <= MAX_SHARED_BYTES
+                        ? sharedStream(member)
+                                .call(header, payload, Ticker.SYSTEM.nanos() + deadline.toNanos())
+                        : Optional.empty();
+        return onShared.orElseGet(() ->
+                        call(
                                 member,
-                                request,
-                                deadline,
-                                replies -> open(member, channel, PeerProtocol.CALLS, replies))
-                        : Optional.<CompletableFuture<byte[]>>empty())
-                .orElseGet(() ->
-                        UnaryPeerCall.start(
-                                channel, request, deadline, new PeerCallTracer(self, peer)))
-                .whenComplete((reply, failure) -> {
+                                PeerProtocol.CALL,
+                                OutboundMessage.of(header, payload),
+                                deadline))
+                .whenComplete((_, failure) -> {
                     if (failure != null) {
-                        peer.sendingFailed();
+                        traffic.ofKnown(member).ifPresent(PeerCounters::sendingFailed);
                     }
                 });
     }
 
-    private static PeerUnreachableException unknown(long member) {
-        return new PeerUnreachableException("no member " + Long.toHexString(member), false, null);
+    /// A call with one request and one reply. Fails with [PeerUnreachableException].
+    CompletableFuture<byte[]> call(
+            long member, String method, OutboundMessage request, Duration deadline) {
+        return UnaryPeerCall.start(reply -> open(member, method, reply), request, deadline);
     }
 
-    /// Opens a stream that outlives the call on whose thread this runs.
-    private ClientCallStreamObserver<byte[]> open(
-            long member,
-            ManagedChannel channel,
-            MethodDescriptor<byte[], byte[]> method,
-            StreamObserver<byte[]> replies) {
-        Context here = Context.ROOT.attach();
-        try {
-            return (ClientCallStreamObserver<byte[]>)
-                    ClientCalls.asyncBidiStreamingCall(
-                            channel.newCall(method, streamOptions(member)), replies);
-        } finally {
-            Context.ROOT.detach(here);
+    private CallStream sharedStream(long member) {
+        CallStream known = shared.get(member);
+        return known != null && known.isUsable()
+                ? known
+                : shared.compute(member, this::replaceIfUnusable);
+    }
+
+    private CallStream replaceIfUnusable(long member, @Nullable CallStream known) {
+        if (known != null && known.isUsable()) {
+            return known;
         }
+        if (known != null) {
+            known.complete();
+            completed.add(known);
+        }
+        return new CallStream(replies -> open(member, PeerProtocol.CALLS, replies));
     }
 
-    private CallOptions streamOptions(long member) {
-        return CallOptions.DEFAULT
-                .withMaxOutboundMessageSize(PeerProtocol.MAX_MESSAGE_BYTES)
-                .withStreamTracerFactory(new PeerCallTracer(self, traffic.of(member)));
-    }
-
-    /// Fails calls without a reply in time, and replaces their connections. Called on every tick.
+    /// Fails calls without a reply in time. Called on every tick.
     public void check() {
-        streams.expire().forEach(this::reconnect);
+        long now = Ticker.SYSTEM.nanos();
+        shared.values().forEach(stream -> stream.expire(now));
+        completed.forEach(stream -> stream.expire(now));
+        completed.removeIf(CallStream::isIdle);
     }
 
-    /// The next call gets a new connection; calls on the old one continue.
-    public void reconnect(long member) {
-        streams.retire(member);
-        ManagedChannel channel = channels.get(member);
-        if (channel != null) {
-            channel.enterIdle();
-        }
+    /// What tells `member` of commits.
+    public CommitNotifier newNotifier(long member) {
+        Function<LogPosition, OutboundMessage> encoder =
+                entry -> PeerProtocol.notice(cluster, entry);
+        return new CommitNotifier(
+                new NoticeSender(
+                        replies -> open(member, PeerProtocol.COMMITTED, replies),
+                        encoder,
+                        Ticker.SYSTEM,
+                        false),
+                new NoticeSender(
+                        replies -> open(member, PeerProtocol.FLUSHED, replies),
+                        encoder,
+                        Ticker.SYSTEM,
+                        true));
     }
 
-    /// Opens a stream of notices to `member`, if its address is known.
-    public Optional<ClientCallStreamObserver<byte[]>> openNotices(
-            long member, MethodDescriptor<byte[], byte[]> method, StreamObserver<byte[]> replies) {
-        return Optional.ofNullable(channels.get(member))
-                .map(channel -> open(member, channel, method, replies));
+    /// Asks `member` for a checkpoint, whose frames go to `listener`.
+    public PeerStream checkpoint(long member, byte[] payload, StreamListener listener) {
+        PeerStream stream = open(member, PeerProtocol.CHECKPOINT, listener);
+        stream.send(
+                OutboundMessage.of(PeerProtocol.header(cluster, PeerProtocol.NO_KIND), payload));
+        stream.complete();
+        return stream;
     }
 
-    /// Streams a checkpoint of `member` into `observer`.
-    public void checkpoint(
-            long member, byte[] payload, Duration deadline, StreamObserver<byte[]> observer) {
-        ManagedChannel channel = channels.get(member);
-        if (channel == null) {
-            observer.onError(unknown(member));
-            return;
-        }
-        CallOptions options =
-                CallOptions.DEFAULT
-                        .withDeadlineAfter(deadline.toMillis(), TimeUnit.MILLISECONDS)
-                        .withExecutor(CHECKPOINT_THREAD)
-                        .withStreamTracerFactory(new PeerCallTracer(self, traffic.of(member)));
-        byte[] request = PeerProtocol.request(cluster, (byte) 0, payload);
-        Context.ROOT.run(() ->
-                ClientCalls.asyncServerStreamingCall(
-                        channel.newCall(PeerProtocol.CHECKPOINT, options), request, observer));
-    }
-
-    /// Followers call the leader, not the other way round, so only a new leader matters.
+    /// A member that was cut off learns of a leader when the partition ends. Its connection to that
+    /// leader would recover only with the next retransmission.
     @Override
     public void leaderChanged(OptionalLong leader) {
-        leader.ifPresent(this::reconnect);
+        leader.ifPresent(
+                id -> Optional.ofNullable(links.get(id)).ifPresent(PeerLink::retireIfUnanswered));
     }
 
+    /// Fails the calls that wait. The connections end with the event loop.
     @Override
     public void close() {
-        channels.values().forEach(ManagedChannel::shutdownNow);
+        addresses.clear();
+        shared.values().forEach(CallStream::close);
+        completed.forEach(CallStream::close);
+    }
+
+    boolean isKnown(long member) {
+        return addresses.containsKey(member);
     }
 }

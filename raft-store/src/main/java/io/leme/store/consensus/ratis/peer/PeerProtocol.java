@@ -1,67 +1,52 @@
 package io.leme.store.consensus.ratis.peer;
 
 import io.leme.store.consensus.LogPosition;
-import io.leme.store.consensus.ratis.config.RatisSettings;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import io.leme.store.consensus.ratis.transport.OutboundMessage;
+import io.leme.store.consensus.ratis.transport.StreamException;
+import io.leme.store.consensus.ratis.transport.StreamStatus;
 import java.nio.ByteBuffer;
-import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 
 /// The methods of our own gRPC service on the peer port. Messages are plain bytes. A request is the
 /// cluster id (8 bytes), the kind of the call (1 byte) and the payload.
 public final class PeerProtocol {
-    static final String SERVICE = "leme.Peer";
+    private static final String SERVICE = "/leme.Peer/";
 
     /// One request and its reply ([PeerReply]).
-    static final MethodDescriptor<byte[], byte[]> CALL =
-            method("Call", MethodDescriptor.MethodType.UNARY);
+    static final String CALL = SERVICE + "Call";
 
-    /// The whole state as a stream of [io.leme.store.consensus.ratis.checkpoint.CheckpointFrame].
-    static final MethodDescriptor<byte[], byte[]> CHECKPOINT =
-            method("Checkpoint", MethodDescriptor.MethodType.SERVER_STREAMING);
+    /// One request, and the whole state as a stream of
+    /// [io.leme.store.consensus.ratis.checkpoint.CheckpointFrame].
+    static final String CHECKPOINT = SERVICE + "Checkpoint";
 
     /// Any number of requests and replies ([CallStream]). Each message begins with a number (8
     /// bytes), which the reply repeats. A reply without more says that the call has failed.
-    static final MethodDescriptor<byte[], byte[]> CALLS =
-            method("Calls", MethodDescriptor.MethodType.BIDI_STREAMING);
+    static final String CALLS = SERVICE + "Calls";
 
-    /// A stream of committed entries, without replies
-    /// ([io.leme.store.consensus.ratis.patch.CommitNotifier]).
-    public static final MethodDescriptor<byte[], byte[]> COMMITTED =
-            method("Committed", MethodDescriptor.MethodType.CLIENT_STREAMING);
+    /// A stream of committed entries, without replies ([CommitNotifier]).
+    static final String COMMITTED = SERVICE + "Committed";
 
-    /// A stream of flush notices ([io.leme.store.consensus.ratis.patch.FollowerCommit]). The
+    /// A stream of flush notices ([io.leme.store.consensus.ratis.replication.FollowerCommit]). The
     /// follower sends one empty message at its beginning, which older releases don't.
-    public static final MethodDescriptor<byte[], byte[]> FLUSHED =
-            method("Flushed", MethodDescriptor.MethodType.BIDI_STREAMING);
-
-    static final int MAX_MESSAGE_BYTES = RatisSettings.MAX_ENTRY_BYTES + (1 << 20);
+    static final String FLUSHED = SERVICE + "Flushed";
 
     /// Asks for the members of the cluster. The only call that may come with cluster id 0, from a
     /// member that doesn't know its cluster yet.
     static final byte DESCRIBE = 18;
 
-    private static final byte NOTICE = 0;
+    /// The kind of requests whose method says it all.
+    static final byte NO_KIND = 0;
 
     private static final int HEADER_BYTES = Long.BYTES + 1;
 
     private PeerProtocol() {}
 
-    static byte[] request(long cluster, byte kind, byte[] payload) {
-        return ByteBuffer.allocate(HEADER_BYTES + payload.length)
-                .putLong(cluster)
-                .put(kind)
-                .put(payload)
-                .array();
+    /// What stands before the payload of a request.
+    static byte[] header(long cluster, byte kind) {
+        return ByteBuffer.allocate(HEADER_BYTES).putLong(cluster).put(kind).array();
     }
 
-    static byte[] numbered(long number, byte[] message) {
-        return ByteBuffer.allocate(Long.BYTES + message.length)
-                .putLong(number)
-                .put(message)
-                .array();
+    static byte[] number(long number) {
+        return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
     }
 
     static byte[] remaining(ByteBuffer message) {
@@ -70,56 +55,32 @@ public final class PeerProtocol {
         return remaining;
     }
 
-    public static byte[] notice(long cluster, LogPosition position) {
-        byte[] payload =
-                ByteBuffer.allocate(2 * Long.BYTES)
-                        .putLong(position.term())
-                        .putLong(position.index())
-                        .array();
-        return request(cluster, NOTICE, payload);
+    static OutboundMessage notice(long cluster, LogPosition position) {
+        return OutboundMessage.of(
+                header(cluster, NO_KIND), number(position.term()), number(position.index()));
     }
 
-    /// @throws IllegalArgumentException if the frame is too short
-    static Request parse(byte[] frame) {
-        if (frame.length < HEADER_BYTES) {
-            throw new IllegalArgumentException("a peer request of " + frame.length + " bytes");
+    /// @throws StreamException if it is no request, or one of another cluster
+    static Request parse(ByteBuffer frame, long cluster) {
+        if (frame.remaining() < HEADER_BYTES) {
+            throw new StreamException(
+                    StreamStatus.INVALID_ARGUMENT,
+                    "a peer request of " + frame.remaining() + " bytes");
         }
-        ByteBuffer buffer = ByteBuffer.wrap(frame);
-        return new Request(buffer.getLong(), buffer.get(), buffer.slice());
+        long theirs = frame.getLong();
+        byte kind = frame.get();
+        if (theirs != cluster && !(theirs == 0 && kind == DESCRIBE)) {
+            throw new StreamException(
+                    StreamStatus.PERMISSION_DENIED,
+                    "a member of cluster " + Long.toHexString(theirs));
+        }
+        return new Request(kind, frame);
     }
 
     /// @param body a view of the payload
-    record Request(long cluster, byte kind, ByteBuffer body) {
+    record Request(byte kind, ByteBuffer body) {
         byte[] payload() {
             return remaining(body.duplicate());
-        }
-    }
-
-    private static MethodDescriptor<byte[], byte[]> method(
-            String name, MethodDescriptor.MethodType type) {
-        return MethodDescriptor.<byte[], byte[]>newBuilder()
-                .setType(type)
-                .setFullMethodName(MethodDescriptor.generateFullMethodName(SERVICE, name))
-                .setRequestMarshaller(PlainBytes.INSTANCE)
-                .setResponseMarshaller(PlainBytes.INSTANCE)
-                .build();
-    }
-
-    private enum PlainBytes implements MethodDescriptor.Marshaller<byte[]> {
-        INSTANCE;
-
-        @Override
-        public InputStream stream(byte[] value) {
-            return new ByteArrayInputStream(value);
-        }
-
-        @Override
-        public byte[] parse(InputStream stream) {
-            try {
-                return stream.readAllBytes();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
         }
     }
 }

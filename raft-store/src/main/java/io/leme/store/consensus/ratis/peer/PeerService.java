@@ -2,39 +2,34 @@ package io.leme.store.consensus.ratis.peer;
 
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.PeerCalls;
+import io.leme.store.consensus.ratis.transport.OutboundMessage;
+import io.leme.store.consensus.ratis.transport.PeerStream;
+import io.leme.store.consensus.ratis.transport.StreamException;
+import io.leme.store.consensus.ratis.transport.StreamListener;
+import io.leme.store.consensus.ratis.transport.StreamStatus;
 import io.leme.store.error.StoreErrorException;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
-import org.apache.ratis.thirdparty.io.grpc.Status;
-import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
-import org.apache.ratis.thirdparty.io.grpc.stub.ServerCallStreamObserver;
-import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
-import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Serves the calls of other members on the peer port. Calls of another cluster are refused.
+/// Serves our own calls on the peer port. Calls of another cluster are refused.
 public final class PeerService {
     private static final Logger LOG = LoggerFactory.getLogger(PeerService.class);
 
     private final long cluster;
-    private final PeerTraffic traffic;
     private final Map<Byte, PeerCalls.Handler> handlers = new ConcurrentHashMap<>();
     private volatile CheckpointSource checkpoints =
-            (payload, observer) ->
-                    observer.onError(
-                            Status.UNAVAILABLE.withDescription("not started").asRuntimeException());
-
+            (_, _) -> {
+                throw new StreamException(StreamStatus.UNAVAILABLE, "not started");
+            };
     private volatile Consumer<LogPosition> commitListener = committed -> {};
     private volatile Consumer<LogPosition> flushListener = flushed -> {};
 
-    /// @param traffic counts the calls
-    public PeerService(long cluster, PeerTraffic traffic) {
-        this.traffic = traffic;
+    public PeerService(long cluster) {
         this.cluster = cluster;
     }
 
@@ -58,61 +53,50 @@ public final class PeerService {
         flushListener = listener;
     }
 
-    public PeerTraffic traffic() {
-        return traffic;
+    StreamListener accept(String method, PeerStream stream) {
+        return switch (method) {
+            case PeerProtocol.CALL -> new SingleRequest(stream, request -> call(request, stream));
+            case PeerProtocol.CALLS -> new CallStreamServer(stream, this::handle);
+            case PeerProtocol.COMMITTED -> new NoticeStream(stream, commitListener);
+            case PeerProtocol.FLUSHED -> {
+                stream.send(OutboundMessage.of());
+                yield new NoticeStream(stream, flushListener);
+            }
+            case PeerProtocol.CHECKPOINT ->
+                    new SingleRequest(
+                            stream,
+                            request -> checkpoints.stream(parse(request).payload(), stream));
+            default ->
+                    throw new StreamException(
+                            StreamStatus.UNIMPLEMENTED, "not a method of the peer port");
+        };
     }
 
-    public ServerServiceDefinition definition() {
-        return ServerServiceDefinition.builder(PeerProtocol.SERVICE)
-                .addMethod(PeerProtocol.CALL, ServerCalls.asyncUnaryCall(this::call))
-                .addMethod(
-                        PeerProtocol.CALLS,
-                        ServerCalls.asyncBidiStreamingCall(
-                                caller -> new CallStreamServer(caller, this::handle)))
-                .addMethod(
-                        PeerProtocol.COMMITTED,
-                        ServerCalls.asyncClientStreamingCall(caller ->
-                                new NoticeStream(caller, entry -> commitListener.accept(entry))))
-                .addMethod(
-                        PeerProtocol.FLUSHED,
-                        ServerCalls.asyncBidiStreamingCall(this::flushNotices))
-                .addMethod(
-                        PeerProtocol.CHECKPOINT,
-                        ServerCalls.asyncServerStreamingCall(this::checkpoint))
-                .build();
+    private PeerProtocol.Request parse(byte[] message) {
+        return PeerProtocol.parse(ByteBuffer.wrap(message), cluster);
     }
 
-    private StreamObserver<byte[]> flushNotices(StreamObserver<byte[]> leader) {
-        leader.onNext(new byte[0]);
-        return new NoticeStream(leader, entry -> flushListener.accept(entry));
-    }
-
-    private void call(byte[] frame, StreamObserver<byte[]> observer) {
+    private void call(byte[] request, PeerStream stream) {
         var _ =
-                handle(frame)
+                handle(ByteBuffer.wrap(request))
                         .whenComplete((reply, failure) -> {
                             if (failure == null) {
-                                reply(observer, reply);
+                                stream.send(OutboundMessage.of(reply));
+                                stream.complete();
                             } else {
-                                observer.onError(StoreErrorException.causeOf(failure));
+                                stream.fail(StreamException.of(failure));
                             }
                         });
     }
 
-    /// The reply to a request; fails with a gRPC status.
-    private CompletableFuture<byte[]> handle(byte[] frame) {
-        PeerProtocol.Request request;
-        try {
-            request = parse(frame);
-        } catch (StatusRuntimeException e) {
-            return CompletableFuture.failedFuture(e);
-        }
+    /// @throws StreamException if the caller is no member of this cluster
+    private CompletableFuture<byte[]> handle(ByteBuffer message) {
+        PeerProtocol.Request request = PeerProtocol.parse(message, cluster);
         PeerCalls.Handler handler = handlers.get(request.kind());
         if (handler == null) {
             return CompletableFuture.failedFuture(
-                    Status.UNIMPLEMENTED
-                            .withDescription("no handler for kind " + request.kind())
-                            .asRuntimeException());
+                    new StreamException(
+                            StreamStatus.UNIMPLEMENTED, "no handler for kind " + request.kind()));
         }
         return handle(handler, request.payload())
                 .handle((payload, failure) ->
@@ -129,84 +113,47 @@ public final class PeerService {
         }
     }
 
-    private static void reply(StreamObserver<byte[]> observer, byte[] reply) {
-        if (observer instanceof ServerCallStreamObserver<byte[]> call && call.isCancelled()) {
-            return;
-        }
-        observer.onNext(reply);
-        observer.onCompleted();
-    }
-
     private static byte[] refusal(byte kind, Throwable failure) {
         if (failure instanceof StoreErrorException refusal) {
             return PeerReply.refused(refusal.error());
         }
         LOG.warn("peer call of kind {} failed", kind, failure);
-        throw Status.INTERNAL.withCause(failure).asRuntimeException();
-    }
-
-    private void checkpoint(byte[] frame, StreamObserver<byte[]> observer) {
-        try {
-            checkpoints.stream(parse(frame).payload(), (ServerCallStreamObserver<byte[]>) observer);
-        } catch (StatusRuntimeException e) {
-            observer.onError(e);
-        }
-    }
-
-    /// @throws StatusRuntimeException if it is no request, or one of another cluster
-    private PeerProtocol.Request parse(byte[] frame) {
-        PeerProtocol.Request request;
-        try {
-            request = PeerProtocol.parse(frame);
-        } catch (IllegalArgumentException e) {
-            throw Status.INVALID_ARGUMENT.withDescription(e.getMessage()).asRuntimeException();
-        }
-        boolean beforeJoining = request.cluster() == 0 && request.kind() == PeerProtocol.DESCRIBE;
-        if (request.cluster() != cluster && !beforeJoining) {
-            throw Status.PERMISSION_DENIED
-                    .withDescription("a member of cluster " + Long.toHexString(request.cluster()))
-                    .asRuntimeException();
-        }
-        return request;
+        throw new StreamException(StreamStatus.INTERNAL, "the call has failed");
     }
 
     /// Receives the commit notices, or the flush notices, of one member.
-    private final class NoticeStream implements StreamObserver<byte[]> {
-        private final StreamObserver<byte[]> caller;
+    private final class NoticeStream implements StreamListener {
+        private final PeerStream caller;
         private final Consumer<LogPosition> listener;
 
-        private NoticeStream(StreamObserver<byte[]> caller, Consumer<LogPosition> listener) {
+        private NoticeStream(PeerStream caller, Consumer<LogPosition> listener) {
             this.caller = caller;
             this.listener = listener;
         }
 
         @Override
-        public void onNext(byte[] frame) {
-            ByteBuffer position;
-            try {
-                position = parse(frame).body();
-            } catch (StatusRuntimeException refused) {
-                caller.onError(refused);
-                return;
-            }
+        public void onMessage(byte[] message) {
+            ByteBuffer position = parse(message).body();
             if (position.remaining() == 2 * Long.BYTES) {
                 listener.accept(new LogPosition(position.getLong(), position.getLong()));
             }
         }
 
         @Override
-        public void onError(Throwable gone) {
-            // The next leader opens its own stream.
+        public void onCompleted() {
+            caller.complete();
         }
 
         @Override
-        public void onCompleted() {
-            caller.onCompleted();
+        public void onFailure(StreamException failure) {
+            // The next leader opens its own stream.
         }
     }
 
     public interface CheckpointSource {
         /// Must not block: the stream is written by another thread.
-        void stream(byte[] payload, ServerCallStreamObserver<byte[]> observer);
+        ///
+        /// @throws StreamException to refuse
+        void stream(byte[] payload, PeerStream receiver);
     }
 }

@@ -1,6 +1,6 @@
 package io.leme.store.consensus.ratis.peer;
 
-import org.jspecify.annotations.Nullable;
+import io.leme.store.consensus.ratis.transport.StreamException;
 
 /// A call to another member that got no reply.
 public final class PeerUnreachableException extends RuntimeException {
@@ -8,8 +8,8 @@ public final class PeerUnreachableException extends RuntimeException {
 
     private final boolean mayHaveArrived;
 
-    PeerUnreachableException(String why, boolean mayHaveArrived, @Nullable Throwable cause) {
-        super(why, cause, false, false);
+    PeerUnreachableException(StreamException why, boolean mayHaveArrived) {
+        super(why.description(), why, false, false);
         this.mayHaveArrived = mayHaveArrived;
     }
 

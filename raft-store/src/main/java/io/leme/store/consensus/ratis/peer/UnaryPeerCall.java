@@ -1,59 +1,73 @@
 package io.leme.store.consensus.ratis.peer;
 
+import io.leme.store.consensus.ratis.transport.OutboundMessage;
+import io.leme.store.consensus.ratis.transport.PeerStream;
+import io.leme.store.consensus.ratis.transport.StreamException;
+import io.leme.store.consensus.ratis.transport.StreamListener;
+import io.leme.store.consensus.ratis.transport.StreamStatus;
+import io.leme.store.error.StoreErrorException;
+import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import org.apache.ratis.thirdparty.io.grpc.CallOptions;
-import org.apache.ratis.thirdparty.io.grpc.Context;
-import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
-import org.apache.ratis.thirdparty.io.grpc.Status;
-import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
-import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import java.util.function.Function;
 
 /// A call to another member with a stream of its own.
-final class UnaryPeerCall implements StreamObserver<byte[]> {
+final class UnaryPeerCall implements StreamListener {
     private final CompletableFuture<byte[]> reply = new CompletableFuture<>();
-    private final PeerCallTracer tracer;
-    private final ManagedChannel channel;
 
-    private UnaryPeerCall(PeerCallTracer tracer, ManagedChannel channel) {
-        this.tracer = tracer;
-        this.channel = channel;
-    }
+    private UnaryPeerCall() {}
 
     /// Fails with [PeerUnreachableException].
     static CompletableFuture<byte[]> start(
-            ManagedChannel channel, byte[] request, Duration deadline, PeerCallTracer tracer) {
-        CallOptions options =
-                CallOptions.DEFAULT
-                        .withDeadlineAfter(deadline.toMillis(), TimeUnit.MILLISECONDS)
-                        .withMaxOutboundMessageSize(PeerProtocol.MAX_MESSAGE_BYTES)
-                        .withStreamTracerFactory(tracer);
-        UnaryPeerCall call = new UnaryPeerCall(tracer, channel);
-        Context.ROOT.run(() ->
-                ClientCalls.asyncUnaryCall(
-                        channel.newCall(PeerProtocol.CALL, options), request, call));
-        return call.reply;
+            Function<StreamListener, PeerStream> open, OutboundMessage request, Duration deadline) {
+        var call = new UnaryPeerCall();
+        PeerStream stream = open.apply(call);
+        stream.send(request);
+        stream.complete();
+        return call.reply
+                .orTimeout(deadline.toNanos(), TimeUnit.NANOSECONDS)
+                .exceptionally(failure -> {
+                    if (failure instanceof StreamException ended) {
+                        throw new PeerUnreachableException(ended, stream.wasOpened());
+                    }
+                    var late =
+                            new StreamException(
+                                    StreamStatus.DEADLINE_EXCEEDED, "no answer in time");
+                    stream.fail(late);
+                    throw new PeerUnreachableException(late, true);
+                });
     }
 
-    @Override
-    public void onNext(byte[] value) {
-        reply.complete(value);
-    }
-
-    @Override
-    public void onError(Throwable failure) {
-        if (Status.fromThrowable(failure).getCode() == Status.Code.DEADLINE_EXCEEDED) {
-            // The next call gets a new connection; calls on the old one continue.
-            channel.enterIdle();
+    /// Waits for the reply of a call.
+    ///
+    /// @throws IOException with the [PeerUnreachableException] as its cause
+    static byte[] await(CompletableFuture<byte[]> call) throws IOException {
+        try {
+            return call.get();
+        } catch (ExecutionException failed) {
+            Throwable cause = StoreErrorException.causeOf(failed);
+            throw new IOException(cause.getMessage(), cause);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted in a call to another member");
         }
-        reply.completeExceptionally(
-                new PeerUnreachableException(
-                        String.valueOf(failure.getMessage()), tracer.opened(), failure));
+    }
+
+    @Override
+    public void onMessage(byte[] message) {
+        reply.complete(message);
     }
 
     @Override
     public void onCompleted() {
-        reply.completeExceptionally(new PeerUnreachableException("no answer", true, null));
+        onFailure(new StreamException(StreamStatus.UNKNOWN, "no answer"));
+    }
+
+    @Override
+    public void onFailure(StreamException failure) {
+        reply.completeExceptionally(failure);
     }
 }

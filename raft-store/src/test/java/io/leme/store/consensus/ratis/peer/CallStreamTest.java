@@ -1,125 +1,107 @@
 package io.leme.store.consensus.ratis.peer;
 
+import static io.leme.store.consensus.ratis.Cluster.get;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
+import io.leme.store.consensus.ratis.config.RatisSettings.Address;
+import io.leme.store.consensus.ratis.transport.Loopback;
+import io.leme.store.consensus.ratis.transport.PeerLink;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import org.apache.ratis.thirdparty.io.grpc.Status;
-import org.apache.ratis.thirdparty.io.grpc.stub.ClientCallStreamObserver;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Calls that share a stream, with the other end played by the test.
+/// Calls that share a stream. The test completes their replies on the serving side.
+@Tag("server")
 class CallStreamTest {
-    private final Wire wire = new Wire();
-    private final CallStream stream = new CallStream(answers -> wire);
+    private final BlockingQueue<CompletableFuture<byte[]>> served = new LinkedBlockingQueue<>();
+    private Loopback loopback;
+    private CallStream stream;
 
-    @Test
-    void eachAnswerFindsItsCallInAnyOrder() {
-        CompletableFuture<byte[]> first = call("first", 10);
-        CompletableFuture<byte[]> second = call("second", 10);
+    @BeforeEach
+    void connect() throws IOException {
+        loopback =
+                new Loopback((_, _, caller) ->
+                        new CallStreamServer(
+                                caller,
+                                _ -> {
+                                    var reply = new CompletableFuture<byte[]>();
+                                    served.add(reply);
+                                    return reply;
+                                }));
+        stream = new CallStream(loopback::open);
+    }
 
-        stream.onNext(PeerProtocol.numbered(wire.number(1), new byte[] {2}));
-        stream.onNext(PeerProtocol.numbered(wire.number(0), new byte[] {1}));
-
-        assertThat(first.join()).containsExactly(1);
-        assertThat(second.join()).containsExactly(2);
+    @AfterEach
+    void close() {
+        loopback.close();
     }
 
     @Test
-    void whatCannotLeaveAtOnceIsNotTaken() {
-        wire.ready = false;
-
-        assertThat(stream.call(new byte[0], 10)).isEmpty();
-        assertThat(wire.sent).isEmpty();
+    void eachAnswerFindsItsCallInAnyOrder() throws InterruptedException {
+        CompletableFuture<byte[]> first = call(10);
+        CompletableFuture<byte[]> second = call(10);
+        CompletableFuture<byte[]> firstReply = served.take();
+        served.take().complete(new byte[] {2});
+        assertThat(get(second)).containsExactly(2);
+        firstReply.complete(new byte[] {1});
+        assertThat(get(first)).containsExactly(1);
     }
 
     @Test
-    void aCallThatFailsThereMayHaveDoneSomething() {
-        CompletableFuture<byte[]> call = call("x", 10);
-
-        stream.onNext(PeerProtocol.numbered(wire.number(0), new byte[0]));
-
-        assertPerhapsArrived(call);
+    void aCallThatFailsThereMayHaveDoneSomething() throws InterruptedException {
+        CompletableFuture<byte[]> call = call(10);
+        served.take().completeExceptionally(new IllegalStateException());
+        assertThat(mayHaveArrived(call)).isTrue();
     }
 
     @Test
-    void callsOfAStreamThatEndsMayHaveArrivedAndItTakesNoOthers() {
-        CompletableFuture<byte[]> call = call("x", 10);
-
-        stream.onError(Status.UNAVAILABLE.asRuntimeException());
-
-        assertPerhapsArrived(call);
-        assertThat(stream.call(new byte[0], 10)).isEmpty();
+    void callsOfAStreamThatEndsMayHaveArrivedAndItTakesNoOthers() throws InterruptedException {
+        CompletableFuture<byte[]> call = call(10);
+        var _ = served.take();
+        loopback.closePort();
+        assertThat(mayHaveArrived(call)).isTrue();
+        assertThat(stream.call(new byte[0], new byte[0], 10)).isEmpty();
     }
 
     @Test
-    void whoseTimeIsUpFailsAndTheOthersWaitOn() {
-        CompletableFuture<byte[]> soon = call("soon", 10);
-        CompletableFuture<byte[]> later = call("later", 20);
+    void aCallThatGetsNoConnectionHasNotArrived() throws IOException {
+        try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            PeerLink link = loopback.linkTo(new Address("localhost", silent.getLocalPort()));
+            stream = new CallStream(replies -> link.open(PeerProtocol.CALLS, replies));
+            CompletableFuture<byte[]> call = call(10);
+            silent.accept().close();
+            assertThat(mayHaveArrived(call)).isFalse();
+        }
+    }
 
-        assertThat(stream.expire(9)).isFalse();
-        assertThat(stream.expire(10)).isTrue();
-
-        assertPerhapsArrived(soon);
-        stream.retire();
-        stream.onNext(PeerProtocol.numbered(wire.number(1), new byte[] {7}));
-        assertThat(later.join()).containsExactly(7);
+    @Test
+    void aCallWhoseTimeIsUpFailsAndTheOthersWaitOn() throws InterruptedException {
+        CompletableFuture<byte[]> soon = call(10);
+        CompletableFuture<byte[]> later = call(20);
+        stream.expire(9);
+        assertThat(soon).isNotDone();
+        stream.expire(10);
+        assertThat(mayHaveArrived(soon)).isTrue();
+        stream.complete();
+        var _ = served.take();
+        served.take().complete(new byte[] {7});
+        assertThat(get(later)).containsExactly(7);
         assertThat(stream.isIdle()).isTrue();
     }
 
-    private CompletableFuture<byte[]> call(String what, long untilNanos) {
-        return stream.call(what.getBytes(java.nio.charset.StandardCharsets.UTF_8), untilNanos)
-                .orElseThrow();
+    private CompletableFuture<byte[]> call(long untilNanos) {
+        return stream.call(new byte[1], new byte[0], untilNanos).orElseThrow();
     }
 
-    private static void assertPerhapsArrived(CompletableFuture<byte[]> call) {
-        assertThatThrownBy(call::join)
-                .hasCauseInstanceOf(PeerUnreachableException.class)
-                .satisfies(failure ->
-                        assertThat(((PeerUnreachableException) failure.getCause()).mayHaveArrived())
-                                .isTrue());
-    }
-
-    private static final class Wire extends ClientCallStreamObserver<byte[]> {
-        private final List<byte[]> sent = new ArrayList<>();
-        private boolean ready = true;
-
-        long number(int call) {
-            return ByteBuffer.wrap(sent.get(call)).getLong();
-        }
-
-        @Override
-        public boolean isReady() {
-            return ready;
-        }
-
-        @Override
-        public void onNext(byte[] message) {
-            sent.add(message);
-        }
-
-        @Override
-        public void cancel(String why, Throwable cause) {}
-
-        @Override
-        public void setOnReadyHandler(Runnable handler) {}
-
-        @Override
-        public void request(int count) {}
-
-        @Override
-        public void setMessageCompression(boolean enable) {}
-
-        @Override
-        public void disableAutoInboundFlowControl() {}
-
-        @Override
-        public void onError(Throwable failure) {}
-
-        @Override
-        public void onCompleted() {}
+    private static boolean mayHaveArrived(CompletableFuture<byte[]> call) {
+        return get(
+                call.handle((_, failure) -> ((PeerUnreachableException) failure).mayHaveArrived()));
     }
 }

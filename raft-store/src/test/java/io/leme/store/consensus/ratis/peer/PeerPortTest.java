@@ -10,6 +10,7 @@ import io.leme.store.consensus.ratis.LinesState;
 import io.leme.store.consensus.ratis.RatisNode;
 import io.leme.store.consensus.ratis.append.RatisLog;
 import io.leme.store.consensus.ratis.config.RatisSettings;
+import io.leme.store.consensus.ratis.transport.PeerEventLoop;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -91,7 +92,8 @@ class PeerPortTest {
                         here.listen(),
                         here.timing(),
                         here.tls());
-        try (PeerChannels channels = new PeerChannels(foreign)) {
+        try (var loop = new PeerEventLoop(Duration.ZERO);
+                var channels = new PeerChannels(foreign, loop, new PeerTraffic())) {
             assertThatThrownBy(() ->
                             get(
                                     channels.call(

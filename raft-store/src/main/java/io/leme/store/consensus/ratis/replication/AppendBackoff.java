@@ -1,0 +1,30 @@
+package io.leme.store.consensus.ratis.replication;
+
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/// The pauses of an appender whose follower refuses its messages or can't be reached. A member that
+/// was away for long waits for its leader for the longest of them at most.
+///
+/// Threads: any.
+final class AppendBackoff {
+    private static final int QUICK_ATTEMPTS = 10;
+    private static final int FREQUENT_ATTEMPTS = 30;
+
+    private final AtomicInteger failures = new AtomicInteger();
+
+    /// @return the pause before the next attempt
+    Duration failed() {
+        int count = failures.updateAndGet(before -> Math.min(before, FREQUENT_ATTEMPTS) + 1);
+        return Duration.ofMillis(
+                count <= QUICK_ATTEMPTS ? 1 : count <= FREQUENT_ATTEMPTS ? 100 : 500);
+    }
+
+    void succeeded() {
+        failures.set(0);
+    }
+
+    boolean isFailing() {
+        return failures.get() > 0;
+    }
+}

@@ -1,0 +1,15 @@
+/// Streams of messages between members: gRPC's wire format on Netty's HTTP/2.
+///
+/// A member has one connection to each member that it calls ([PeerLink]), and one thread for all
+/// connections ([PeerEventLoop]). A call is a [PeerStream]. gRPC's library is not used, because a
+/// message would cost several times as much there, and members of earlier releases speak no other
+/// format. Messages are never compressed.
+///
+/// Any thread may send, and never waits or runs a listener by doing so. Listeners run on the event
+/// loop and must not block: what may block goes through [PeerStream#offload].
+///
+/// Used by `peer`, `replication` and `checkpoint`.
+@NullMarked
+package io.leme.store.consensus.ratis.transport;
+
+import org.jspecify.annotations.NullMarked;
