@@ -50,6 +50,8 @@ public final class PeerChannels implements AutoCloseable, Leadership.Listener {
     /// Streams that take no more calls, and may still bring replies.
     private final Queue<CallStream> completed = new ConcurrentLinkedQueue<>();
 
+    private volatile boolean closed;
+
     /// @param traffic counts the calls
     public PeerChannels(RatisSettings settings, PeerEventLoop loop, PeerTraffic traffic)
             throws IOException {
@@ -100,7 +102,7 @@ public final class PeerChannels implements AutoCloseable, Leadership.Listener {
 
     /// Begins a call of any method of the peer port.
     public PeerStream open(long member, String method, StreamListener listener) {
-        if (!addresses.containsKey(member)) {
+        if (!isKnown(member)) {
             return PeerStream.failed(
                     loop,
                     listener,
@@ -208,12 +210,13 @@ public final class PeerChannels implements AutoCloseable, Leadership.Listener {
     /// Fails the calls that wait. The connections end with the event loop.
     @Override
     public void close() {
-        addresses.clear();
+        closed = true;
         shared.values().forEach(CallStream::close);
         completed.forEach(CallStream::close);
     }
 
+    /// False for all members when this one has stopped.
     boolean isKnown(long member) {
-        return addresses.containsKey(member);
+        return !closed && addresses.containsKey(member);
     }
 }

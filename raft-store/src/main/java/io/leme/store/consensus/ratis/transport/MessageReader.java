@@ -15,7 +15,7 @@ final class MessageReader {
 
     /// The array of a larger message grows with the bytes that arrive, and not by their
     /// announcement.
-    private static final int FIRST_ARRAY_BYTES = 2 << 20;
+    private static final int FIRST_ARRAY_BYTES = 256 << 10;
 
     private final ByteBuffer prefix = ByteBuffer.allocate(PREFIX_BYTES);
     private byte @Nullable [] message;

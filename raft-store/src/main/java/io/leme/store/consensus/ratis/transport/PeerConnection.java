@@ -31,7 +31,7 @@ final class PeerConnection extends Http2EventAdapter {
     /// What a stream may send ahead of its listener.
     private static final int WINDOW_BYTES = 8 << 20;
 
-    private static final int MAX_STREAMS = 1024;
+    private static final int MAX_STREAMS = 256;
 
     private final PeerEventLoop loop;
     private final Http2Connection state;

@@ -56,7 +56,16 @@ public final class PeerStream {
     public void send(OutboundMessage message) {
         int size = message.size();
         unsentBytes.addAndGet(size);
-        whenOpen(open -> open.write(message, () -> sent(size)));
+        whenOpen(open -> write(open, message, size));
+    }
+
+    /// No later message may follow one that is missing.
+    private void write(StreamOutput open, OutboundMessage message, int size) {
+        try {
+            open.write(message, () -> sent(size));
+        } catch (OutOfMemoryError noBuffer) {
+            failNow(new StreamException(StreamStatus.RESOURCE_EXHAUSTED, noBuffer));
+        }
     }
 
     /// This side sends no more. On the serving side that ends the call with success.
