@@ -183,6 +183,7 @@ public final class StoreServer implements AutoCloseable {
                 disks.monitor(state, node.space(), services.upkeep().quota(), threads));
         var membership = new MembershipTasks(settings, node, services.members(), state, threads);
         var _ = membership.start(tasks, events).thenRun(() -> removed.complete(null));
+        membership.upgradeFormat(tasks, events.counts(), proposals);
         storeMetrics.members(services.members()::isLearner);
         storeMetrics.quota(settings.member().maintenance().quotaBytes(), root);
         storeMetrics.services(services, events.counts());

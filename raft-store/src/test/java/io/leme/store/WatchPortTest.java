@@ -1,5 +1,6 @@
 package io.leme.store;
 
+import static io.leme.testing.Eventually.assertEventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -56,6 +57,30 @@ class WatchPortTest {
         channel.shutdownNow();
         channel.awaitTermination(PATIENCE_SECONDS, TimeUnit.SECONDS);
         store.close();
+    }
+
+    @Test
+    void largeValuesBeginFormatTwoAndReachAWatcherFromBothFormats() throws Exception {
+        var key = ByteString.copyFromUtf8("two formats");
+        var value = ByteString.copyFromUtf8("v".repeat(5_000));
+        var put = PutRequest.newBuilder().setKey(key).setValue(value).build();
+        long first = KVGrpc.newBlockingStub(channel).put(put).getHeader().getRevision();
+        assertEventually(
+                () -> assertThat(store.get("/metrics")).contains("leme_store_storage_format 2.0"));
+        var _ = KVGrpc.newBlockingStub(channel).put(put);
+
+        var call = WatchGrpc.newBlockingV2Stub(channel).watch();
+        var create =
+                WatchCreateRequest.newBuilder().setKey(key).setStartRevision(first).setPrevKv(true);
+        assertThat(call.write(WatchRequest.newBuilder().setCreateRequest(create).build())).isTrue();
+        assertThat(call.read().getCreated()).isTrue();
+
+        var last = call.read().getEventsList().getLast();
+        if (last.getKv().getModRevision() == first) {
+            last = call.read().getEvents(0);
+        }
+        assertThat(last.getKv().getValue()).isEqualTo(value);
+        assertThat(last.getPrevKv().getValue()).isEqualTo(value);
     }
 
     /// Twenty megabytes for a client that takes a few messages at a time: more than may be on its

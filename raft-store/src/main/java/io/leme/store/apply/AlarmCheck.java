@@ -12,6 +12,7 @@ import io.leme.store.command.Login;
 import io.leme.store.command.MemberChange;
 import io.leme.store.command.PublishMember;
 import io.leme.store.command.Put;
+import io.leme.store.command.RaiseFormat;
 import io.leme.store.command.Range;
 import io.leme.store.command.RevokeLease;
 import io.leme.store.command.SwitchAlarm;
@@ -55,6 +56,7 @@ final class AlarmCheck {
             case AuthChange change -> false;
             case Login login -> false;
             case MemberChange change -> false;
+            case RaiseFormat raise -> false;
         };
     }
 
@@ -73,6 +75,7 @@ final class AlarmCheck {
             case AuthChange change -> false;
             case Login login -> false;
             case MemberChange change -> false;
+            case RaiseFormat raise -> false;
         };
     }
 

@@ -68,6 +68,7 @@ public final class Applier
     private volatile StatePosition position;
     private KeyCounter counter;
     private volatile MemberRegistry members;
+    private volatile long format;
     private final CompactionStats compactionStats = new CompactionStats();
     private volatile boolean replacing;
     private volatile long replacedBytes;
@@ -84,13 +85,7 @@ public final class Applier
         if (directory.recover()) {
             chooseState();
         }
-        backend = withMemTable(checkedFormat(backends.open(directory.current())));
-        sweeper = new CompactionSweeper(backend, compactionStats);
-        position = positionOf(backend);
-        counter = KeyCounter.of(backend);
-        members = MemberTable.read(backend);
-        admission.load(backend);
-        publisher.publish(backend.snapshot(), position, counter);
+        startOn(checkedFormat(backends.open(directory.current())));
     }
 
     /// Chooses between the current state and a received copy that did not replace it before a
@@ -122,8 +117,15 @@ public final class Applier
         }
     }
 
-    private MemTableBackend withMemTable(Backend engine) {
-        return new MemTableBackend(engine, MEMTABLE_BYTES, this::refresh);
+    private void startOn(Backend engine) {
+        backend = new MemTableBackend(engine, MEMTABLE_BYTES, this::refresh);
+        sweeper = new CompactionSweeper(backend, compactionStats);
+        position = positionOf(backend);
+        counter = KeyCounter.of(backend);
+        members = MemberTable.read(backend);
+        format = StateFormat.of(backend);
+        admission.load(backend);
+        publisher.publish(backend.snapshot(), position, counter);
     }
 
     /// Publishes the current state from a new snapshot, which releases the memtables that were
@@ -155,8 +157,9 @@ public final class Applier
         counter.writeCounts(rows);
         rows.seal();
         write(executor.after(), batch);
-        if (executor.changesMembers()) {
+        if (executor.changesCluster()) {
             members = MemberTable.read(backend);
+            format = StateFormat.of(backend);
         }
 
         if (!executor.changes().isEmpty()) {
@@ -267,13 +270,7 @@ public final class Applier
         directory.swap();
         latest.clear();
 
-        backend = withMemTable(backends.open(directory.current()));
-        sweeper = new CompactionSweeper(backend, compactionStats);
-        position = positionOf(backend);
-        counter = KeyCounter.of(backend);
-        members = MemberTable.read(backend);
-        admission.load(backend);
-        publisher.publish(backend.snapshot(), position, counter);
+        startOn(backends.open(directory.current()));
         observer.replaced();
     }
 
@@ -290,6 +287,11 @@ public final class Applier
     /// The latest revision.
     public long revision() {
         return position.revision();
+    }
+
+    /// The [StateFormat] in use.
+    public long format() {
+        return format;
     }
 
     /// The members of the cluster that were added or have published themselves.

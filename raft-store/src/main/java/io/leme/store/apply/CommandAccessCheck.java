@@ -14,6 +14,7 @@ import io.leme.store.command.Login;
 import io.leme.store.command.MemberChange;
 import io.leme.store.command.PublishMember;
 import io.leme.store.command.Put;
+import io.leme.store.command.RaiseFormat;
 import io.leme.store.command.RevokeLease;
 import io.leme.store.command.SwitchAlarm;
 import io.leme.store.command.Transaction;
@@ -64,6 +65,7 @@ final class CommandAccessCheck {
                             : auth.refusalToAdminister(caller);
             case ExpireLease expire -> Optional.empty();
             case PublishMember member -> Optional.empty();
+            case RaiseFormat raise -> Optional.empty();
             case Login login -> Optional.empty();
         };
     }

@@ -13,6 +13,7 @@ import io.leme.store.command.Login;
 import io.leme.store.command.MemberChange;
 import io.leme.store.command.PublishMember;
 import io.leme.store.command.Put;
+import io.leme.store.command.RaiseFormat;
 import io.leme.store.command.Result;
 import io.leme.store.command.RevokeLease;
 import io.leme.store.command.SwitchAlarm;
@@ -28,6 +29,7 @@ import io.leme.store.mvcc.revision.RevisionEvents;
 import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.mvcc.txn.KeySpaceWriter;
 import io.leme.store.storage.IndexedBatch;
+import io.leme.store.storage.StateFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +47,7 @@ final class EntryExecutor {
     private final LeaseTable leases;
     private final KeySpaceWriter keys;
     private final List<Consumer<ApplyObserver>> notifications = new ArrayList<>();
-    private boolean changesMembers;
+    private boolean changesCluster;
 
     EntryExecutor(
             LogPosition entry,
@@ -100,6 +102,7 @@ final class EntryExecutor {
             case AuthChange change -> change(change);
             case Login login -> login(login);
             case MemberChange change -> change(change);
+            case RaiseFormat raise -> raise(raise);
         };
     }
 
@@ -170,14 +173,23 @@ final class EntryExecutor {
 
     private Result publish(PublishMember member) {
         MemberTable.publish(rows, member);
-        changesMembers = true;
+        changesCluster = true;
         return new Result.Done(keys.revision());
     }
 
     private Result change(MemberChange change) {
         MemberTable.change(rows, change);
-        changesMembers = true;
+        changesCluster = true;
         notifications.add(ApplyObserver::membersChanged);
+        return new Result.Done(keys.revision());
+    }
+
+    private Result raise(RaiseFormat raise) {
+        List<MemberRecord> members = MemberTable.read(rows).members();
+        if (members.stream().map(MemberRecord::id).allMatch(raise.members()::contains)) {
+            StateFormat.raise(rows, raise.format());
+            changesCluster = true;
+        }
         return new Result.Done(keys.revision());
     }
 
@@ -190,8 +202,9 @@ final class EntryExecutor {
         return keys.changes();
     }
 
-    boolean changesMembers() {
-        return changesMembers;
+    /// Whether the members or the format may have changed.
+    boolean changesCluster() {
+        return changesCluster;
     }
 
     /// Sends the notifications in the order of the commands.

@@ -14,4 +14,5 @@ public sealed interface Command
                 CallerCommand,
                 AuthChange,
                 Login,
-                MemberChange {}
+                MemberChange,
+                RaiseFormat {}

@@ -42,6 +42,7 @@ final class CommandReader {
             case Tags.REMOVE_MEMBER -> new MemberChange.Remove(input.fixed64());
             case Tags.UPDATE_MEMBER -> new MemberChange.Update(input.fixed64(), list(this::text));
             case Tags.PROMOTE_MEMBER -> new MemberChange.Promote(input.fixed64());
+            case Tags.RAISE_FORMAT -> new RaiseFormat(input.varint(), list(input::fixed64));
             default -> auth(tag);
         };
     }

@@ -67,7 +67,15 @@ final class CommandWriter {
             }
             case AuthChange change -> auth(change);
             case MemberChange change -> member(change);
+            case RaiseFormat raise -> format(raise);
         }
+    }
+
+    private void format(RaiseFormat raise) {
+        output.octet(Tags.RAISE_FORMAT);
+        output.varint(raise.format());
+        output.varint(raise.members().size());
+        raise.members().forEach(output::fixed64);
     }
 
     private void member(MemberChange change) {

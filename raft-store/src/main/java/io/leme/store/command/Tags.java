@@ -35,6 +35,7 @@ final class Tags {
     static final int REMOVE_MEMBER = 25;
     static final int UPDATE_MEMBER = 26;
     static final int PROMOTE_MEMBER = 27;
+    static final int RAISE_FORMAT = 28;
 
     static final int PREV_KV = 1;
     static final int IGNORE_VALUE = 2;

@@ -9,7 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/// Parses the flags for the quota, automatic compaction and authentication.
+/// Parses the flags for the quota, the format, automatic compaction and authentication.
 final class MaintenanceFlags {
     private static final long NO_QUOTA = -1;
 
@@ -29,8 +29,12 @@ final class MaintenanceFlags {
     /// does not become slower with its size, so it has no quota by default.
     Maintenance maintenance() {
         long quota = values.number(Flag.QUOTA_BACKEND_BYTES);
+        int format = values.natural(Flag.MAX_STORAGE_FORMAT);
         return new Maintenance(
-                quota > 0 ? quota : NO_QUOTA, compaction(), values.isOn(Flag.AUTO_DISARM));
+                quota > 0 ? quota : NO_QUOTA,
+                compaction(),
+                values.isOn(Flag.AUTO_DISARM),
+                format > 0 ? format : Integer.MAX_VALUE);
     }
 
     /// Costs outside of bcrypt's range are replaced by the default, as in etcd.

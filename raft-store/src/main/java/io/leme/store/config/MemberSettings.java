@@ -144,9 +144,11 @@ public record MemberSettings(
     /// expires, and the kind of tokens.
     public record Authentication(int bcryptCost, Duration tokenTtl, AuthTokenSettings tokens) {}
 
-    /// Limits for the size of the state. `quotaBytes` is negative without a quota; with
-    /// `autoDisarm` the NOSPACE alarm is disarmed when there is space again.
-    public record Maintenance(long quotaBytes, AutoCompaction compaction, boolean autoDisarm) {}
+    /// Limits for the state. `quotaBytes` is negative without a quota; with `autoDisarm` the
+    /// NOSPACE alarm is disarmed when there is space again. `maxFormat` is the highest format of
+    /// the state that the member agrees to.
+    public record Maintenance(
+            long quotaBytes, AutoCompaction compaction, boolean autoDisarm, int maxFormat) {}
 
     /// Logging, metrics and tracing.
     ///

@@ -52,7 +52,8 @@ final class HistoryScan {
         Bytes end = EventRow.firstOf(to + 1);
         try (Cursor cursor = rows.cursor(Table.REVISIONS, start, end)) {
             while (cursor.next()) {
-                long next = EventRow.revisionOf(cursor.key());
+                Bytes rowKey = cursor.key();
+                long next = EventRow.revisionOf(rowKey);
                 if (next != revision) {
                     closeRevision();
                     if (isFull(maxRevisions)) {
@@ -60,7 +61,7 @@ final class HistoryScan {
                     }
                     revision = next;
                 }
-                scanEvent(cursor.value());
+                scanEvent(rowKey, cursor.value());
             }
         }
         closeRevision();
@@ -80,15 +81,15 @@ final class HistoryScan {
         }
     }
 
-    private void scanEvent(ByteBuffer row) {
+    private void scanEvent(Bytes rowKey, ByteBuffer row) {
         scannedRows++;
         Bytes key = EventRow.keyOf(row);
         if (!filter.test(key)) {
             return;
         }
         var kind = EventRow.isDelete(row) ? Event.Kind.DELETE : Event.Kind.PUT;
-        collectedBytes += row.remaining();
-        VersionedKeyValue kv = EventRow.keyValue(revision, row);
+        VersionedKeyValue kv = EventRow.version(rowKey, row, rows).toKeyValue(key);
+        collectedBytes += row.remaining() + (EventRow.isSeparate(row) ? kv.value().length() : 0);
         events.add(new Event(kind, kv, withPrevious ? previous(kind, kv) : Optional.empty()));
     }
 

@@ -12,6 +12,9 @@
 /// reading the latest revision reads one row for each key. A version is visible at revision R if
 /// its mod revision is at most R and it was superseded above R, so no tombstones are needed.
 ///
+/// From format 2 on, a large value is in none of these rows but in a table of its own, and is read
+/// only by those who need its bytes.
+///
 /// Invariants: data, revision and applied index are written in one batch. A compaction only changes
 /// the compact revision, which every read checks. The rows below it are removed from disk later,
 /// and no reply depends on when.

@@ -10,13 +10,16 @@ import io.leme.store.consensus.PeerCalls;
 import io.leme.store.consensus.Proposer;
 import io.leme.store.consensus.Voter;
 import io.leme.store.consensus.ratis.RatisNode;
+import io.leme.store.server.metrics.AppliedCounters;
 import io.leme.store.service.cluster.FirstStartCheck;
+import io.leme.store.service.cluster.FormatUpgrade;
 import io.leme.store.service.cluster.KnownCluster;
 import io.leme.store.service.cluster.Members;
 import io.leme.store.service.cluster.PeerAddresses;
 import io.leme.store.service.cluster.RaftMembershipReconciler;
 import io.leme.store.service.cluster.SelfRemoval;
 import io.leme.store.service.cluster.StatusExchange;
+import io.leme.store.storage.StateFormat;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -28,8 +31,8 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Wires and runs what follows the members of the cluster: their addresses, Raft's membership, this
-/// member's vote, and its stop after it was removed.
+/// Wires and runs what follows the members of the cluster: the format they agree to, their
+/// addresses, Raft's membership, this member's vote, and its stop after it was removed.
 public final class MembershipTasks {
     private static final Logger LOG = LoggerFactory.getLogger(MembershipTasks.class);
     private static final Duration CHECK = Duration.ofMillis(200);
@@ -43,6 +46,8 @@ public final class MembershipTasks {
     private final RaftMembershipReconciler reconciler;
     private final SelfRemoval removal;
     private final FirstStartCheck firstStart;
+    private final Applier state;
+    private final int maxFormat;
 
     public MembershipTasks(
             StoreSettings settings,
@@ -53,6 +58,8 @@ public final class MembershipTasks {
         this.node = node;
         this.members = members;
         this.threads = threads;
+        this.state = state;
+        this.maxFormat = Math.min(StateFormat.LATEST, settings.member().maintenance().maxFormat());
         Leadership leadership = node.leadership();
         Membership log = node.membership();
         PeerCalls peers = node.peerCalls();
@@ -82,6 +89,23 @@ public final class MembershipTasks {
         return removal.completed()
                 .thenRun(
                         () -> LOG.info("the member has been permanently removed from the cluster"));
+    }
+
+    /// Begins format 2 when a large value is put, so that a cluster without any can go back to a
+    /// release of format 1.
+    public void upgradeFormat(PeriodicTasks tasks, AppliedCounters applied, Proposer proposer) {
+        var formats =
+                new FormatUpgrade.Formats(
+                        maxFormat,
+                        () ->
+                                applied.hasLargeValues()
+                                        ? StateFormat.SEPARATE_VALUES
+                                        : StateFormat.FIRST,
+                        state::format);
+        var upgrade =
+                new FormatUpgrade(
+                        formats, node.leadership(), members::ids, node.peerCalls(), proposer);
+        tasks.schedule(EXCHANGE, upgrade::run);
     }
 
     /// Completes when the cluster knows `self`. A member that had lost its data votes again then,

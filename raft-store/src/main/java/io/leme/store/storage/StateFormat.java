@@ -3,37 +3,67 @@ package io.leme.store.storage;
 import io.leme.store.base.ArrayOutput;
 import io.leme.store.base.ByteInput;
 import io.leme.store.base.Bytes;
-import org.jspecify.annotations.Nullable;
 
 /// The version number of the row layouts, stored as a row: key `format` of [Table#META], the number
 /// in base 128. States written before this row existed have format 1.
+///
+/// A state begins in format 1, and a replicated command raises the number. Each format adds layouts
+/// to those of the earlier ones, so no row has to be rewritten then.
 public final class StateFormat {
-    static final int CURRENT = 1;
+    public static final int FIRST = 1;
+
+    /// Large values are stored once, in [Table#VALUES].
+    public static final int SEPARATE_VALUES = 2;
+
+    /// The highest format that this release knows.
+    public static final int LATEST = SEPARATE_VALUES;
+
     private static final Bytes KEY = Bytes.utf8("format");
 
     private StateFormat() {}
 
+    public static long of(Reader rows) {
+        Bytes row = rows.get(Table.META, KEY);
+        return row == null ? FIRST : new ByteInput(row).varint();
+    }
+
     /// Checks the format, and writes the number if it is missing, so that later releases can tell
     /// what they read.
     ///
-    /// @throws UnknownFormatException when the state has another format
+    /// @throws UnknownFormatException when this release does not know the format of the state
     public static void checkAndWrite(Backend backend) {
         check(backend);
         if (backend.get(Table.META, KEY) == null) {
-            var row = new ArrayOutput(Byte.BYTES);
-            row.varint(CURRENT);
             Batch batch = backend.newBatch();
-            batch.put(Table.META, KEY, row.toBytes());
+            batch.put(Table.META, KEY, row(FIRST));
             backend.write(batch);
         }
     }
 
-    /// @throws UnknownFormatException when the state has another format
+    /// @throws UnknownFormatException when this release does not know the format of the state
     public static void check(Reader rows) {
-        @Nullable Bytes row = rows.get(Table.META, KEY);
-        long found = row == null ? 1 : new ByteInput(row).varint();
-        if (found != CURRENT) {
-            throw new UnknownFormatException(found);
+        requireKnown(of(rows));
+    }
+
+    /// Raises the format; does nothing if it is that high already.
+    ///
+    /// @throws UnknownFormatException when this release does not know `format`
+    public static void raise(IndexedBatch rows, long format) {
+        requireKnown(format);
+        if (format > of(rows)) {
+            rows.put(Table.META, KEY, row(format));
         }
+    }
+
+    private static void requireKnown(long format) {
+        if (format < FIRST || format > LATEST) {
+            throw new UnknownFormatException(format);
+        }
+    }
+
+    private static Bytes row(long format) {
+        var row = new ArrayOutput(Byte.BYTES);
+        row.varint(format);
+        return row.toBytes();
     }
 }

@@ -14,7 +14,10 @@ public enum Table {
     /// Lease id to the granted time to live.
     LEASES("leases", 4),
     /// Lease id and key, for every key that is attached to a lease.
-    LEASE_KEYS("lease_keys", 5);
+    LEASE_KEYS("lease_keys", 5),
+    /// Revision to a large value, from format 2 on. The name tells why a release of format 1
+    /// refuses a state, because its error names the table that it does not know.
+    VALUES("values_of_format_2", 6);
 
     private final String label;
     private final int number;
@@ -22,6 +25,12 @@ public enum Table {
     Table(String label, int number) {
         this.label = label;
         this.number = number;
+    }
+
+    /// Whether each state has this table. Any other is created with its first row, because a
+    /// release that does not know a table cannot open the state.
+    public boolean isOfFirstFormat() {
+        return this != VALUES;
     }
 
     /// The name on disk.

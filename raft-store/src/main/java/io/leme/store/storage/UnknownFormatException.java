@@ -6,7 +6,14 @@ public final class UnknownFormatException extends RuntimeException {
 
     UnknownFormatException(long found) {
         super(
-                "the state has format %d, and this version of Leme knows format %d only"
-                        .formatted(found, StateFormat.CURRENT));
+                "the state has format %d, and this version of Leme knows formats up to %d"
+                        .formatted(found, StateFormat.LATEST));
+    }
+
+    /// @param table the name of a table that only a later format has
+    public UnknownFormatException(String table) {
+        super(
+                "the state has the table %s, and this version of Leme knows formats up to %d"
+                        .formatted(table, StateFormat.LATEST));
     }
 }

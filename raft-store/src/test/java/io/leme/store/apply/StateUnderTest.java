@@ -12,10 +12,14 @@ import io.leme.store.consensus.LogPosition;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.revision.RevisionEvents;
 import io.leme.store.storage.BackendFactory;
+import io.leme.store.storage.Cursor;
+import io.leme.store.storage.Table;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /// A state machine with the log that drives it: entries go in as bytes, as they come from Raft, and
 /// are kept so that they can be replayed.
@@ -71,6 +75,18 @@ public final class StateUnderTest implements AutoCloseable {
 
     public Result.Ranged get(String key) {
         return range(Range.of(KeyInterval.single(Bytes.utf8(key))));
+    }
+
+    /// All rows of a table, in key order.
+    public Map<Bytes, Bytes> rows(Table table) {
+        Map<Bytes, Bytes> rows = new TreeMap<>();
+        try (ReadView view = applier.open();
+                Cursor cursor = view.rows().cursor(table, Bytes.EMPTY, null)) {
+            while (cursor.next()) {
+                rows.put(cursor.key(), Bytes.from(cursor.value()));
+            }
+        }
+        return rows;
     }
 
     /// Closes as a stop does, and opens again.

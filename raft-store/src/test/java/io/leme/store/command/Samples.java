@@ -32,6 +32,7 @@ final class Samples {
         samples.put("remove-member", new MemberChange.Remove(-7));
         samples.put("update-member", new MemberChange.Update(7, List.of("http://p:1")));
         samples.put("promote-member", new MemberChange.Promote(7));
+        samples.put("raise-format", new RaiseFormat(2, List.of(7L, -7L)));
         samples.put("auth-enable", new AuthChange.Enable());
         samples.put("auth-disable", new AuthChange.Disable());
         samples.put("add-user", new AuthChange.AddUser("u", "$2a$10$hash"));

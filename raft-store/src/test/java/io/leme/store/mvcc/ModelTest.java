@@ -7,6 +7,9 @@ import io.leme.store.apply.StateUnderTest;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.command.Command;
+import io.leme.store.command.Compact;
+import io.leme.store.command.DeleteRange;
+import io.leme.store.command.RaiseFormat;
 import io.leme.store.command.Range;
 import io.leme.store.command.Result;
 import io.leme.store.command.VersionedKeyValue;
@@ -14,6 +17,7 @@ import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.mvcc.revision.KeySink;
 import io.leme.store.mvcc.revision.RevisionEvents;
+import io.leme.store.storage.Table;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +38,7 @@ final class ModelTest {
     void theKeySpaceDoesWhatTheNaiveOneDoes(BackendKind kind, long givenSeed) {
         long seed = Long.getLong("model.seed", givenSeed);
         var random = new Random(seed);
-        var commands = new RandomCommands(random);
+        var commands = new RandomCommands(random, false);
         var naive = new NaiveKeySpace();
         try (var state = new StateUnderTest(root, kind.factory())) {
             int rounds = Integer.getInteger("model.rounds", 600);
@@ -49,7 +53,58 @@ final class ModelTest {
         }
     }
 
-    private static void applyOneEntry(
+    /// The twin stays in format 1, whose hashes other tests compare with etcd's.
+    @ParameterizedTest
+    @CsvSource({"HEAP, 6", "ROCKSDB, 7"})
+    void largeValuesAreTheSameBeforeAndAfterFormatTwoBegins(BackendKind kind, long givenSeed) {
+        long seed = Long.getLong("model.seed", givenSeed);
+        var random = new Random(seed);
+        var commands = new RandomCommands(random, true);
+        var naive = new NaiveKeySpace();
+        Path directory = root.resolve("state");
+        try (var state = new StateUnderTest(directory, kind.factory());
+                var twin = new StateUnderTest(root.resolve("twin"), BackendKind.HEAP.factory())) {
+            int rounds = Integer.getInteger("model.rounds", 300);
+            for (int round = 0; round < rounds; round++) {
+                String where = "seed %d, round %d".formatted(seed, round);
+                if (round == 30) {
+                    state.apply(new RaiseFormat(2, List.of()));
+                }
+                twin.apply(applyOneEntry(state, naive, commands, random, where));
+                compareReads(state, naive, commands, random, where);
+                if (round % 10 == 0) {
+                    state.applier().compactionCompleted().join();
+                    assertThat(hashes(state)).as(where).isEqualTo(hashes(twin));
+                }
+                if (round % 130 == 40) {
+                    state.reopen(directory);
+                }
+            }
+            assertNoValueIsLeftOver(state, directory);
+        }
+    }
+
+    private static List<Long> hashes(StateUnderTest state) {
+        try (ReadView view = state.applier().open()) {
+            return List.of(view.stateHash().hash(), (long) view.hashKv(view.revision()));
+        }
+    }
+
+    private static void assertNoValueIsLeftOver(StateUnderTest state, Path directory) {
+        state.apply(StateUnderTest.put("last", "v".repeat(5_000)));
+        assertThat(state.rows(Table.VALUES)).isNotEmpty();
+
+        state.apply(new DeleteRange(KeyInterval.EVERYTHING, false));
+        state.apply(new Compact(state.applier().revision()));
+        state.applier().compactionCompleted().join();
+        state.reopen(directory);
+
+        assertThat(state.rows(Table.VALUES)).isEmpty();
+        assertThat(state.rows(Table.META).keySet())
+                .noneMatch(key -> key.toUtf8().startsWith("release/"));
+    }
+
+    private static Command[] applyOneEntry(
             StateUnderTest state,
             NaiveKeySpace naive,
             RandomCommands commands,
@@ -71,6 +126,7 @@ final class ModelTest {
         assertThat(state.revisions().subList(revisionsBefore, state.revisions().size()))
                 .as("%s: events of %s", where, entry)
                 .isEqualTo(naive.changes(before + 1));
+        return entry.toArray(new Command[0]);
     }
 
     private static void compareReads(

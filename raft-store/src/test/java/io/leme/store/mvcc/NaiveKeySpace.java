@@ -13,6 +13,7 @@ import io.leme.store.command.Login;
 import io.leme.store.command.MemberChange;
 import io.leme.store.command.PublishMember;
 import io.leme.store.command.Put;
+import io.leme.store.command.RaiseFormat;
 import io.leme.store.command.Range;
 import io.leme.store.command.Result;
 import io.leme.store.command.RevokeLease;
@@ -77,6 +78,7 @@ final class NaiveKeySpace {
                     case CallerCommand wish -> throw new UnsupportedOperationException();
                     case AuthChange change -> throw new UnsupportedOperationException();
                     case Login login -> throw new UnsupportedOperationException();
+                    case RaiseFormat raise -> new Result.Done(revision());
                     case MemberChange change -> throw new UnsupportedOperationException();
                 };
         if (!changes.isEmpty()) {

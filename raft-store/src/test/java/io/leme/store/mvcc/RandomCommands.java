@@ -22,8 +22,11 @@ final class RandomCommands {
     private static final String[] ENDS = {"", "", "\0", "a\0b", "b", "bb", "d", "zz"};
 
     private final Random random;
+    private final boolean largeValues;
 
-    RandomCommands(Random random) {
+    /// @param largeValues whether half of the values are large enough to be stored separately
+    RandomCommands(Random random, boolean largeValues) {
+        this.largeValues = largeValues;
         this.random = random;
     }
 
@@ -42,7 +45,7 @@ final class RandomCommands {
         boolean ignoreValue = random.nextInt(8) == 0;
         boolean ignoreLease = random.nextInt(8) == 0;
         long lease = ignoreLease || random.nextInt(3) > 0 ? 0 : 1 + random.nextInt(4);
-        Bytes value = ignoreValue ? Bytes.EMPTY : Bytes.utf8("v" + random.nextInt(20));
+        Bytes value = ignoreValue ? Bytes.EMPTY : value();
         return new Put(key(), value, lease, random.nextBoolean(), ignoreValue, ignoreLease);
     }
 
@@ -90,7 +93,7 @@ final class RandomCommands {
                     case 2 -> new TxnCompare.Operand.ModRevision(recent(revision));
                     case 3 -> new TxnCompare.Operand.Lease(random.nextInt(4));
                     case 4 -> new TxnCompare.Operand.Unknown();
-                    default -> new TxnCompare.Operand.Value(Bytes.utf8("v" + random.nextInt(20)));
+                    default -> new TxnCompare.Operand.Value(value());
                 };
         TxnCompare.Relation[] relations = TxnCompare.Relation.values();
         return new TxnCompare(keyRange(), relations[random.nextInt(relations.length)], operand);
@@ -126,6 +129,11 @@ final class RandomCommands {
 
     KeyInterval keyRange() {
         return new KeyInterval(key(), Bytes.utf8(ENDS[random.nextInt(ENDS.length)]));
+    }
+
+    private Bytes value() {
+        int number = random.nextInt(20);
+        return Bytes.utf8(("v" + number).repeat(largeValues && number % 2 == 0 ? 2_048 : 1));
     }
 
     private Bytes key() {

@@ -142,6 +142,10 @@ public enum Flag {
             "false",
             "Disarm the alarm NOSPACE when there is space again.",
             Shape.SWITCH),
+    MAX_STORAGE_FORMAT(
+            "max-storage-format",
+            "0",
+            "Highest format of the state that this member agrees to; 0 is the latest."),
     AUTO_COMPACTION_MODE("auto-compaction-mode", "periodic", "'periodic' or 'revision'."),
     AUTO_COMPACTION_RETENTION(
             "auto-compaction-retention",

@@ -6,6 +6,7 @@ import io.leme.store.mvcc.revision.StoredVersion;
 import io.leme.store.storage.Reader;
 import io.leme.store.storage.Table;
 import java.nio.ByteBuffer;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Caches the latest versions of recently written or read keys, as rows of `live`, so that keys
@@ -13,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Large rows have a small cache of their own, which they enter only when they are read, because
 /// looking one up costs little compared with replicating it.
+///
+/// Separate values are not cached. Those that [ReadAhead] has read are kept for one entry.
 ///
 /// Used by the apply thread only. The cached rows equal those in the tables, including the changes
 /// of the entry that is being applied.
@@ -25,6 +28,7 @@ public final class LatestVersionCache {
 
     private final RowCache small;
     private final RowCache large;
+    private Map<Bytes, StoredVersion> withValues = Map.of();
 
     public LatestVersionCache(long maxBytes) {
         long largeBytes = Math.min(maxBytes / 2, MAX_LARGE_BYTES);
@@ -37,8 +41,23 @@ public final class LatestVersionCache {
         return new LatestVersionCache(Math.min(128L << 20, StoreBudget.ofHeap().cacheBytes()));
     }
 
-    boolean contains(Bytes key) {
-        return find(key) != null;
+    /// @param withValue whether a row without its separate value is not enough
+    boolean contains(Bytes key, boolean withValue) {
+        ByteBuffer row = find(key);
+        return row != null && !(withValue && StoredVersion.isSeparate(row));
+    }
+
+    /// Keeps versions whose separate values were read, in place of those of the previous entry.
+    ///
+    /// @param versions by key; modifiable unless it is empty
+    void loadedValues(Map<Bytes, StoredVersion> versions) {
+        withValues = versions;
+    }
+
+    private void forgetValue(Bytes key) {
+        if (!withValues.isEmpty()) {
+            withValues.remove(key);
+        }
     }
 
     private @Nullable ByteBuffer find(Bytes key) {
@@ -49,13 +68,17 @@ public final class LatestVersionCache {
     /// The latest version of `key`, or null if the key does not exist. On a miss it is read from
     /// `tables` and cached.
     public @Nullable StoredVersion get(Bytes key, Reader tables) {
+        StoredVersion withValue = withValues.isEmpty() ? null : withValues.get(key);
+        if (withValue != null) {
+            return withValue;
+        }
         ByteBuffer cached = find(key);
         if (cached != null) {
-            return cached.hasRemaining() ? StoredVersion.of(cached) : null;
+            return cached.hasRemaining() ? StoredVersion.of(cached, tables) : null;
         }
         Bytes row = tables.get(Table.LIVE, key);
         loaded(key, row == null ? NO_ROW : row);
-        return row == null ? null : StoredVersion.of(row);
+        return row == null ? null : StoredVersion.of(row, tables);
     }
 
     /// Caches what was read for a key that is not cached.
@@ -67,6 +90,7 @@ public final class LatestVersionCache {
 
     /// Called when the row of a key is written.
     public void put(Bytes key, Bytes row) {
+        forgetValue(key);
         large.remove(key);
         if (row.length() <= MAX_SMALL_ROW_BYTES) {
             small.put(key, row);
@@ -76,12 +100,14 @@ public final class LatestVersionCache {
     }
 
     public void remove(Bytes key) {
+        forgetValue(key);
         small.remove(key);
         large.remove(key);
     }
 
     /// Must be called when the tables were replaced.
     public void clear() {
+        withValues = Map.of();
         small.clear();
         large.clear();
     }

@@ -11,13 +11,17 @@ import io.leme.store.command.Put;
 import io.leme.store.command.Range;
 import io.leme.store.command.Transaction;
 import io.leme.store.command.TxnOperation;
+import io.leme.store.mvcc.revision.StoredVersion;
+import io.leme.store.storage.Cursor;
+import io.leme.store.storage.Reader;
 import io.leme.store.storage.Snapshot;
 import io.leme.store.storage.StorageException;
 import io.leme.store.storage.Table;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -79,16 +83,19 @@ public final class ReadAhead implements AutoCloseable {
     ///
     /// @param tables opens a snapshot of the current state
     public void load(List<Envelope> entry, Supplier<Snapshot> tables) {
-        Set<Bytes> missing = new LinkedHashSet<>();
+        latest.loadedValues(Map.of());
+        Map<Bytes, Boolean> missing = new LinkedHashMap<>();
         for (Envelope envelope : entry) {
             envelope.commands().forEach(command -> collect(command, missing));
         }
         if (missing.size() > 1) {
-            read(List.copyOf(missing), tables);
+            read(List.copyOf(missing.entrySet()), tables);
         }
     }
 
-    private void collect(Command command, Set<Bytes> missing) {
+    /// @param missing receives keys, each with whether its separate value is needed too. That holds
+    ///   for keys that may change, because their events have the previous values.
+    private void collect(Command command, Map<Bytes, Boolean> missing) {
         switch (command) {
             case TxnOperation operation -> collect(operation, missing);
             case CallerCommand callerCommand -> collect(callerCommand.command(), missing);
@@ -98,40 +105,42 @@ public final class ReadAhead implements AutoCloseable {
         }
     }
 
-    private void collect(TxnOperation operation, Set<Bytes> missing) {
+    private void collect(TxnOperation operation, Map<Bytes, Boolean> missing) {
         switch (operation) {
-            case Put put -> collect(put.key(), missing);
-            case DeleteRange delete -> collect(delete.range(), missing);
-            case Range range -> collect(range.range(), missing);
+            case Put put -> collect(put.key(), true, missing);
+            case DeleteRange delete -> collect(delete.range(), true, missing);
+            case Range range -> collect(range.range(), false, missing);
             case Transaction txn -> {
-                txn.compares().forEach(compare -> collect(compare.range(), missing));
+                txn.compares().forEach(compare -> collect(compare.range(), false, missing));
                 txn.success().forEach(each -> collect(each, missing));
                 txn.failure().forEach(each -> collect(each, missing));
             }
         }
     }
 
-    private void collect(KeyInterval range, Set<Bytes> missing) {
+    private void collect(KeyInterval range, boolean withValue, Map<Bytes, Boolean> missing) {
         if (range.isSingle()) {
-            collect(range.from(), missing);
+            collect(range.from(), withValue, missing);
         }
     }
 
-    private void collect(Bytes key, Set<Bytes> missing) {
-        if (!latest.contains(key)) {
-            missing.add(key);
+    private void collect(Bytes key, boolean withValue, Map<Bytes, Boolean> missing) {
+        if (!latest.contains(key, withValue)) {
+            missing.merge(key, withValue, Boolean::logicalOr);
         }
     }
 
-    private void read(List<Bytes> keys, Supplier<Snapshot> tables) {
+    private void read(List<Map.Entry<Bytes, Boolean>> keys, Supplier<Snapshot> tables) {
         @Nullable Bytes[] rows;
         try (Snapshot snapshot = tables.get()) {
-            rows = new ParallelRead(keys, snapshot).readRows();
+            var read = new ParallelRead(keys, snapshot);
+            rows = read.readRows();
+            latest.loadedValues(read.withValues);
         }
         for (int i = 0; i < rows.length; i++) {
             Bytes row = rows[i];
             if (row != null) {
-                latest.loaded(keys.get(i), row);
+                latest.loaded(keys.get(i).getKey(), row);
             }
         }
     }
@@ -141,10 +150,24 @@ public final class ReadAhead implements AutoCloseable {
         threads.shutdown();
     }
 
+    /// Reads rows that are about to be overwritten.
+    private record ReplacingReader(Snapshot snapshot) implements Reader {
+        @Override
+        public @Nullable Bytes get(Table table, Bytes key) {
+            return snapshot.getToReplace(table, key);
+        }
+
+        @Override
+        public Cursor cursor(Table table, Bytes from, @Nullable Bytes until) {
+            return snapshot.cursor(table, from, until);
+        }
+    }
+
     /// A batch of rows that several threads read. Each takes the next row that no thread has taken,
     /// until there is none left or the rows reach [#MAX_BYTES] together.
     private final class ParallelRead {
-        private final List<Bytes> keys;
+        private final List<Map.Entry<Bytes, Boolean>> keys;
+        private final Map<Bytes, StoredVersion> withValues = new ConcurrentHashMap<>();
         private final Snapshot snapshot;
         private final @Nullable Bytes[] rows;
         private final AtomicInteger taken = new AtomicInteger();
@@ -153,7 +176,7 @@ public final class ReadAhead implements AutoCloseable {
         private final CompletableFuture<Void> complete = new CompletableFuture<>();
         private volatile @Nullable Throwable failure;
 
-        ParallelRead(List<Bytes> keys, Snapshot snapshot) {
+        ParallelRead(List<Map.Entry<Bytes, Boolean>> keys, Snapshot snapshot) {
             this.keys = keys;
             this.snapshot = snapshot;
             this.rows = new Bytes[keys.size()];
@@ -205,9 +228,7 @@ public final class ReadAhead implements AutoCloseable {
             }
             try {
                 if (bytes.get() < MAX_BYTES) {
-                    Bytes row = snapshot.getToReplace(Table.LIVE, keys.get(next));
-                    rows[next] = row == null ? LatestVersionCache.NO_ROW : row;
-                    bytes.addAndGet(row == null ? 0 : row.length());
+                    rows[next] = read(keys.get(next).getKey(), keys.get(next).getValue());
                 }
             } catch (RuntimeException | Error e) {
                 failure = e;
@@ -216,6 +237,20 @@ public final class ReadAhead implements AutoCloseable {
                 complete.complete(null);
             }
             return true;
+        }
+
+        private Bytes read(Bytes key, boolean withValue) {
+            Bytes row = snapshot.getToReplace(Table.LIVE, key);
+            if (row == null) {
+                return LatestVersionCache.NO_ROW;
+            }
+            bytes.addAndGet(row.length());
+            if (withValue && StoredVersion.isSeparate(row.toBuffer())) {
+                StoredVersion version = StoredVersion.of(row, new ReplacingReader(snapshot));
+                bytes.addAndGet(version.value().length());
+                withValues.put(key, version);
+            }
+            return row;
         }
 
         /// Waits also if a read has failed, because the other threads still use the snapshot.

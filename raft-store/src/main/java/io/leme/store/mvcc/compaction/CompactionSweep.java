@@ -7,6 +7,7 @@ import io.leme.store.mvcc.revision.EventRow;
 import io.leme.store.mvcc.revision.PastKey;
 import io.leme.store.mvcc.revision.PastRow;
 import io.leme.store.mvcc.revision.StatePosition;
+import io.leme.store.mvcc.revision.ValueTable;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.Batch;
 import io.leme.store.storage.Cursor;
@@ -26,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 /// superseded at most one version, which is removed. At the end the events below C are removed.
 /// Those of C itself are kept, because a watch may start at C and must still see a deletion at C.
 ///
+/// Before the second phase, the large values that were released up to C are removed with their
+/// releases ([ValueTable]). The remaining releases are the progress of that.
+///
 /// A sweep is local to its member. Its progress differs between members, but no reply depends on
 /// it, because every read checks the compact revision first. The progress is stored in rows of its
 /// own, in the same batch as the changes, so that a sweep continues after a restart.
@@ -42,6 +46,9 @@ final class CompactionSweep {
     private final Backend backend;
     private final int maxRows;
     private final CompactionStats stats;
+
+    /// Where the next step looks for releases, so that it does not pass the removed ones again.
+    private Bytes nextRelease = ValueTable.FIRST_RELEASE;
 
     /// The events that the first phase still has to scan for one compact revision.
     ///
@@ -88,7 +95,7 @@ final class CompactionSweep {
         if (target < 0 || from.compareTo(end) >= 0) {
             return false;
         }
-        if (copyValues(target, position.revision())) {
+        if (copyValues(target, position.revision()) || removeValues(target)) {
             return true;
         }
 
@@ -144,13 +151,31 @@ final class CompactionSweep {
     private int copyValues(Bytes pastKey, long target, Batch batch) {
         Bytes row = backend.get(Table.PAST, pastKey);
         if (row == null
-                || PastRow.holdsValue(row.toBuffer())
+                || !PastRow.needsEvent(row.toBuffer())
                 || PastRow.modOf(row.toBuffer()) >= target) {
             return 0;
         }
-        Bytes rowWithValue = PastRow.withValue(PastRow.version(row.toBuffer(), backend));
+        Bytes rowWithValue = PastRow.of(PastRow.version(row.toBuffer(), backend), false);
         batch.put(Table.PAST, pastKey, rowWithValue);
         return rowWithValue.length();
+    }
+
+    /// Removes some of the released values; returns false if there are none left.
+    private boolean removeValues(long target) {
+        Batch batch = backend.newBatch();
+        int removed = 0;
+        try (Cursor releases =
+                backend.cursor(Table.META, nextRelease, ValueTable.endOfReleases(target))) {
+            for (; removed < maxRows && releases.next(); removed++) {
+                nextRelease = releases.key();
+                batch.delete(Table.VALUES, ValueTable.releasedBy(nextRelease));
+                batch.delete(Table.META, nextRelease);
+            }
+        }
+        if (removed > 0) {
+            backend.writeInBackground(batch);
+        }
+        return removed > 0;
     }
 
     /// Removes the versions that the events from `from` (inclusive) to `end` superseded. An event

@@ -5,6 +5,7 @@ import io.leme.store.base.ByteOutput;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.CountingOutput;
 import io.leme.store.command.VersionedKeyValue;
+import io.leme.store.mvcc.revision.StoredVersion;
 import java.util.function.Supplier;
 
 /// A version of a key as etcd stores it in its bucket `key`.
@@ -14,8 +15,12 @@ import java.util.function.Supplier;
 ///
 /// @param value may have to read from disk, so that callers who need only the size are faster
 public record KeyBucketRow(Bytes key, int valueBytes, Supplier<Bytes> value) {
-    static KeyBucketRow put(long sub, VersionedKeyValue kv) {
-        return put(kv.modRevision(), sub, messageBytes(kv), () -> kv);
+    static KeyBucketRow put(Bytes key, StoredVersion version) {
+        return put(
+                version.mod(),
+                version.sub(),
+                messageBytes(key, version),
+                () -> version.toKeyValue(key));
     }
 
     /// @param valueBytes the [#messageBytes] of the version
@@ -37,7 +42,14 @@ public record KeyBucketRow(Bytes key, int valueBytes, Supplier<Bytes> value) {
         return key(revision, 0, false);
     }
 
-    static int messageBytes(VersionedKeyValue kv) {
+    /// Does not read a separate value.
+    static int messageBytes(Bytes key, StoredVersion version) {
+        int length = version.valueBytes();
+        int valueField = length == 0 ? 0 : 1 + CountingOutput.varintSize(length) + length;
+        return messageBytes(version.withValue(Bytes.EMPTY).toKeyValue(key)) + valueField;
+    }
+
+    private static int messageBytes(VersionedKeyValue kv) {
         var size = new CountingOutput();
         write(kv, size);
         return Math.toIntExact(size.count());

@@ -1,6 +1,5 @@
 package io.leme.store.mvcc.hash;
 
-import io.leme.store.base.ByteInput;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.base.StoreBudget;
@@ -89,7 +88,7 @@ public final class KeyBucketScan {
                 if (revision > last) {
                     return;
                 }
-                visitor.accept(event(revision, EventRow.subOf(events.key()), events.value()));
+                visitor.accept(event(events.key(), events.value()));
                 previous = revision;
             }
         }
@@ -104,10 +103,12 @@ public final class KeyBucketScan {
         }
     }
 
-    private static KeyBucketRow event(long revision, long sub, ByteBuffer event) {
+    private KeyBucketRow event(Bytes rowKey, ByteBuffer event) {
+        Bytes key = EventRow.keyOf(event);
+        StoredVersion version = EventRow.version(rowKey, event, rows);
         return EventRow.isDelete(event)
-                ? KeyBucketRow.deletion(revision, sub, EventRow.keyOf(event))
-                : KeyBucketRow.put(sub, EventRow.keyValue(revision, event));
+                ? KeyBucketRow.deletion(version.mod(), version.sub(), key)
+                : KeyBucketRow.put(key, version);
     }
 
     /// Visits the versions at or below the compact revision that are visible at `visibleAt`.
@@ -134,10 +135,10 @@ public final class KeyBucketScan {
         try (Cursor live = rows.cursor(Table.LIVE, Bytes.EMPTY, null)) {
             while (live.next()) {
                 ByteBuffer row = live.value();
-                var header = new ByteInput(row.duplicate());
+                var header = StoredVersion.header(row.duplicate());
                 long mod = header.varint();
                 if (mod <= position.compactRevision() && batch.accepts(mod, header.varint())) {
-                    batch.add(located(live.key(), StoredVersion.of(row), Version.CURRENT));
+                    batch.add(located(live.key(), StoredVersion.of(row, rows), Version.CURRENT));
                 }
             }
         }
@@ -151,8 +152,7 @@ public final class KeyBucketScan {
                 }
                 ByteBuffer row = past.value();
                 long mod = PastRow.modOf(row);
-                if (mod <= position.compactRevision()
-                        && batch.accepts(mod, PastRow.versionWithoutValue(row).sub())) {
+                if (mod <= position.compactRevision() && batch.accepts(mod, PastRow.subOf(row))) {
                     PastKey key = PastKey.of(past.key());
                     batch.add(located(key.key(), PastRow.version(row, rows), key.supersededAt()));
                 }
@@ -177,7 +177,7 @@ public final class KeyBucketScan {
     }
 
     private static Version located(Bytes key, StoredVersion version, long supersededAt) {
-        int valueBytes = KeyBucketRow.messageBytes(version.toKeyValue(key));
+        int valueBytes = KeyBucketRow.messageBytes(key, version);
         return new Version(version.mod(), version.sub(), key, supersededAt, valueBytes);
     }
 

@@ -5,15 +5,19 @@ import io.leme.store.mvcc.revision.EventRow;
 import io.leme.store.mvcc.revision.PastKey;
 import io.leme.store.mvcc.revision.PastRow;
 import io.leme.store.mvcc.revision.StatePosition;
+import io.leme.store.mvcc.revision.StoredVersion;
 import io.leme.store.storage.Cursor;
 import io.leme.store.storage.Reader;
 import io.leme.store.storage.Table;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.function.BiFunction;
 
 /// Computes a [StateHash] over all visible rows, in order. Rows below the compact revision are
-/// skipped, so the hash does not depend on how many of them were already removed.
+/// skipped, so the hash does not depend on how many of them were already removed. Versions are
+/// hashed as rows of format 1 with their values, so it does not depend on where those are stored
+/// either.
 public final class StateHashCalculator {
     private final Reader rows;
     private final StatePosition position;
@@ -28,7 +32,7 @@ public final class StateHashCalculator {
     public StateHash compute() {
         number(position.revision());
         number(position.compactRevision());
-        all(Table.LIVE);
+        add(Table.LIVE, Bytes.EMPTY, this::live);
         past();
         revisions();
         all(Table.LEASES);
@@ -41,11 +45,32 @@ public final class StateHashCalculator {
     }
 
     private void all(Table table) {
-        add(table, Bytes.EMPTY);
+        add(table, Bytes.EMPTY, (_, row) -> row);
     }
 
     private void revisions() {
-        add(Table.REVISIONS, EventRow.firstOf(Math.max(0, position.compactRevision())));
+        add(
+                Table.REVISIONS,
+                EventRow.firstOf(Math.max(0, position.compactRevision())),
+                this::event);
+    }
+
+    private ByteBuffer live(Bytes key, ByteBuffer row) {
+        return StoredVersion.isSeparate(row)
+                ? inline(StoredVersion.of(row, rows)).toRow().toBuffer()
+                : row;
+    }
+
+    private ByteBuffer event(Bytes key, ByteBuffer row) {
+        if (!EventRow.isSeparate(row)) {
+            return row;
+        }
+        return EventRow.put(EventRow.keyOf(row), inline(EventRow.version(key, row, rows)))
+                .toBuffer();
+    }
+
+    private static StoredVersion inline(StoredVersion version) {
+        return version.withValue(version.value());
     }
 
     private void past() {
@@ -54,19 +79,18 @@ public final class StateHashCalculator {
             while (cursor.next()) {
                 Bytes key = cursor.key();
                 if (PastKey.supersededAtOf(key) > position.compactRevision()) {
-                    // Members may store the value in different places, so hash the complete
-                    // version.
-                    row(key, PastRow.version(cursor.value(), rows).toRow().toBuffer());
+                    row(key, inline(PastRow.version(cursor.value(), rows)).toRow().toBuffer());
                 }
             }
         }
     }
 
-    private void add(Table table, Bytes from) {
+    private void add(Table table, Bytes from, BiFunction<Bytes, ByteBuffer, ByteBuffer> hashed) {
         name(table);
         try (Cursor cursor = rows.cursor(table, from, null)) {
             while (cursor.next()) {
-                row(cursor.key(), cursor.value());
+                Bytes key = cursor.key();
+                row(key, hashed.apply(key, cursor.value()));
             }
         }
     }

@@ -47,7 +47,7 @@ public final class KeyReader {
             return cache.get(key, rows);
         }
         Bytes row = rows.get(Table.LIVE, key);
-        return row == null ? null : StoredVersion.of(row);
+        return row == null ? null : StoredVersion.of(row, rows);
     }
 
     /// The version that was overwritten or deleted at revision `supersededAt`, or null.
@@ -80,7 +80,7 @@ public final class KeyReader {
 
     /// The latest versions of the keys in `range`. The caller closes the cursor.
     public KeyCursor latest(KeyInterval range) {
-        return new LatestCursor(live(range));
+        return new LatestCursor(live(range), rows);
     }
 
     /// The versions of the keys in `range` that are visible at `revision`. The caller closes the

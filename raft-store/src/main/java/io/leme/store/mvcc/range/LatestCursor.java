@@ -4,13 +4,16 @@ import io.leme.store.base.Bytes;
 import io.leme.store.mvcc.revision.KeySink;
 import io.leme.store.mvcc.revision.StoredVersion;
 import io.leme.store.storage.Cursor;
+import io.leme.store.storage.Reader;
 
 /// Iterates over the latest versions of keys, which are one row of `live` each.
 final class LatestCursor implements KeyCursor {
     private final Cursor live;
+    private final Reader rows;
 
-    LatestCursor(Cursor live) {
+    LatestCursor(Cursor live, Reader rows) {
         this.live = live;
+        this.rows = rows;
     }
 
     @Override
@@ -25,12 +28,12 @@ final class LatestCursor implements KeyCursor {
 
     @Override
     public StoredVersion version() {
-        return StoredVersion.of(live.value());
+        return StoredVersion.of(live.value(), rows);
     }
 
     @Override
     public void passTo(KeySink sink) {
-        StoredVersion.passTo(live.key(), live.value(), sink);
+        StoredVersion.passTo(live.key(), live.value(), rows, sink);
     }
 
     @Override

@@ -15,13 +15,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Executes one range request on one state of the tables, with etcd's rules for limit, count,
 /// filters and order. The requested revision has been checked before.
 public final class RangeQuery {
-    private static final ByteBuffer NO_VALUE = ByteBuffer.allocate(0);
-
     private final KeyReader keys;
     private final Range request;
 
@@ -50,7 +49,7 @@ public final class RangeQuery {
         if (request.range().isEmpty()) {
             return result(0, false);
         }
-        KeySink target = request.keysOnly() ? withoutValues(sink) : sink;
+        KeySink target = request.keysOnly() ? new KeysOnlySink(sink) : sink;
         if (request.range().isSingle()) {
             return single(target);
         }
@@ -63,13 +62,14 @@ public final class RangeQuery {
 
     /// Passes the first keys in key order to `sink`, and does not count the others.
     public Result.Ranged page(KeySink sink) {
-        return scan(request.keysOnly() ? withoutValues(sink) : sink, false);
+        return scan(request.keysOnly() ? new KeysOnlySink(sink) : sink, false);
     }
 
-    /// Passes all keys that [#run] may hold in memory to `sink`, in key order. For a sorted range
-    /// these are all keys, because any of them may come first. Not for empty ranges and count-only
-    /// requests.
-    public void scanCandidates(KeySink sink) {
+    /// Passes all keys that [#run] may hold in memory to `sizes`, in key order and with the lengths
+    /// of their values. For a sorted range these are all keys, because any of them may come first.
+    /// Not for empty ranges and count-only requests.
+    public void scanCandidates(ObjIntConsumer<Bytes> sizes) {
+        KeySink sink = new ValueSizeSink(sizes);
         var _ = request.range().isSingle() ? single(sink) : scan(sink, false);
     }
 
@@ -82,11 +82,6 @@ public final class RangeQuery {
         return new Result.Ranged(current, List.of(), count, more);
     }
 
-    private static KeySink withoutValues(KeySink sink) {
-        return (key, value, create, mod, version, lease) ->
-                sink.take(key, NO_VALUE.duplicate(), create, mod, version, lease);
-    }
-
     private Result.Ranged single(KeySink sink) {
         Bytes key = request.range().from();
         StoredVersion version = version(key);
@@ -94,7 +89,7 @@ public final class RangeQuery {
             return result(0, false);
         }
         if (!request.countOnly() && request.bounds().include(version.create(), version.mod())) {
-            version.passTo(key, sink);
+            sink.take(key, version);
         }
         return result(1, false);
     }
@@ -127,7 +122,8 @@ public final class RangeQuery {
 
     private Result.Ranged sorted(KeySink sink, Comparator<VersionedKeyValue> order) {
         SortedRangeCollector collector = new SortedRangeCollector(request, order);
-        long count = scan(collector, true).count();
+        boolean sortsValues = request.target() == SortTarget.VALUE;
+        long count = scan(sortsValues ? collector : new KeysOnlySink(collector), true).count();
         List<VersionedKeyValue> sorted = collector.sorted();
         boolean more = request.limit() > 0 && sorted.size() > request.limit();
         for (VersionedKeyValue kv : more ? sorted.subList(0, (int) request.limit()) : sorted) {
@@ -222,15 +218,28 @@ public final class RangeQuery {
         @Override
         public void take(
                 Bytes key, ByteBuffer value, long create, long mod, long version, long lease) {
+            if (selects(create, mod)) {
+                target.take(key, value, create, mod, version, lease);
+            }
+        }
+
+        @Override
+        public void take(Bytes key, StoredVersion version) {
+            if (selects(version.create(), version.mod())) {
+                target.take(key, version);
+            }
+        }
+
+        private boolean selects(long create, long mod) {
             if (!bounds.include(create, mod)) {
-                return;
+                return false;
             }
             if (passed == limit) {
                 more = true;
-                return;
+                return false;
             }
             passed++;
-            target.take(key, value, create, mod, version, lease);
+            return true;
         }
     }
 }

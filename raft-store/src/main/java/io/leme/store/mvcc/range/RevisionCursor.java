@@ -25,7 +25,8 @@ final class RevisionCursor implements KeyCursor {
     private boolean onLive;
     private boolean onPast;
 
-    /// @param rows the rows that both cursors read; used to read the values of past versions
+    /// @param rows the rows that both cursors read; used to read the values that are not in their
+    ///   rows
     RevisionCursor(Cursor live, Cursor past, Reader rows, long revision) {
         this.live = live;
         this.past = past;
@@ -77,15 +78,15 @@ final class RevisionCursor implements KeyCursor {
 
     @Override
     public StoredVersion version() {
-        return onLive ? StoredVersion.of(live.value()) : PastRow.version(past.value(), rows);
+        return onLive ? StoredVersion.of(live.value(), rows) : PastRow.version(past.value(), rows);
     }
 
     @Override
     public void passTo(KeySink sink) {
         if (onLive) {
-            StoredVersion.passTo(key(), live.value(), sink);
+            StoredVersion.passTo(key(), live.value(), rows, sink);
         } else {
-            version().passTo(key(), sink);
+            sink.take(key(), version());
         }
     }
 

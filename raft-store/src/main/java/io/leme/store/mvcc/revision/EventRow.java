@@ -6,7 +6,7 @@ import io.leme.store.base.ArrayOutput;
 import io.leme.store.base.ByteInput;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.MalformedBytesException;
-import io.leme.store.command.VersionedKeyValue;
+import io.leme.store.storage.Reader;
 import java.nio.ByteBuffer;
 
 /// A row of the table `revs`, which holds all events in the order of their revisions.
@@ -14,9 +14,13 @@ import java.nio.ByteBuffer;
 /// Key, version 1: revision and sub revision, 8 bytes each. Value: the kind (0 put, 1 delete), the
 /// key with its length, and for a put the create revision, version and lease (base-128), followed
 /// by the value up to the end of the row.
+///
+/// Version 2 adds the kind 2: a put whose value is in the [ValueTable]. Its row ends with the
+/// length of the value in base 128.
 public final class EventRow {
     private static final int PUT = 0;
     private static final int DELETE = 1;
+    private static final int SEPARATE_PUT = 2;
 
     private EventRow() {}
 
@@ -42,20 +46,20 @@ public final class EventRow {
         return key.fixed64();
     }
 
-    public static Bytes put(VersionedKeyValue kv) {
+    public static Bytes put(Bytes key, StoredVersion version) {
         var row =
                 new ArrayOutput(
-                        headerBytes(kv.key())
-                                + varintSize(kv.createRevision())
-                                + varintSize(kv.version())
-                                + varintSize(kv.lease())
-                                + kv.value().length());
-        row.octet(PUT);
-        row.sized(kv.key());
-        row.varint(kv.createRevision());
-        row.varint(kv.version());
-        row.varint(kv.lease());
-        row.raw(kv.value());
+                        headerBytes(key)
+                                + varintSize(version.create())
+                                + varintSize(version.version())
+                                + varintSize(version.lease())
+                                + version.tailBytes());
+        row.octet(version.hasSeparateValue() ? SEPARATE_PUT : PUT);
+        row.sized(key);
+        row.varint(version.create());
+        row.varint(version.version());
+        row.varint(version.lease());
+        version.writeTailTo(row);
         return row.toBytes();
     }
 
@@ -81,7 +85,7 @@ public final class EventRow {
     /// Returns whether the event created its key.
     public static boolean createsKey(ByteBuffer row) {
         var input = new ByteInput(row.duplicate());
-        if (input.octet() != PUT) {
+        if (input.octet() == DELETE) {
             return false;
         }
         input.skip(input.count());
@@ -93,19 +97,24 @@ public final class EventRow {
         return row.get(row.position()) == DELETE;
     }
 
-    /// The key-value after the event; for a deletion only key and mod revision are set.
-    public static VersionedKeyValue keyValue(long revision, ByteBuffer row) {
-        var input = new ByteInput(row);
+    /// Whether the row refers to the [ValueTable].
+    public static boolean isSeparate(ByteBuffer row) {
+        return row.get(row.position()) == SEPARATE_PUT;
+    }
+
+    /// The version after the event; for a deletion only mod and sub revision are set.
+    ///
+    /// @param rows from which a separate value is read when it is needed
+    public static StoredVersion version(Bytes rowKey, ByteBuffer row, Reader rows) {
+        long revision = revisionOf(rowKey);
+        long sub = subOf(rowKey);
+        var input = new ByteInput(row.duplicate());
         int kind = input.octet();
-        Bytes key = input.sized();
+        input.skip(input.count());
         return switch (kind) {
-            case PUT -> {
-                long create = input.varint();
-                long version = input.varint();
-                long lease = input.varint();
-                yield new VersionedKeyValue(key, input.rest(), create, revision, version, lease);
-            }
-            case DELETE -> new VersionedKeyValue(key, Bytes.EMPTY, 0, revision, 0, 0);
+            case PUT, SEPARATE_PUT ->
+                    StoredVersion.read(revision, sub, input, kind == SEPARATE_PUT, rows);
+            case DELETE -> new StoredVersion(revision, sub, 0, 0, 0, Bytes.EMPTY);
             default -> throw new MalformedBytesException("unknown kind of event " + kind);
         };
     }

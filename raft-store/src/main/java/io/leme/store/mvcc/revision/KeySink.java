@@ -18,4 +18,16 @@ public interface KeySink {
             long modRevision,
             long version,
             long lease);
+
+    /// Receives a version whose value may not have been read yet. A sink that does not need every
+    /// value overrides this.
+    default void take(Bytes key, StoredVersion version) {
+        take(
+                key,
+                version.value().toBuffer(),
+                version.create(),
+                version.mod(),
+                version.version(),
+                version.lease());
+    }
 }

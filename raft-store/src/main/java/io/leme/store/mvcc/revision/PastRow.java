@@ -14,32 +14,38 @@ import java.nio.ByteBuffer;
 ///
 /// Row, version 1: an octet, which is 0 if the value is in the event at (mod, sub revision) and 1
 /// if it is in the row; then the row of the [StoredVersion], without or with its value.
+///
+/// Version 2 adds the octet 2, for a value in the [ValueTable]. The header of the [StoredVersion]
+/// and the length of the value in base 128 follow.
 public final class PastRow {
     private static final int IN_EVENT = 0;
     private static final int IN_ROW = 1;
+    private static final int SEPARATE = 2;
 
     private PastRow() {}
 
-    /// A row for a version whose event is already stored, and is kept until
-    /// [io.leme.store.mvcc.compaction.CompactionSweep] has copied the value into the row.
-    public static Bytes withoutValue(StoredVersion version) {
-        return row(IN_EVENT, version, Bytes.EMPTY);
+    /// The smallest row for a version.
+    ///
+    /// @param isEventStored whether its event is already stored, and is kept until
+    ///   [io.leme.store.mvcc.compaction.CompactionSweep] has copied the value into the row
+    public static Bytes of(StoredVersion version, boolean isEventStored) {
+        if (version.hasSeparateValue()) {
+            return row(SEPARATE, version);
+        }
+        return isEventStored ? row(IN_EVENT, version.withValue(Bytes.EMPTY)) : row(IN_ROW, version);
     }
 
-    public static Bytes withValue(StoredVersion version) {
-        return row(IN_ROW, version, version.value());
-    }
-
-    private static Bytes row(int kind, StoredVersion version, Bytes value) {
-        var row = new ArrayOutput(1 + version.headerBytes() + value.length());
+    private static Bytes row(int kind, StoredVersion version) {
+        var row = new ArrayOutput(1 + version.headerBytes() + version.tailBytes());
         row.octet(kind);
         version.writeHeaderTo(row);
-        row.raw(value);
+        version.writeTailTo(row);
         return row.toBytes();
     }
 
-    public static boolean holdsValue(ByteBuffer row) {
-        return row.get(row.position()) == IN_ROW;
+    /// Whether the value is in the event that created the version, and nowhere else.
+    public static boolean needsEvent(ByteBuffer row) {
+        return row.get(row.position()) == IN_EVENT;
     }
 
     /// Decodes only the mod revision, to check visibility.
@@ -49,32 +55,34 @@ public final class PastRow {
         return input.varint();
     }
 
-    /// Decodes everything but the value, which may be missing, and reads no other row.
-    public static StoredVersion versionWithoutValue(ByteBuffer row) {
+    /// Decodes only the sub revision.
+    public static long subOf(ByteBuffer row) {
         var input = new ByteInput(row.duplicate());
         input.octet();
-        return StoredVersion.read(input);
+        input.varint();
+        return input.varint();
     }
 
-    /// Decodes the version with its value, which may have to be read from the event in `rows`.
+    /// Decodes the version with its value, which may have to be read from `rows`.
     public static StoredVersion version(ByteBuffer row, Reader rows) {
         var input = new ByteInput(row);
         int kind = input.octet();
-        StoredVersion version = StoredVersion.read(input);
+        StoredVersion version = StoredVersion.read(input, kind == SEPARATE, rows);
         return switch (kind) {
             case IN_EVENT -> version.withValue(valueOfEvent(version, rows));
-            case IN_ROW -> version;
+            case IN_ROW, SEPARATE -> version;
             default -> throw new MalformedBytesException("unknown kind of past version " + kind);
         };
     }
 
     private static Bytes valueOfEvent(StoredVersion version, Reader rows) {
-        Bytes event = rows.get(Table.REVISIONS, EventRow.key(version.mod(), version.sub()));
+        Bytes key = EventRow.key(version.mod(), version.sub());
+        Bytes event = rows.get(Table.REVISIONS, key);
         if (event == null) {
             throw new IllegalStateException(
                     "the event at %d.%d is gone, but a past version needs it"
                             .formatted(version.mod(), version.sub()));
         }
-        return EventRow.keyValue(version.mod(), event.toBuffer()).value();
+        return EventRow.version(key, event.toBuffer(), rows).value();
     }
 }

@@ -52,7 +52,7 @@ final class DeleteRangeExecutor {
             try (KeyCursor cursor = keys.latest(range)) {
                 while (cursor.next()) {
                     StoredVersion version = cursor.version();
-                    limit.require(MemoryLimit.ofChange(cursor.key(), version.value().length()));
+                    limit.require(MemoryLimit.ofChange(cursor.key(), version.valueBytes()));
                     toDelete.put(cursor.key(), version);
                 }
             }

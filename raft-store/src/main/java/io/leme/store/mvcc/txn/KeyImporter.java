@@ -13,7 +13,7 @@ import io.leme.store.storage.Table;
 
 /// Imports versions from another store, and keeps their revisions. They must arrive in the order of
 /// their revisions. At or below the compact revision the versions that are already compacted may be
-/// missing.
+/// missing. The rows are of format 1, as those of each new state.
 public final class KeyImporter {
     private final IndexedBatch rows;
     private final KeyReader keys;
@@ -44,7 +44,10 @@ public final class KeyImporter {
             leases.attach(kv.lease(), kv.key());
         }
         if (isHistory(kv.modRevision())) {
-            rows.append(Table.REVISIONS, EventRow.key(kv.modRevision(), sub), EventRow.put(kv));
+            rows.append(
+                    Table.REVISIONS,
+                    EventRow.key(kv.modRevision(), sub),
+                    EventRow.put(kv.key(), version));
         }
     }
 
@@ -68,10 +71,7 @@ public final class KeyImporter {
             leases.detach(current.lease(), key);
         }
         if (revision > compacted && current.mod() < revision) {
-            Bytes row =
-                    isHistory(current.mod())
-                            ? PastRow.withoutValue(current)
-                            : PastRow.withValue(current);
+            Bytes row = PastRow.of(current, isHistory(current.mod()));
             rows.put(Table.PAST, new PastKey(key, revision).toRow(), row);
         }
     }

@@ -137,7 +137,7 @@ public final class KeySpaceWriter {
         boolean complete = true;
         for (Bytes key : leases.keys(lease)) {
             StoredVersion current = requireAttached(lease, key);
-            complete = limit.tryAdd(MemoryLimit.ofChange(key, current.value().length()));
+            complete = limit.tryAdd(MemoryLimit.ofChange(key, current.valueBytes()));
             if (!complete) {
                 break;
             }

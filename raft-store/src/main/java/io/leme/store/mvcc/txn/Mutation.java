@@ -11,7 +11,9 @@ import io.leme.store.mvcc.revision.EventRow;
 import io.leme.store.mvcc.revision.PastKey;
 import io.leme.store.mvcc.revision.PastRow;
 import io.leme.store.mvcc.revision.RevisionWindow;
+import io.leme.store.mvcc.revision.StoredValue;
 import io.leme.store.mvcc.revision.StoredVersion;
+import io.leme.store.mvcc.revision.ValueTable;
 import io.leme.store.storage.IndexedBatch;
 import io.leme.store.storage.Table;
 import java.util.ArrayList;
@@ -92,7 +94,9 @@ final class Mutation {
     void put(Bytes key, Bytes value, long lease, @Nullable StoredVersion current) {
         long create = current == null ? revision : current.create();
         long version = current == null ? 1 : current.version() + 1;
-        var next = new StoredVersion(revision, events.size(), create, version, lease, value);
+        int sub = events.size();
+        StoredValue storedValue = ValueTable.store(rows, revision, sub, value);
+        var next = new StoredVersion(revision, sub, create, version, lease, storedValue);
 
         Optional<VersionedKeyValue> previous = previous(key, current);
         if (current == null) {
@@ -106,7 +110,7 @@ final class Mutation {
         moveLease(key, current == null ? 0 : current.lease(), lease);
 
         VersionedKeyValue kv = next.toKeyValue(key);
-        rows.append(Table.REVISIONS, EventRow.key(revision, events.size()), EventRow.put(kv));
+        rows.append(Table.REVISIONS, EventRow.key(revision, sub), EventRow.put(key, next));
         boolean created = create == revision;
         events.add(new Event(Event.Kind.PUT, kv, created ? Optional.empty() : previous));
     }
@@ -136,13 +140,11 @@ final class Mutation {
     /// Stores a superseded version. A version that was created and replaced within the same
     /// revision was never visible and is dropped.
     private void keepPast(Bytes key, StoredVersion current) {
+        ValueTable.release(rows, current, revision);
         if (current.mod() < revision) {
             superseded.put(key, current);
-            heldBytes += MemoryLimit.ofChange(key, current.value().length());
-            Bytes row =
-                    isEventStored(current)
-                            ? PastRow.withoutValue(current)
-                            : PastRow.withValue(current);
+            heldBytes += MemoryLimit.ofChange(key, current.valueBytes());
+            Bytes row = PastRow.of(current, isEventStored(current));
             rows.put(Table.PAST, new PastKey(key, revision).toRow(), row);
         }
     }

@@ -13,6 +13,7 @@ import io.leme.store.mvcc.range.RangeQuery;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.ObjIntConsumer;
 import java.util.function.ToLongBiFunction;
 
 /// Checks that a transaction whose branches are decided fits into the [MemoryLimit], before its
@@ -75,11 +76,10 @@ public final class TxnMemoryCheck {
         }
         RangeQuery query = new RangeQuery(keys, request, revision);
         boolean withValues = query.holdsValues();
-        query.scanCandidates((key, value, create, mod, version, lease) ->
-                limit.require(cost.applyAsLong(key, withValues ? value.remaining() : 0)));
-        putIn(request.range())
-                .forEach((key, bytes) ->
-                        limit.require(cost.applyAsLong(key, withValues ? bytes : 0)));
+        ObjIntConsumer<Bytes> add =
+                (key, bytes) -> limit.require(cost.applyAsLong(key, withValues ? bytes : 0));
+        query.scanCandidates(add);
+        putIn(request.range()).forEach(add::accept);
     }
 
     private NavigableMap<Bytes, Integer> putIn(KeyInterval range) {

@@ -8,6 +8,7 @@ import io.leme.store.command.ExpireLease;
 import io.leme.store.command.Result;
 import io.leme.store.mvcc.revision.Event;
 import io.leme.store.mvcc.revision.RevisionEvents;
+import io.leme.store.mvcc.revision.ValueTable;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -28,6 +29,12 @@ public final class AppliedCounters {
     final LongAdder leasesRevoked = new LongAdder();
     final LongAdder leasesExpired = new LongAdder();
     final Histogram leaseSeconds = new Histogram(1, LEASE_BUCKETS);
+    private volatile boolean largeValues;
+
+    /// Whether a value was put that format 2 stores separately.
+    public boolean hasLargeValues() {
+        return largeValues;
+    }
 
     public void count(List<RevisionEvents> revisions) {
         for (RevisionEvents revision : revisions) {
@@ -35,6 +42,9 @@ public final class AppliedCounters {
             for (Event event : revision.events()) {
                 if (event.kind() == Event.Kind.PUT) {
                     putBytes.add(event.kv().key().length() + event.kv().value().length());
+                    if (ValueTable.isLarge(event.kv().value())) {
+                        largeValues = true;
+                    }
                 }
             }
         }

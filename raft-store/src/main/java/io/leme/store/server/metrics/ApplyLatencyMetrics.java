@@ -13,6 +13,7 @@ import io.leme.store.command.Login;
 import io.leme.store.command.MemberChange;
 import io.leme.store.command.PublishMember;
 import io.leme.store.command.Put;
+import io.leme.store.command.RaiseFormat;
 import io.leme.store.command.Result;
 import io.leme.store.command.RevokeLease;
 import io.leme.store.command.SwitchAlarm;
@@ -104,6 +105,7 @@ public final class ApplyLatencyMetrics {
             case AuthChange change -> operation(change);
             case PublishMember member -> "";
             case MemberChange change -> "";
+            case RaiseFormat raise -> "";
         };
     }
 

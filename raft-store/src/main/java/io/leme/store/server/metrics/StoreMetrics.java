@@ -123,6 +123,7 @@ public final class StoreMetrics {
     }
 
     public void state(Applier state) {
+        gauge("leme_store_storage_format", "Format of the state.", state::format);
         gauge(
                 "etcd_mvcc_db_total_size_in_bytes",
                 "Bytes that the state takes on disk.",

@@ -6,6 +6,9 @@
 /// has removed it. Then it stops.
 ///
 /// Called by `rpc` for clients, and by periodic tasks of the member.
+///
+/// [io.leme.store.service.cluster.FormatUpgrade] raises the format of the state when all members
+/// agree.
 @NullMarked
 package io.leme.store.service.cluster;
 

@@ -165,6 +165,11 @@ final class CompactionGuard implements AutoCloseable {
         }
     }
 
+    /// Pauses or resumes the compactions of a new family, like those of the others.
+    synchronized void familyCreated() {
+        setAutomatic(!paused);
+    }
+
     /// With automatic compactions, RocksDB would stop all writes when too many files wait for one.
     private void setAutomatic(boolean automatic) {
         var options = MutableColumnFamilyOptions.builder().setDisableAutoCompactions(!automatic);

@@ -4,7 +4,9 @@ import io.leme.store.base.Bytes;
 import io.leme.store.storage.Batch;
 import io.leme.store.storage.StorageException;
 import io.leme.store.storage.Table;
+import io.leme.store.storage.rocksdb.ColumnFamilies.Family;
 import java.nio.ByteBuffer;
+import java.util.function.Function;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
@@ -15,12 +17,12 @@ final class LargeRocksBatch implements Batch {
     private static final int INITIAL_KEY_BYTES = 1 << 10;
     private static final int INITIAL_VALUE_BYTES = 1 << 16;
 
-    private final ColumnFamilies families;
+    private final Function<Table, Family> families;
     private final WriteBatch rows;
     private ByteBuffer key = ByteBuffer.allocateDirect(INITIAL_KEY_BYTES);
     private ByteBuffer value = ByteBuffer.allocateDirect(INITIAL_VALUE_BYTES);
 
-    LargeRocksBatch(ColumnFamilies families, long bytes) {
+    LargeRocksBatch(Function<Table, Family> families, long bytes) {
         this.families = families;
         this.rows = new WriteBatch((int) Math.min(bytes, Integer.MAX_VALUE));
     }
@@ -39,7 +41,7 @@ final class LargeRocksBatch implements Batch {
         key = copyTo(key, newKey);
         value = copyTo(value, newValue);
         try {
-            rows.put(families.of(table), key, value);
+            rows.put(families.apply(table).handle(), key, value);
         } catch (RocksDBException e) {
             throw new StorageException("cannot add to a batch", e);
         }
@@ -57,7 +59,7 @@ final class LargeRocksBatch implements Batch {
     @Override
     public void delete(Table table, Bytes deletedKey) {
         try {
-            rows.delete(families.of(table), deletedKey.unsafeArray());
+            rows.delete(families.apply(table).handle(), deletedKey.unsafeArray());
         } catch (RocksDBException e) {
             throw new StorageException("cannot add to a batch", e);
         }
@@ -66,7 +68,8 @@ final class LargeRocksBatch implements Batch {
     @Override
     public void deleteRange(Table table, Bytes from, Bytes until) {
         try {
-            rows.deleteRange(families.of(table), from.unsafeArray(), until.unsafeArray());
+            rows.deleteRange(
+                    families.apply(table).handle(), from.unsafeArray(), until.unsafeArray());
         } catch (RocksDBException e) {
             throw new StorageException("cannot add to a batch", e);
         }

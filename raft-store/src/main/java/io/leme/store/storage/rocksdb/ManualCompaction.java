@@ -63,7 +63,7 @@ final class ManualCompaction implements AutoCloseable {
         try {
             // The old files of a step are deleted only at its end, so a step has to fit.
             limitSteps(Math.clamp(FreeSpace.of(directory).freeBytes() / 2, 1, stepBytes));
-            left = compact(compact(List.of(Table.values())));
+            left = compact(compact(families.tables()));
         } finally {
             guard.endManual();
             renewOptions();
@@ -106,7 +106,7 @@ final class ManualCompaction implements AutoCloseable {
     }
 
     private void limitSteps(long stepBytes) throws RocksDBException {
-        for (Table table : Table.values()) {
+        for (Table table : families.tables()) {
             database.setOptions(
                     families.of(table),
                     MutableColumnFamilyOptions.builder().setMaxCompactionBytes(stepBytes).build());

@@ -9,7 +9,9 @@ import io.leme.store.storage.NotInMemoryException;
 import io.leme.store.storage.Snapshot;
 import io.leme.store.storage.StorageException;
 import io.leme.store.storage.Table;
+import io.leme.store.storage.UnknownFormatException;
 import io.leme.store.storage.files.DurableFiles;
+import io.leme.store.storage.rocksdb.ColumnFamilies.Family;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -76,14 +78,18 @@ public final class RocksBackend implements Backend {
                 new RocksOptions(settings, CompactionGuard.hasRoomForAnyCompaction(directory));
         List<ColumnFamilyHandle> handles = new ArrayList<>();
         try {
+            List<Table> tables = ColumnFamilies.tablesIn(directory);
             RocksDB database =
                     RocksDB.open(
                             options.database(),
                             directory.toString(),
-                            ColumnFamilies.descriptors(options),
+                            ColumnFamilies.descriptors(tables, options),
                             handles);
-            return new RocksBackend(
-                    options, database, new ColumnFamilies(handles), directory, latencies);
+            var families = new ColumnFamilies(database, options, tables, handles);
+            return new RocksBackend(options, database, families, directory, latencies);
+        } catch (UnknownFormatException later) {
+            options.close();
+            throw later;
         } catch (RocksDBException e) {
             options.close();
             throw new StorageException("cannot open the database in " + directory, e);
@@ -92,12 +98,30 @@ public final class RocksBackend implements Backend {
 
     @Override
     public Batch newBatch() {
-        return new RocksBatch(families);
+        return new RocksBatch(this::familyToWrite);
     }
 
     @Override
     public Batch newLargeBatch(long bytes) {
-        return new LargeRocksBatch(families, bytes);
+        return new LargeRocksBatch(this::familyToWrite, bytes);
+    }
+
+    private Family familyToWrite(Table table) {
+        Family family = families.find(table);
+        return family != null ? family : createFamily(table);
+    }
+
+    private Family createFamily(Table table) {
+        closeGuard.enter();
+        try {
+            Family family = families.create(table);
+            guard.familyCreated();
+            return family;
+        } catch (RocksDBException e) {
+            throw new StorageException("cannot create the table " + table.label(), e);
+        } finally {
+            closeGuard.leave();
+        }
     }
 
     @Override
@@ -151,7 +175,7 @@ public final class RocksBackend implements Backend {
     /// For callers that have entered the [CloseGuard] already, like every open snapshot.
     @Nullable Bytes get(Table table, Bytes key, ReadOptions readOptions) {
         try {
-            byte[] value = database.get(families.of(table), readOptions, key.unsafeArray());
+            byte[] value = database.get(families.toRead(table), readOptions, key.unsafeArray());
             return value == null ? null : Bytes.wrap(value);
         } catch (RocksDBException e) {
             if (isIncomplete(e)) {
@@ -180,7 +204,7 @@ public final class RocksBackend implements Backend {
         if (bound != null) {
             own.setIterateUpperBound(bound);
         }
-        RocksIterator iterator = database.newIterator(families.of(table), own);
+        RocksIterator iterator = database.newIterator(families.toRead(table), own);
         return new RocksCursor(iterator, own, from, bound, closeGuard);
     }
 
@@ -204,7 +228,7 @@ public final class RocksBackend implements Backend {
     public void flush() {
         closeGuard.enter();
         try (var wait = new FlushOptions().setWaitForFlush(true)) {
-            database.flush(wait, families.all());
+            families.flush(wait);
         } catch (RocksDBException e) {
             throw new StorageException("cannot flush", e);
         } finally {
@@ -308,7 +332,7 @@ public final class RocksBackend implements Backend {
     /// for compactions to catch up, as there are no more writes.
     private void flushBeforeClose() {
         try (var wait = new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true)) {
-            database.flush(wait, families.all());
+            families.flush(wait);
         } catch (RocksDBException e) {
             throw new StorageException("cannot flush before closing", e);
         }

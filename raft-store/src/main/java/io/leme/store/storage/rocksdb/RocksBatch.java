@@ -5,8 +5,10 @@ import io.leme.store.base.Bytes;
 import io.leme.store.base.CountingOutput;
 import io.leme.store.storage.Batch;
 import io.leme.store.storage.Table;
+import io.leme.store.storage.rocksdb.ColumnFamilies.Family;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// A write batch in RocksDB's own encoding, built in Java. So writing it costs one JNI call instead
@@ -22,14 +24,14 @@ final class RocksBatch implements Batch {
     private static final int VALUE = 0x5;
     private static final int RANGE_DELETION = 0xe;
 
-    private final ColumnFamilies families;
+    private final Function<Table, Family> families;
     private final List<Row> rows = new ArrayList<>();
     private int bytes = HEADER_BYTES;
 
     /// @param second the value, or the end of a range; null for a deletion
     private record Row(int tag, int family, Bytes key, @Nullable Bytes second) {}
 
-    RocksBatch(ColumnFamilies families) {
+    RocksBatch(Function<Table, Family> families) {
         this.families = families;
     }
 
@@ -49,7 +51,7 @@ final class RocksBatch implements Batch {
     }
 
     private void add(int tag, Table table, Bytes key, @Nullable Bytes second) {
-        var row = new Row(tag, families.id(table), key, second);
+        var row = new Row(tag, families.apply(table).id(), key, second);
         rows.add(row);
         int size = 1 + CountingOutput.varintSize(row.family) + sizedBytes(key);
         bytes = Math.addExact(bytes, second == null ? size : size + sizedBytes(second));

@@ -1,6 +1,7 @@
 package io.leme.store.storage.rocksdb;
 
 import io.leme.store.storage.Table;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import org.rocksdb.BlockBasedTableConfig;
@@ -26,8 +27,13 @@ final class RocksOptions implements AutoCloseable {
     /// Fraction of the cache that is reserved for index and filter blocks.
     private static final double INDEX_CACHE_FRACTION = 0.6;
 
-    /// High enough that all blocks of a deleted file are looked up, also if few of them are cached.
+    /// Makes the blocks of a deleted file leave the cache at once, and not only when it is full.
+    /// High enough that all of them are looked up, also if few are cached.
     private static final String UNCACHE_AGGRESSIVENESS = "10000";
+
+    /// RocksDB rewrites a file that was moved to the last level, to drop its sequence numbers. Most
+    /// values are deleted within this time, and so are not written a second time.
+    private static final String BOTTOM_DELAY_SECONDS = "86400";
 
     private static final int MEMTABLES_PER_FAMILY = 4;
 
@@ -76,6 +82,7 @@ final class RocksOptions implements AutoCloseable {
     private final ColumnFamilyOptions leveled;
     private final CompactionOptionsUniversal universalOptions;
     private final ColumnFamilyOptions universal;
+    private final ColumnFamilyOptions values;
     private final WriteOptions write;
     private final WriteOptions backgroundWrite;
 
@@ -95,6 +102,7 @@ final class RocksOptions implements AutoCloseable {
                         .setLevel0FileNumCompactionTrigger(HISTORY_COMPACTION_FILES)
                         .setCompactionStyle(CompactionStyle.UNIVERSAL)
                         .setCompactionOptionsUniversal(universalOptions);
+        values = values(settings);
         write = new WriteOptions().setDisableWAL(true).setMemtableInsertHintPerBatch(true);
         backgroundWrite = new WriteOptions().setDisableWAL(true).setLowPri(true);
     }
@@ -122,7 +130,18 @@ final class RocksOptions implements AutoCloseable {
                 .setStatsPersistPeriodSec(0);
     }
 
+    /// Large values fill a memtable with few rows of other tables, so flushing early costs little.
+    private ColumnFamilyOptions values(RocksSettings settings) {
+        return family(settings, Map.of("bottommost_file_compaction_delay", BOTTOM_DELAY_SECONDS))
+                .setWriteBufferSize(settings.memtableBytes() / 4);
+    }
+
     private ColumnFamilyOptions family(RocksSettings settings) {
+        return family(settings, Map.of());
+    }
+
+    /// @param named options for which RocksDB's Java API has no method
+    private ColumnFamilyOptions family(RocksSettings settings, Map<String, String> named) {
         var table =
                 new BlockBasedTableConfig()
                         .setBlockCache(cache)
@@ -131,7 +150,7 @@ final class RocksOptions implements AutoCloseable {
                         .setCacheIndexAndFilterBlocks(true)
                         .setCacheIndexAndFilterBlocksWithHighPriority(true)
                         .setPinL0FilterAndIndexBlocksInCache(true);
-        return uncachingDeletedFiles()
+        return parse(named)
                 .setTableFormatConfig(table)
                 .setDisableAutoCompactions(!compactsAtOpen)
                 .setWriteBufferSize(settings.memtableBytes() / 2)
@@ -147,14 +166,13 @@ final class RocksOptions implements AutoCloseable {
                 .setForceConsistencyChecks(true);
     }
 
-    /// Options with which the blocks of a deleted file leave the cache at once, and not only when
-    /// it is full. RocksDB's Java API has no method for this option.
-    private static ColumnFamilyOptions uncachingDeletedFiles() {
+    private static ColumnFamilyOptions parse(Map<String, String> named) {
         var properties = new Properties();
+        properties.putAll(named);
         properties.setProperty("uncache_aggressiveness", UNCACHE_AGGRESSIVENESS);
         return Objects.requireNonNull(
                 ColumnFamilyOptions.getColumnFamilyOptionsFromProps(properties),
-                "RocksDB does not know uncache_aggressiveness");
+                () -> "RocksDB does not know the options " + properties);
     }
 
     boolean compactsAtOpen() {
@@ -168,10 +186,14 @@ final class RocksOptions implements AutoCloseable {
     /// Tables that are read often use leveled compaction. History is written often and read rarely,
     /// and its events arrive in key order. Universal compaction rewrites it fewer times, and moves
     /// files that do not overlap without rewriting them.
+    ///
+    /// Large values arrive in key order too, but are deleted one by one. Leveled compaction moves
+    /// their files as well, and weighs deletions by the size of the rows, so it frees their space.
     ColumnFamilyOptions family(Table table) {
         return switch (table) {
             case REVISIONS, PAST -> universal;
             case META, LIVE, LEASES, LEASE_KEYS -> leveled;
+            case VALUES -> values;
         };
     }
 
@@ -196,6 +218,7 @@ final class RocksOptions implements AutoCloseable {
     public void close() {
         backgroundWrite.close();
         write.close();
+        values.close();
         universal.close();
         universalOptions.close();
         leveled.close();

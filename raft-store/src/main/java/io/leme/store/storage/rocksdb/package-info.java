@@ -1,9 +1,10 @@
 /// The storage engine: implements [io.leme.store.storage.Backend] with RocksDB. This is the only
 /// package that uses RocksDB.
 ///
-/// There is one column family for each table. The write-ahead log is disabled, because the Raft log
-/// serves as one. Column families are flushed atomically, so that after a crash all of them are at
-/// the end of the same batch. No RocksDB feature that calls back into Java is used.
+/// There is one column family for each table; that of a later format is created with its first row.
+/// The write-ahead log is disabled, because the Raft log serves as one. Column families are flushed
+/// atomically, so that after a crash all of them are at the end of the same batch. No RocksDB
+/// feature that calls back into Java is used.
 ///
 /// Native memory is bounded: blocks, indexes, filters and memtables share one cache. Native objects
 /// are freed by closing them, never by the garbage collector. Using one after its database is

@@ -15,24 +15,24 @@ class LatestVersionCacheTest {
     @Test
     void aLargeRowThatIsWrittenLeavesNoOlderOneBehind() {
         cache.put(KEY, SMALL);
-        assertThat(cache.contains(KEY)).isTrue();
+        assertThat(cache.contains(KEY, false)).isTrue();
         cache.put(KEY, LARGE);
-        assertThat(cache.contains(KEY)).isFalse();
+        assertThat(cache.contains(KEY, false)).isFalse();
 
         cache.loaded(KEY, LARGE);
-        assertThat(cache.contains(KEY)).isTrue();
+        assertThat(cache.contains(KEY, false)).isTrue();
         cache.put(KEY, LARGE);
-        assertThat(cache.contains(KEY)).isFalse();
+        assertThat(cache.contains(KEY, false)).isFalse();
     }
 
     @Test
     void aLargeRowIsForgottenWhenItsKeyIsDeletedOrTheTablesAreReplaced() {
         cache.loaded(KEY, LARGE);
         cache.remove(KEY);
-        assertThat(cache.contains(KEY)).isFalse();
+        assertThat(cache.contains(KEY, false)).isFalse();
 
         cache.loaded(KEY, LARGE);
         cache.clear();
-        assertThat(cache.contains(KEY)).isFalse();
+        assertThat(cache.contains(KEY, false)).isFalse();
     }
 }

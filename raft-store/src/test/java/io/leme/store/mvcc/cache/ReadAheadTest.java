@@ -49,6 +49,19 @@ final class ReadAheadTest {
     }
 
     @Test
+    void separateValuesAreReadAheadAlsoIfTheirRowsAreCached() {
+        Bytes key = Bytes.utf8("key1");
+        disk.separate = Bytes.utf8("value");
+        latest.put(key, Disk.REFERENCE);
+
+        prepare(puts(2));
+
+        assertThat(latest.get(key, unread()).value()).isEqualTo(disk.separate);
+        latest.put(key, ONE.toRow());
+        assertThat(latest.get(key, unread())).isEqualTo(ONE);
+    }
+
+    @Test
     void everyKeyThatACommandNamesIsRead() {
         Bytes compared = Bytes.utf8("compared");
         var compare =
@@ -145,6 +158,10 @@ final class ReadAheadTest {
 
     /// Takes a millisecond for a row. Keys that begin with "none" do not exist.
     private static final class Disk implements Snapshot {
+        /// A row of `live` for a separate value of five bytes.
+        private static final Bytes REFERENCE = Bytes.wrap(new byte[] {0, 7, 0, 5, 2, 0, 5});
+
+        private volatile @Nullable Bytes separate;
         private final ConcurrentLinkedQueue<Bytes> asked = new ConcurrentLinkedQueue<>();
         private final Set<Thread> readers = ConcurrentHashMap.newKeySet();
         private final AtomicInteger reading = new AtomicInteger();
@@ -161,6 +178,9 @@ final class ReadAheadTest {
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
                 if (broken) {
                     throw new IllegalStateException("broken");
+                }
+                if (separate != null) {
+                    return table == Table.VALUES ? separate : REFERENCE;
                 }
                 return key.toString().startsWith("none") ? null : row.toRow();
             } finally {

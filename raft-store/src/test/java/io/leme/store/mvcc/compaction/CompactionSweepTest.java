@@ -25,11 +25,13 @@ import io.leme.store.storage.Backend;
 import io.leme.store.storage.Batch;
 import io.leme.store.storage.Cursor;
 import io.leme.store.storage.IndexedBatch;
+import io.leme.store.storage.StateFormat;
 import io.leme.store.storage.Table;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -212,6 +214,30 @@ public final class CompactionSweepTest {
         change(backend, keys -> keys.compact(new Compact(11)));
     }
 
+    /// Each step is made by a new sweep, as after a crash.
+    @ParameterizedTest
+    @EnumSource
+    void separateValuesGoWhenNothingReadableNeedsThem(BackendKind kind) {
+        try (Backend backend = kind.factory().open(root)) {
+            Batch batch = backend.newBatch();
+            var rows = new IndexedBatch(backend, batch);
+            StateFormat.raise(rows, StateFormat.SEPARATE_VALUES);
+            rows.seal();
+            backend.write(batch);
+            for (String key : List.of("a", "b", "c", "b", "b", "c")) {
+                change(backend, keys -> keys.put(put(key, key.repeat(5_000))));
+            }
+
+            change(backend, keys -> keys.compact(new Compact(6)));
+            sweep(backend);
+
+            assertThat(LongStream.rangeClosed(2, 7))
+                    .filteredOn(mod -> backend.get(Table.VALUES, EventRow.firstOf(mod)) != null)
+                    .containsExactly(2L, 4L, 6L, 7L);
+            assertThat(valueAt(backend, "c", 6)).isEqualTo("c".repeat(5_000));
+        }
+    }
+
     private static void sweep(Backend backend) {
         int steps = 0;
         while (new CompactionSweep(backend, ONE_ROW).step()) {
@@ -263,7 +289,7 @@ public final class CompactionSweepTest {
         int whole = 0;
         try (Cursor past = backend.cursor(Table.PAST, Bytes.EMPTY, null)) {
             while (past.next()) {
-                whole += PastRow.holdsValue(past.value()) ? 1 : 0;
+                whole += PastRow.needsEvent(past.value()) ? 0 : 1;
             }
         }
         return whole;

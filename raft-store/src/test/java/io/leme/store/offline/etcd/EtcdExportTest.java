@@ -15,6 +15,7 @@ import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
 import io.leme.store.command.GrantLease;
 import io.leme.store.command.Permission;
+import io.leme.store.command.RaiseFormat;
 import io.leme.store.command.SwitchAlarm;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.offline.SnapshotFile;
@@ -113,6 +114,17 @@ class EtcdExportTest {
             assertThat(view.revision()).isGreaterThan(101);
             assertThat(Integer.toUnsignedLong(view.hashKv(101))).isEqualTo(bumped);
         }
+        comesBack();
+    }
+
+    @Test
+    void separateValuesComeBack() throws IOException {
+        state.apply(new RaiseFormat(2, List.of()));
+        for (String key : List.of("a", "b", "a", "c", "b", "c")) {
+            state.apply(put(key, key.repeat(5_000)));
+        }
+        state.apply(new Compact(4));
+
         comesBack();
     }
 
