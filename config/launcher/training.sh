@@ -14,7 +14,7 @@ train() {
   directory=$(mktemp -d "$2/leme-train.XXXXXX")
   log=$directory/log
   : >"$log"
-  ports=($(free_ports 6))
+  ports=($(free_ports 7))
   mkdir "$directory/native"
   if [[ -n ${3:-} ]]; then
     extract_netty_libraries "$module" "$directory/native" >>"$log" 2>&1 || true
@@ -37,10 +37,11 @@ train() {
   [[ -s $cache.new ]] && mv "$cache.new" "$cache"
 }
 
-# start_members_in_training CACHE: a cluster of three with TLS, whose first member makes the cache.
+# start_members_in_training CACHE: a cluster of three with TLS, whose first member makes the cache
+# and also takes clients without TLS.
 # Sets `pids`, and the line by which that member says that it is `ready`.
 start_members_in_training() {
-  local i url peer keys=$directory/keys cluster=()
+  local i url listen peer keys=$directory/keys cluster=()
   run_bench certificates "$keys" >>"$log" 2>&1
   for i in 0 1 2; do
     cluster+=("m$i=https://127.0.0.1:${ports[i + 3]}")
@@ -48,7 +49,9 @@ start_members_in_training() {
   for i in 0 1 2; do
     url=https://127.0.0.1:${ports[i]}
     peer=https://127.0.0.1:${ports[i + 3]}
+    listen=$url
     if ((i == 0)); then
+      listen+=,http://127.0.0.1:${ports[6]}
       LEME_JAVA_OPTS='' jvm raft-store io.leme.store.StoreMain ${options[@]+"${options[@]}"} "-XX:AOTCacheOutput=$1"
     else
       LEME_JAVA_OPTS='' jvm raft-store io.leme.store.StoreMain ${options[@]+"${options[@]}"}
@@ -56,7 +59,7 @@ start_members_in_training() {
     fi
     words+=(
       --name "m$i" --data-dir "$directory/data$i"
-      --listen-client-urls "$url" --advertise-client-urls "$url"
+      --listen-client-urls "$listen" --advertise-client-urls "$url"
       --listen-peer-urls "$peer" --initial-advertise-peer-urls "$peer"
       --initial-cluster "$(IFS=, && printf '%s' "${cluster[*]}")"
       --cert-file "$keys/member.crt" --key-file "$keys/member.key"
@@ -82,13 +85,13 @@ start_gateway_in_training() {
   ready='Leme is ready'
 }
 
-# About ten seconds of what servers do most.
+# About twelve seconds of what servers do most.
 load_in_training() {
   case $1${with_nodes:+-nodes} in
     api-gateway-nodes) run_bench workloads --against "$directory/data/kubeconfig" ;;
     raft-store)
-      run_bench put --cacert "$directory/keys/ca.crt" --seconds 10 --warm-up 0 \
-        --endpoints "https://127.0.0.1:${ports[0]},https://127.0.0.1:${ports[1]}"
+      run_bench train --cacert "$directory/keys/ca.crt" --seconds 12 \
+        --endpoints "$(printf 'https://127.0.0.1:%s,' "${ports[@]:0:3}")http://127.0.0.1:${ports[6]}"
       ;;
     api-gateway)
       run_bench gateway --against "$directory/data/kubeconfig" --output "$directory/results" \

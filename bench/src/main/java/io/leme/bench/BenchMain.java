@@ -23,6 +23,7 @@ import picocli.CommandLine.Spec;
             SoakCommand.class,
             WorkloadsCommand.class,
             CertificatesCommand.class,
+            TrainCommand.class,
             MicroCommand.class
         })
 public final class BenchMain implements Runnable {

@@ -2,6 +2,7 @@ package io.leme.bench.cluster;
 
 import io.grpc.StatusRuntimeException;
 import io.leme.bench.load.Connections;
+import io.leme.bench.load.Target;
 import io.leme.wire.rpc.MaintenanceGrpc;
 import io.leme.wire.rpc.MoveLeaderRequest;
 import io.leme.wire.rpc.StatusRequest;
@@ -30,7 +31,12 @@ public final class ClusterLeader implements AutoCloseable {
 
     /// Opens a separate connection to each member.
     public static ClusterLeader of(LocalCluster cluster) {
-        return new ClusterLeader(Connections.open(cluster.target(), cluster.size()));
+        return of(cluster.target());
+    }
+
+    /// Opens a separate connection to each endpoint.
+    public static ClusterLeader of(Target members) {
+        return new ClusterLeader(Connections.open(members, members.endpoints().size()));
     }
 
     /// Waits until a member leads, and returns its number.
@@ -95,6 +101,16 @@ public final class ClusterLeader implements AutoCloseable {
                 MaintenanceGrpc.newBlockingStub(members.get(leader))
                         .withDeadlineAfter(MOVE_SECONDS, TimeUnit.SECONDS)
                         .moveLeader(MoveLeaderRequest.newBuilder().setTargetID(targetId).build());
+    }
+
+    /// Makes the member with that number the leader, unless it leads.
+    ///
+    /// @throws StatusRuntimeException if the call failed
+    public void moveTo(int number) throws InterruptedException {
+        int leader = awaitLeader();
+        if (leader != number) {
+            move(leader, id(number));
+        }
     }
 
     /// Connects at once to members that were restarted, because gRPC's backoff grows.
