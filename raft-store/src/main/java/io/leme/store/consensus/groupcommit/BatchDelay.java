@@ -17,8 +17,7 @@ import java.util.function.DoubleSupplier;
 /// Callers that send at their own pace come as fast while a batch is in flight as during a delay.
 /// When the latest delays show that, the next batches have no delay, twice as many each time.
 ///
-/// Amounts are in any unit. Guarded by the owner's lock, which the alarm doesn't take: it allows
-/// the next alarm, and then calls the owner.
+/// Amounts are in any unit. Guarded by the owner's lock, which the alarm doesn't take.
 public final class BatchDelay {
     private static final double ENOUGH = 0.95;
     private static final double SHARE = 1.5;
@@ -38,19 +37,16 @@ public final class BatchDelay {
     private static final double DECAY = 0.9;
 
     private static final int MAX_SKIPPED = 64;
-    private static final long NEVER = Long.MIN_VALUE;
 
     private final Ticker ticker;
     private final DoubleSupplier load;
     private final double calmStretch;
-    private final Alarm alarm;
-    private final Runnable retry;
+    private final RetryAlarm alarm;
     private double expected;
     private long completedNanos;
     private long waitingAtCompletion;
     private long maxDelayNanos;
     private boolean delaying;
-    private volatile long alarmNanos = NEVER;
 
     /// Whether the batch in flight was delayed, how many came during its delay, and how long that
     /// was.
@@ -89,8 +85,7 @@ public final class BatchDelay {
         this.ticker = ticker;
         this.calmStretch = calmStretch;
         this.load = load;
-        this.alarm = alarm;
-        this.retry = retry;
+        this.alarm = new RetryAlarm(alarm, retry);
     }
 
     /// For cheap batches: they are not delayed while a processor is idle.
@@ -131,7 +126,8 @@ public final class BatchDelay {
 
     /// Whether the next batch should wait for more than `waiting`; `retry` runs later then.
     public boolean shouldWait(long waiting) {
-        long sinceNanos = ticker.nanos() - completedNanos;
+        long nowNanos = ticker.nanos();
+        long sinceNanos = nowNanos - completedNanos;
         if (waiting >= ENOUGH * expected || sinceNanos >= maxDelayNanos) {
             if (delaying) {
                 delaying = false;
@@ -142,11 +138,7 @@ public final class BatchDelay {
             return false;
         }
         delaying = true;
-        long endNanos = completedNanos + maxDelayNanos;
-        if (alarmNanos == NEVER || alarmNanos - endNanos > 0) {
-            alarmNanos = endNanos;
-            alarm.after(Duration.ofNanos(maxDelayNanos - sinceNanos), this::alarmed);
-        }
+        alarm.set(nowNanos, completedNanos + maxDelayNanos);
         return true;
     }
 
@@ -166,10 +158,5 @@ public final class BatchDelay {
         } else {
             skipNext /= 2;
         }
-    }
-
-    private void alarmed() {
-        alarmNanos = NEVER;
-        retry.run();
     }
 }

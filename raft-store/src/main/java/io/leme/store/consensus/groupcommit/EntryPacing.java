@@ -1,7 +1,6 @@
 package io.leme.store.consensus.groupcommit;
 
 import io.leme.store.base.Ticker;
-import java.time.Duration;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 
@@ -34,14 +33,12 @@ public final class EntryPacing {
     private final Ticker ticker;
     private final DoubleSupplier load;
     private final LongSupplier roundTripNanos;
-    private final BatchDelay.Alarm alarm;
-    private final Runnable retry;
+    private final RetryAlarm alarm;
     private final BatchDelay delay;
     private int batches;
     private long bytes;
     private long lastLeftNanos;
     private double flightNanos;
-    private volatile boolean alarmSet;
 
     /// @param largeBytes size of a large batch
     /// @param load part of all processors' time that was in use lately
@@ -58,8 +55,7 @@ public final class EntryPacing {
         this.ticker = ticker;
         this.load = load;
         this.roundTripNanos = roundTripNanos;
-        this.alarm = alarm;
-        this.retry = retry;
+        this.alarm = new RetryAlarm(alarm, retry);
         this.delay = new BatchDelay(ticker, load, alarm, retry);
     }
 
@@ -93,17 +89,13 @@ public final class EntryPacing {
     }
 
     private boolean isDue(int window) {
-        long waitNanos = lastLeftNanos + (long) (flightNanos / window) - ticker.nanos();
-        if (waitNanos > 0 && !alarmSet) {
-            alarmSet = true;
-            alarm.after(Duration.ofNanos(waitNanos), this::alarmed);
+        long nowNanos = ticker.nanos();
+        long dueNanos = lastLeftNanos + (long) (flightNanos / window);
+        if (dueNanos - nowNanos <= 0) {
+            return true;
         }
-        return waitNanos <= 0;
-    }
-
-    private void alarmed() {
-        alarmSet = false;
-        retry.run();
+        alarm.set(nowNanos, dueNanos);
+        return false;
     }
 
     /// Called when a batch leaves.

@@ -29,8 +29,7 @@ final class WatchBackpressure {
     private final Ticker ticker;
     private final DoubleSupplier load;
     private final Supplier<OptionalLong> reads;
-    private final BatchDelay.Alarm alarm;
-    private final Runnable retry;
+    private final RetryAlarm alarm;
     private long sentNanos;
 
     /// The number of reads when the last batch was sent.
@@ -38,8 +37,6 @@ final class WatchBackpressure {
 
     /// The number of reads at the end of a delay in which no client has read.
     private OptionalLong readsInVain = OptionalLong.empty();
-
-    private volatile boolean alarmSet;
 
     /// @param load part of all processors' time that was in use lately
     /// @param reads counts reads by clients of waiting watchers; empty unless most watchers wait
@@ -53,8 +50,7 @@ final class WatchBackpressure {
         this.ticker = ticker;
         this.load = load;
         this.reads = reads;
-        this.alarm = alarm;
-        this.retry = retry;
+        this.alarm = new RetryAlarm(alarm, retry);
         this.sentNanos = ticker.nanos() - MAX_DELAY.toNanos();
     }
 
@@ -70,21 +66,14 @@ final class WatchBackpressure {
         if (readsNow.isEmpty() || readsNow.equals(readsInVain) || load.getAsDouble() < BUSY) {
             return false;
         }
-        if (ticker.nanos() - sentNanos >= MAX_DELAY.toNanos()) {
+        long nowNanos = ticker.nanos();
+        if (nowNanos - sentNanos >= MAX_DELAY.toNanos()) {
             if (readsNow.equals(readsAtSend)) {
                 readsInVain = readsNow;
             }
             return false;
         }
-        if (!alarmSet) {
-            alarmSet = true;
-            alarm.after(POLL, this::alarmed);
-        }
+        alarm.set(nowNanos, nowNanos + POLL.toNanos());
         return true;
-    }
-
-    private void alarmed() {
-        alarmSet = false;
-        retry.run();
     }
 }
