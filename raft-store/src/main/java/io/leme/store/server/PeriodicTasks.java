@@ -1,5 +1,6 @@
 package io.leme.store.server;
 
+import io.leme.store.base.AlignedTimer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,20 +24,15 @@ public final class PeriodicTasks implements AutoCloseable {
         this.timers = timers;
     }
 
-    /// Runs `task` again and again, with a pause of `period` between two runs. Tasks of the same
-    /// period run together, so that they wake the thread once.
+    /// Runs `task` again and again, about once in `period`. Tasks that are due run together, so
+    /// that they wake the thread once.
     public void schedule(Duration period, Runnable task) {
         byPeriod.computeIfAbsent(period, this::start).add(task);
     }
 
     private List<Runnable> start(Duration period) {
         List<Runnable> tasks = new CopyOnWriteArrayList<>();
-        var _ =
-                timers.scheduleWithFixedDelay(
-                        () -> tasks.forEach(this::run),
-                        period.toMillis(),
-                        period.toMillis(),
-                        TimeUnit.MILLISECONDS);
+        AlignedTimer.repeat(timers, period, () -> tasks.forEach(this::run));
         return tasks;
     }
 

@@ -1,5 +1,6 @@
 package io.leme.store.consensus.groupcommit;
 
+import io.leme.store.base.AlignedTimer;
 import io.leme.store.base.Ticker;
 import io.leme.store.command.Command;
 import io.leme.store.command.Envelope;
@@ -40,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 /// [CompletionExecutors].
 public final class GroupCommit implements Proposer, Leadership.Listener, AutoCloseable {
     private static final Duration RESUBMIT_DELAY = Duration.ofMillis(20);
-    private static final long TIMEOUT_CHECK_MS = 100;
+    private static final Duration TIMEOUT_CHECK = Duration.ofMillis(100);
     private static final int ENVELOPE_OVERHEAD = 64;
 
     private final long self;
@@ -93,9 +94,7 @@ public final class GroupCommit implements Proposer, Leadership.Listener, AutoClo
                                 environment.watcherReads(),
                                 this::later,
                                 this::sendDue));
-        var _ =
-                timers.scheduleWithFixedDelay(
-                        this::expire, TIMEOUT_CHECK_MS, TIMEOUT_CHECK_MS, TimeUnit.MILLISECONDS);
+        AlignedTimer.repeat(timers, TIMEOUT_CHECK, this::expire);
     }
 
     @Override
