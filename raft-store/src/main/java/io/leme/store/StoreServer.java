@@ -11,7 +11,6 @@ import io.leme.store.config.MemberSettings;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.consensus.FatalErrorHandler;
 import io.leme.store.consensus.Leadership;
-import io.leme.store.consensus.PeerStats;
 import io.leme.store.consensus.Proposer;
 import io.leme.store.consensus.groupcommit.GroupCommit;
 import io.leme.store.consensus.groupcommit.GroupCommitEnvironment;
@@ -83,6 +82,7 @@ public final class StoreServer implements AutoCloseable {
     }
 
     /// Starts a member. Returns when its client port is open, which is before it has a leader.
+    /// Connections to that port wait until the member has caught up, for a bounded time.
     ///
     /// @param halt called when the member must not continue
     /// @throws io.leme.store.config.InvalidSettingsException when the settings do not fit the data
@@ -108,7 +108,7 @@ public final class StoreServer implements AutoCloseable {
         }
     }
 
-    /// Completes when the member has a leader and was published to the cluster.
+    /// Completes when the member accepts clients and was published to the cluster.
     public CompletableFuture<Void> ready() {
         return ready.copy();
     }
@@ -191,7 +191,7 @@ public final class StoreServer implements AutoCloseable {
         new PeerMetrics(metrics, node.leadership().self(), node.peerStats())
                 .register(services.members()::ids);
         ports.open(services, node, state);
-        publish(membership, proposals, node.peerStats());
+        publish(membership, proposals, node);
         stalls = node::stall;
     }
 
@@ -236,7 +236,7 @@ public final class StoreServer implements AutoCloseable {
         return proposals;
     }
 
-    private void publish(MembershipTasks membership, Proposer proposer, PeerStats peers) {
+    private void publish(MembershipTasks membership, Proposer proposer, RatisNode node) {
         MemberSettings member = settings.member();
         PublishMember self =
                 new PublishMember(
@@ -247,11 +247,13 @@ public final class StoreServer implements AutoCloseable {
         var _ =
                 membership
                         .publish(proposer, self)
-                        .thenRun(() -> {
-                            MemberPorts.logConnections(peers);
-                            LOG.info("ready to serve client requests");
-                            ready.complete(null);
-                        });
+                        .runAfterBoth(
+                                ports.acceptClientsWhenCaughtUp(node, tasks),
+                                () -> {
+                                    MemberPorts.logConnections(node.peerStats());
+                                    LOG.info("ready to serve client requests");
+                                    ready.complete(null);
+                                });
     }
 
     private static List<String> texts(List<URI> urls) {

@@ -5,16 +5,22 @@ import static io.leme.store.rpc.RawConnection.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
+import io.grpc.CallOptions;
+import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.ClientCalls;
 import io.leme.store.TestCertificates.Identity;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.config.StoreSettings.Request;
 import io.leme.store.rpc.RawConnection;
 import io.leme.testing.FreePorts;
 import io.leme.wire.rpc.ClusterGrpc;
+import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.MemberListRequest;
+import io.leme.wire.rpc.PutRequest;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -31,9 +37,11 @@ import java.net.http.HttpResponse;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -43,7 +51,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// One member with every kind of listener, and two more for what needs other flags.
+/// One member with every kind of listener, and others for what needs other flags.
 @Tag("server")
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -203,7 +211,67 @@ class ListenersTest {
         }
     }
 
+    @Test
+    void withoutAQuorumAClientIsServedAfterTwoElectionTimeouts() throws Exception {
+        String peer = "http://127.0.0.1:" + FreePorts.take();
+        long before = System.nanoTime();
+        try (StoreServer alone =
+                open(
+                        directory.resolve("alone"),
+                        "--listen-client-urls=http" + ANY,
+                        "--listen-peer-urls=" + peer,
+                        "--initial-advertise-peer-urls=" + peer,
+                        "--initial-cluster=default=%s,other=http://127.0.0.1:%d"
+                                .formatted(peer, FreePorts.take()))) {
+            URI client = URI.create("http://127.0.0.1:" + alone.clientPort());
+
+            assertThat(head(client, "GET /livez HTTP/1.1\r\n\r\n")).startsWith("HTTP/1.1 200");
+            assertThat(Duration.ofNanos(System.nanoTime() - before))
+                    .isGreaterThan(Duration.ofMillis(400));
+            assertThat(alone.ready()).isNotDone();
+        }
+    }
+
+    @Test
+    void aStoppingMemberSendsGoAwayAndAnswersThePutThatHasBegun() throws Exception {
+        StoreServer stopping =
+                start(
+                        directory.resolve("stopping"),
+                        "--listen-client-urls=http" + ANY,
+                        "--listen-peer-urls=http" + ANY);
+        ManagedChannel channel =
+                NettyChannelBuilder.forAddress("127.0.0.1", stopping.clientPort())
+                        .usePlaintext()
+                        .build();
+        try (stopping) {
+            PutRequest put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("a")).build();
+            var _ = KVGrpc.newBlockingStub(channel).put(put);
+            var begun =
+                    ClientCalls.blockingClientStreamingCall(
+                            channel, KVGrpc.getPutMethod(), CallOptions.DEFAULT);
+            // Its answer shows that the headers of the call before it have arrived.
+            var _ = KVGrpc.newBlockingStub(channel).put(put);
+            var goAway = new CountDownLatch(1);
+            channel.notifyWhenStateChanged(ConnectivityState.READY, goAway::countDown);
+
+            Thread.startVirtualThread(stopping::close);
+            goAway.await();
+            var _ = begun.write(put);
+            begun.halfClose();
+
+            assertThat(begun.read().getHeader().getRevision()).isEqualTo(4);
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
     private static StoreServer start(Path data, String... more) throws Exception {
+        StoreServer started = open(data, more);
+        started.ready().get();
+        return started;
+    }
+
+    private static StoreServer open(Path data, String... more) throws Exception {
         List<String> flags =
                 new ArrayList<>(
                         List.of(
@@ -215,9 +283,7 @@ class ListenersTest {
                                 "--initial-advertise-peer-urls=http" + ANY));
         flags.addAll(List.of(more));
         Request.Start request = (Request.Start) StoreSettings.parse(flags, Map.of());
-        StoreServer started = StoreServer.start(request.settings(), (_, _) -> {});
-        started.ready().get();
-        return started;
+        return StoreServer.start(request.settings(), (_, _) -> {});
     }
 
     private List<URI> listed(String kind) throws IOException {

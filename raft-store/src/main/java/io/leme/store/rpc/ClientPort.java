@@ -2,6 +2,7 @@ package io.leme.store.rpc;
 
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerServiceDefinition;
+import io.leme.store.base.AlignedTimer;
 import io.leme.store.base.BytePool;
 import io.leme.store.base.StoreBudget;
 import io.leme.store.base.Ticker;
@@ -39,14 +40,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 
 /// The port for clients: gRPC and the other HTTP endpoints, on all client and metrics URLs.
 ///
 /// Handlers run on the event loops themselves, without a hop to an executor; that is why none of
 /// them may block.
 public final class ClientPort implements AutoCloseable {
-    private static final Duration STREAM_CHECK_INTERVAL = Duration.ofMillis(250);
+    private static final Duration STREAM_CHECK_INTERVAL = Duration.ofMillis(200);
 
     /// The memory for all requests to the metrics URLs, which need no bodies. It is apart from that
     /// of clients, because these URLs often take everybody.
@@ -121,7 +121,8 @@ public final class ClientPort implements AutoCloseable {
         environment.answers().addEventLoops(listeners.loops());
     }
 
-    /// Listens on all client and metrics URLs.
+    /// Listens on all client and metrics URLs. Connections to client URLs wait for
+    /// [#acceptClients].
     ///
     /// @throws InvalidSettingsException when it cannot listen on one of them
     public static ClientPort open(
@@ -133,7 +134,7 @@ public final class ClientPort implements AutoCloseable {
             port.close();
             throw failure;
         }
-        port.checkStreams();
+        AlignedTimer.repeat(environment.timers(), STREAM_CHECK_INTERVAL, port.streams::check);
         return port;
     }
 
@@ -158,6 +159,15 @@ public final class ClientPort implements AutoCloseable {
                         new BytePool(METRICS_REQUEST_BYTES),
                         METRICS_REQUEST_BYTES,
                         limits.patience());
+        List<URI> metrics =
+                listenForHttp(
+                        "--listen-metrics-urls",
+                        wanted.listenMetrics(),
+                        probes,
+                        probeLimits,
+                        new ConnectionLimit(METRICS_CONNECTIONS, METRICS_STREAM_BYTES));
+        // Probes and scrapers are served at once.
+        listeners.accept();
         urls =
                 new BoundUrls(
                         listenForGrpc(wanted.listenClient(), besideGrpc, limits),
@@ -167,12 +177,7 @@ public final class ClientPort implements AutoCloseable {
                                 all,
                                 limits,
                                 clients),
-                        listenForHttp(
-                                "--listen-metrics-urls",
-                                wanted.listenMetrics(),
-                                probes,
-                                probeLimits,
-                                new ConnectionLimit(METRICS_CONNECTIONS, METRICS_STREAM_BYTES)));
+                        metrics);
     }
 
     private List<URI> listenForGrpc(
@@ -246,23 +251,21 @@ public final class ClientPort implements AutoCloseable {
         return opened.name();
     }
 
+    /// Accepts connections on the client URLs from now on, also those that have waited.
+    public void acceptClients() {
+        listeners.accept();
+    }
+
     public BoundUrls urls() {
         return urls;
     }
 
     @Override
     public void close() {
+        // GOAWAY comes first, so that clients open their streams again at another member.
+        listeners.shutdown();
         streams.endAll();
         loopbacks.forEach(LoopbackServer::close);
         listeners.close();
-    }
-
-    private void checkStreams() {
-        long millis = STREAM_CHECK_INTERVAL.toMillis();
-        var _ =
-                environment
-                        .timers()
-                        .scheduleWithFixedDelay(
-                                streams::check, millis, millis, TimeUnit.MILLISECONDS);
     }
 }

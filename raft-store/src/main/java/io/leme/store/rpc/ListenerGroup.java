@@ -9,9 +9,11 @@ import io.leme.store.config.SocketUrl;
 import io.leme.store.rpc.limit.ConnectionLimit;
 import io.leme.store.rpc.limit.TcpKeepAlive;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.ServerChannel;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioChannelOption;
@@ -32,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
@@ -51,6 +54,7 @@ final class ListenerGroup implements AutoCloseable {
     private final EventLoopGroup accepting;
     private final EventLoopGroup loops;
     private final List<Server> servers = new ArrayList<>();
+    private final List<ServerChannel> sockets = new CopyOnWriteArrayList<>();
 
     /// @throws InvalidSettingsException when the certificates cannot be used
     ListenerGroup(MemberSettings member, ByteBufAllocator buffers) {
@@ -66,6 +70,7 @@ final class ListenerGroup implements AutoCloseable {
     }
 
     /// Listens on `urls`, and returns them with the ports that were chosen and absolute paths.
+    /// Connections wait in the kernel until [#accept] is called.
     ///
     /// @param flag names the URLs in errors
     /// @param services adds the services and the protocol negotiator to the server of a socket
@@ -113,13 +118,13 @@ final class ListenerGroup implements AutoCloseable {
         if (socket.address() instanceof UnixDomainSocketAddress unix) {
             UnixSocketFile.prepare(unix.getPath());
             // gRPC sets this option of TCP, and Netty would log a warning for each connection.
-            builder.channelType(NioServerDomainSocketChannel.class)
+            builder.channelFactory(() -> notAccepting(new NioServerDomainSocketChannel()))
                     .withChildOption(ChannelOption.SO_KEEPALIVE, null);
         } else if (socket.address() instanceof InetSocketAddress tcp && tcp.isUnresolved()) {
             throw new IOException("the host name is unknown");
         } else {
             // SO_REUSEADDR is on by default, in the JDK as in Go.
-            builder.channelType(NioServerSocketChannel.class);
+            builder.channelFactory(() -> notAccepting(new NioServerSocketChannel()));
             TcpKeepAlive.options().forEach(builder::withChildOption);
             if (member.listeners().reusePort()) {
                 builder.withOption(NioChannelOption.of(StandardSocketOptions.SO_REUSEPORT), true);
@@ -141,9 +146,26 @@ final class ListenerGroup implements AutoCloseable {
                 .permitKeepAliveWithoutCalls(true);
     }
 
+    private ServerChannel notAccepting(ServerChannel socket) {
+        socket.config().setAutoRead(false);
+        sockets.add(socket);
+        return socket;
+    }
+
+    /// Accepts connections on all sockets that it listens on so far.
+    void accept() {
+        sockets.stream().filter(Channel::isOpen).forEach(open -> open.config().setAutoRead(true));
+    }
+
+    /// Closes the sockets and sends GOAWAY on all connections. Calls that have begun continue.
+    void shutdown() {
+        servers.forEach(Server::shutdown);
+    }
+
+    /// As [#shutdown], and cancels the calls that have not ended after [#CLOSE_TIMEOUT].
     @Override
     public void close() {
-        servers.forEach(Server::shutdown);
+        shutdown();
         long deadline = System.nanoTime() + CLOSE_TIMEOUT.toNanos();
         try {
             for (Server server : servers) {

@@ -1,5 +1,7 @@
 package io.leme.store.server;
 
+import io.leme.store.base.Ticker;
+import io.leme.store.config.ClusterSettings;
 import io.leme.store.config.SocketUrl;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.consensus.PeerStats;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +80,20 @@ public final class MemberPorts {
                         traces);
         port = resources.add("client port", ClientPort.open(settings, services, environment));
         announce(port.urls(), peerUrls(node.peerListeners()));
+    }
+
+    /// Accepts clients on the open port when the member has caught up ([CatchUpWait]), and
+    /// completes then.
+    public CompletableFuture<Void> acceptClientsWhenCaughtUp(RatisNode node, PeriodicTasks tasks) {
+        ClusterSettings cluster = settings.cluster();
+        CatchUpWait wait =
+                new CatchUpWait(
+                        node.readIndex()::await,
+                        Ticker.SYSTEM,
+                        cluster.heartbeatInterval(),
+                        tasks::submitAfter);
+        node.leadership().addListener(wait);
+        return wait.start(cluster.electionTimeout()).thenRun(clientPort()::acceptClients);
     }
 
     public ClientPort clientPort() {

@@ -1,0 +1,86 @@
+package io.leme.store.server;
+
+import io.leme.store.base.Ticker;
+import io.leme.store.consensus.Leadership;
+import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+
+/// Decides when a starting member accepts clients. etcd's client calls all connected members in
+/// turn, so a member that is still catching up would delay its share of all calls.
+///
+/// The wait ends when the member leads, or a linearizable read takes it no longer than a heartbeat
+/// interval. Status and serializable reads need no quorum, so it also ends after two election
+/// timeouts without a leader, and after [#MAX_WAIT] in any case.
+final class CatchUpWait implements Leadership.Listener {
+    static final Duration MAX_WAIT = Duration.ofSeconds(10);
+
+    private final Supplier<CompletableFuture<Void>> read;
+    private final Ticker ticker;
+    private final Duration heartbeatInterval;
+    private final AtomicBoolean reading = new AtomicBoolean();
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private final BiConsumer<Duration, Runnable> later;
+
+    /// @param read completes when this member has applied all that was committed at the call
+    /// @param later runs a task after a delay
+    CatchUpWait(
+            Supplier<CompletableFuture<Void>> read,
+            Ticker ticker,
+            Duration heartbeatInterval,
+            BiConsumer<Duration, Runnable> later) {
+        this.read = read;
+        this.ticker = ticker;
+        this.heartbeatInterval = heartbeatInterval;
+        this.later = later;
+    }
+
+    /// Completes when the wait ends.
+    CompletableFuture<Void> start(Duration electionTimeout) {
+        later.accept(MAX_WAIT, this::end);
+        later.accept(
+                electionTimeout.multipliedBy(2),
+                () -> {
+                    if (!reading.get()) {
+                        end();
+                    }
+                });
+        return ended;
+    }
+
+    @Override
+    public void elected(long term) {
+        later.accept(Duration.ZERO, this::end);
+    }
+
+    @Override
+    public void leaderChanged(OptionalLong leader) {
+        if (leader.isPresent() && reading.compareAndSet(false, true)) {
+            later.accept(Duration.ZERO, this::read);
+        }
+    }
+
+    private void read() {
+        if (ended.isDone()) {
+            return;
+        }
+        long deadline = ticker.nanos() + heartbeatInterval.toNanos();
+        var _ =
+                read.get()
+                        .whenComplete((_, failure) -> {
+                            if (failure != null) {
+                                later.accept(heartbeatInterval, this::read);
+                            } else {
+                                boolean late = ticker.nanos() - deadline > 0;
+                                later.accept(Duration.ZERO, late ? this::read : this::end);
+                            }
+                        });
+    }
+
+    private void end() {
+        ended.complete(null);
+    }
+}
