@@ -16,10 +16,10 @@ train() {
   : >"$log"
   ports=($(free_ports 7))
   mkdir "$directory/native"
-  if [[ -n ${3:-} ]]; then
-    extract_netty_libraries "$module" "$directory/native" >>"$log" 2>&1 || true
-  else
+  if [[ -z ${3:-} ]]; then
     use_prepared_files "$module"
+  elif [[ $module == api-gateway ]]; then
+    extract_netty_libraries "$module" "$directory/native" >>"$log" 2>&1 || true
   fi
   on_signal 'kill ${pids[@]+"${pids[@]}"} 2>/dev/null; rm -rf "$directory"'
   case $module in
@@ -29,6 +29,8 @@ train() {
   if await_line "$ready" "$log" "${pids[0]}"; then
     [[ -z ${3:-} ]] || keep_libraries "$directory/native" "$3"
     load_in_training "$module" >>"$log" 2>&1 || true
+  else
+    say "$module did not become ready for its training, so its first requests will be slower"
   fi
   kill "${pids[@]}" 2>/dev/null || true
   wait "${pids[@]}" || true
@@ -107,7 +109,7 @@ run_bench() {
   "${words[@]}" "$@" </dev/null
 }
 
-# extract_netty_libraries MODULE DIRECTORY: those for this machine, of Netty and of its copy in Ratis.
+# extract_netty_libraries MODULE DIRECTORY: those for this machine. Only the gateway has any.
 # Only on Linux: elsewhere their names are not ones that the JVM looks for.
 extract_netty_libraries() {
   local jar arch
@@ -116,7 +118,7 @@ extract_netty_libraries() {
   [[ $arch != aarch64 ]] || arch=aarch_64
   while IFS= read -r jar; do
     (cd "$2" && "$JAVA_HOME/bin/jar" --extract --file "$jar" META-INF/native/)
-  done < <(class_path_of "$1" | tr ':' '\n' | grep -E "/(netty-.*-linux-$arch|ratis-thirdparty-misc-.*)\.jar$")
+  done < <(class_path_of "$1" | tr ':' '\n' | grep -E "/netty-.*-linux-$arch\.jar$")
   mv "$2"/META-INF/native/lib*"_$arch.so" "$2"
   rm -rf "$2/META-INF"
 }
