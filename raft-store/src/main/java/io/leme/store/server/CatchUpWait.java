@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
@@ -16,11 +17,13 @@ import java.util.function.Supplier;
 /// interval. Status and serializable reads need no quorum, so it also ends after two election
 /// timeouts without a leader, and after [#MAX_WAIT] in any case.
 final class CatchUpWait implements Leadership.Listener {
-    static final Duration MAX_WAIT = Duration.ofSeconds(10);
+    static final Duration MAX_WAIT = Duration.ofMinutes(1);
 
     private final Supplier<CompletableFuture<Void>> read;
     private final Ticker ticker;
     private final Duration heartbeatInterval;
+    private final Duration maxLeaderless;
+    private final AtomicLong leaderChanges = new AtomicLong();
     private final AtomicBoolean reading = new AtomicBoolean();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final BiConsumer<Duration, Runnable> later;
@@ -31,23 +34,19 @@ final class CatchUpWait implements Leadership.Listener {
             Supplier<CompletableFuture<Void>> read,
             Ticker ticker,
             Duration heartbeatInterval,
+            Duration electionTimeout,
             BiConsumer<Duration, Runnable> later) {
         this.read = read;
         this.ticker = ticker;
         this.heartbeatInterval = heartbeatInterval;
+        this.maxLeaderless = electionTimeout.multipliedBy(2);
         this.later = later;
     }
 
-    /// Completes when the wait ends.
-    CompletableFuture<Void> start(Duration electionTimeout) {
+    /// Completes when the wait ends. Has to be called before this listens to the leadership.
+    CompletableFuture<Void> start() {
         later.accept(MAX_WAIT, this::end);
-        later.accept(
-                electionTimeout.multipliedBy(2),
-                () -> {
-                    if (!reading.get()) {
-                        end();
-                    }
-                });
+        leaderChanged(OptionalLong.empty());
         return ended;
     }
 
@@ -58,7 +57,10 @@ final class CatchUpWait implements Leadership.Listener {
 
     @Override
     public void leaderChanged(OptionalLong leader) {
-        if (leader.isPresent() && reading.compareAndSet(false, true)) {
+        long change = leaderChanges.incrementAndGet();
+        if (leader.isEmpty()) {
+            later.accept(maxLeaderless, () -> endUnlessChangedSince(change));
+        } else if (reading.compareAndSet(false, true)) {
             later.accept(Duration.ZERO, this::read);
         }
     }
@@ -78,6 +80,12 @@ final class CatchUpWait implements Leadership.Listener {
                                 later.accept(Duration.ZERO, late ? this::read : this::end);
                             }
                         });
+    }
+
+    private void endUnlessChangedSince(long change) {
+        if (leaderChanges.get() == change) {
+            end();
+        }
     }
 
     private void end() {

@@ -91,9 +91,11 @@ public final class MemberPorts {
                         node.readIndex()::await,
                         Ticker.SYSTEM,
                         cluster.heartbeatInterval(),
+                        cluster.electionTimeout(),
                         tasks::submitAfter);
+        CompletableFuture<Void> accepting = wait.start().thenRun(clientPort()::acceptClients);
         node.leadership().addListener(wait);
-        return wait.start(cluster.electionTimeout()).thenRun(clientPort()::acceptClients);
+        return accepting;
     }
 
     public ClientPort clientPort() {

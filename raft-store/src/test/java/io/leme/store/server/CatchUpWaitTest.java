@@ -24,8 +24,9 @@ class CatchUpWaitTest {
                     this::read,
                     () -> nowNanos,
                     HEARTBEAT,
+                    ELECTION,
                     (delay, task) -> tasks.add(new Due(nowNanos + delay.toNanos(), task)));
-    private final CompletableFuture<Void> ended = wait.start(ELECTION);
+    private final CompletableFuture<Void> ended = wait.start();
 
     private record Due(long nanos, Runnable task) {}
 
@@ -56,6 +57,17 @@ class CatchUpWaitTest {
 
     @Test
     void withoutALeaderTheWaitEndsAfterTwoElectionTimeouts() {
+        pass(ELECTION);
+        assertThat(ended).isNotDone();
+        pass(ELECTION);
+        assertThat(ended).isDone();
+    }
+
+    @Test
+    void aFollowerThatLosesItsLeaderWaitsTwoElectionTimeoutsForTheNext() {
+        follow();
+        pass(ELECTION.multipliedBy(3));
+        wait.leaderChanged(OptionalLong.empty());
         pass(ELECTION);
         assertThat(ended).isNotDone();
         pass(ELECTION);
