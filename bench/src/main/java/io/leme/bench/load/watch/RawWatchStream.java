@@ -77,7 +77,7 @@ final class RawWatchStream implements AutoCloseable {
                 new Bootstrap()
                         .group(connections.eventLoops())
                         .channel(NioSocketChannel.class)
-                        .handler(new PipelineInitializer(connections.tls(number), codec))
+                        .handler(new PipelineInitializer(endpoint, connections.tls(number), codec))
                         .connect(endpoint.getHost(), endpoint.getPort())
                         .sync()
                         .channel();
@@ -123,18 +123,23 @@ final class RawWatchStream implements AutoCloseable {
     }
 
     private static final class PipelineInitializer extends ChannelInitializer<Channel> {
+        private final URI endpoint;
         private final Optional<SslContext> tls;
         private final Http2FrameCodec codec;
 
-        PipelineInitializer(Optional<SslContext> tls, Http2FrameCodec codec) {
+        PipelineInitializer(URI endpoint, Optional<SslContext> tls, Http2FrameCodec codec) {
+            this.endpoint = endpoint;
             this.tls = tls;
             this.codec = codec;
         }
 
         @Override
         protected void initChannel(Channel channel) {
-            tls.ifPresent(
-                    context -> channel.pipeline().addLast(context.newHandler(channel.alloc())));
+            // The server's certificate is verified for this host.
+            tls.map(context ->
+                            context.newHandler(
+                                    channel.alloc(), endpoint.getHost(), endpoint.getPort()))
+                    .ifPresent(channel.pipeline()::addLast);
             channel.pipeline().addLast(codec, new Http2MultiplexHandler(new PushRejector()));
         }
     }
