@@ -38,8 +38,8 @@ import picocli.CommandLine.Spec;
                     + " (LOAD updates a second; alone it is rolling-restart:2:1000:3000).",
             "Any other is KIND:MEMBERS:IN_FLIGHT[:SIZE]; `all` stands for the whole table."
                     + " Kinds: put, put-open, txn, get, range, range-stream, count, watch,"
-                    + " watchers, catch-up, stalled-watch, keep-alive, large, failover,"
-                    + " move-leader, start, cold (the first minute of new processes)."
+                    + " watch-in-turn, watchers, catch-up, stalled-watch, keep-alive, large,"
+                    + " failover, move-leader, start, cold (the first minute of new processes)."
         },
         mixinStandardHelpOptions = true)
 final class CompareCommand implements Callable<Integer> {

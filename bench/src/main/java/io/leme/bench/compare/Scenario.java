@@ -80,6 +80,7 @@ public record Scenario(ScenarioKind kind, int members, int load, int size, int r
                     "watch:1:8:1000",
                     "watch:1:8:4000",
                     "watch:3:8:1000",
+                    "watch-in-turn:3:8:1000",
                     "watchers:1:8:100000",
                     "catch-up:1:8:1000000",
                     "stalled-watch:3:256",
@@ -101,7 +102,7 @@ public record Scenario(ScenarioKind kind, int members, int load, int size, int r
     Pace pace() {
         return kind.hasRandomArrivals()
                 ? new Pace.OpenLoop(load, inFlight(), Pace.Arrivals.RANDOM)
-                : new Pace.ClosedLoop(load);
+                : new Pace.ClosedLoop(load, kind == ScenarioKind.WATCH_IN_TURN);
     }
 
     Optional<Sample.LoadPoint> point() {
@@ -140,7 +141,8 @@ public record Scenario(ScenarioKind kind, int members, int load, int size, int r
                     CATCH_UP,
                     STALLED_WATCH ->
                     Math.max(load, MIN_WARM_UP_IN_FLIGHT);
-            case WATCH, COUNT, WATCHERS, LARGE, FAILOVER, MOVE_LEADER, START, COLD -> load;
+            case WATCH, WATCH_IN_TURN, COUNT, WATCHERS, LARGE, FAILOVER, MOVE_LEADER, START, COLD ->
+                    load;
         };
     }
 

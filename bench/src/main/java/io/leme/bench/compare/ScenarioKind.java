@@ -43,6 +43,9 @@ public enum ScenarioKind {
     /// Watchers of one prefix, and puts under it. An operation is one event at one watcher.
     WATCH("watch", "watchers", 100, ClusterLifetime.ALL_ROUNDS, false),
 
+    /// As [#WATCH], with each put sent to the next member.
+    WATCH_IN_TURN("watch-in-turn", "watchers", 100, ClusterLifetime.ALL_ROUNDS, false),
+
     /// A watcher that starts at an old revision, and puts at the same time. An operation is one
     /// event.
     CATCH_UP("catch-up", "revisions back", 1_000_000, ClusterLifetime.ALL_ROUNDS, false),

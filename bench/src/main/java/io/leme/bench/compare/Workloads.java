@@ -52,7 +52,7 @@ final class Workloads {
                 yield new ReadWorkload(connections, all, Loads.count(connections, all));
             }
             case KEEP_ALIVE -> new KeepAliveWorkload(connections, scenario.inFlight());
-            case WATCH -> new WatchWorkloads.EventDelivery(connections, keys, size);
+            case WATCH, WATCH_IN_TURN -> new WatchWorkloads.EventDelivery(connections, keys, size);
             case CATCH_UP -> WatchWorkloads.CatchUp.on(cluster, connections, keys, size);
             case STALLED_WATCH -> WatchWorkloads.StalledWatcher.on(cluster, connections, keys);
             case WATCHERS -> new WatchWorkloads.ManyWatchers(connections, size, VALUE_BYTES);

@@ -49,7 +49,7 @@ public final class LoadDriver {
                         .start(() -> keepTime(window, onMeasureStart, onMeasureEnd));
         try {
             switch (pace) {
-                case Pace.ClosedLoop closed -> runClosed(closed.inFlight(), window);
+                case Pace.ClosedLoop closed -> runClosed(closed, window);
                 case Pace.OpenLoop open -> runOpen(open, window);
             }
             timekeeper.join();
@@ -73,9 +73,11 @@ public final class LoadDriver {
         }
     }
 
-    private void runClosed(int inFlight, MeasurementWindow window) throws InterruptedException {
+    private void runClosed(Pace.ClosedLoop closed, MeasurementWindow window)
+            throws InterruptedException {
+        int inFlight = closed.inFlight();
         Semaphore ended = new Semaphore(0);
-        boolean fixedConnections = inFlight >= load.servers();
+        boolean fixedConnections = !closed.inTurn() && inFlight >= load.servers();
         for (int number = 0; number < inFlight; number++) {
             new Slot(
                             window,

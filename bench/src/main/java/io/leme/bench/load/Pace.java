@@ -11,7 +11,14 @@ public sealed interface Pace {
     }
 
     /// Always `inFlight` requests in flight: the next one starts when one ends.
-    record ClosedLoop(int inFlight) implements Pace {
+    ///
+    /// @param inTurn whether each request goes to the next connection, as with etcd's own client,
+    ///   and not to the connection of the request that has ended
+    record ClosedLoop(int inFlight, boolean inTurn) implements Pace {
+        public ClosedLoop(int inFlight) {
+            this(inFlight, false);
+        }
+
         public ClosedLoop {
             if (inFlight < 1 || inFlight > 100_000) {
                 throw new IllegalArgumentException(

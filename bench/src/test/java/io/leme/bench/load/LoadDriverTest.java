@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -172,6 +173,24 @@ class LoadDriverTest {
 
         assertThat(measurement.operations()).isPositive();
         assertThat(visited).hasSize(CONNECTIONS);
+    }
+
+    @Test
+    void slotsInTurnGoOnToTheNextConnection() throws InterruptedException {
+        Set<Integer> visited = ConcurrentHashMap.newKeySet();
+        AtomicReference<Load.Done> first = new AtomicReference<>();
+        Load load =
+                load((connection, done) -> {
+                    var _ = first.compareAndSet(null, done);
+                    if (done.equals(first.get())) {
+                        visited.add(connection);
+                    }
+                    after(1, done::succeeded);
+                });
+
+        var _ = run(load, new Pace.ClosedLoop(CONNECTIONS + 1, true));
+
+        assertThat(visited).hasSizeGreaterThan(1);
     }
 
     private interface Start {
