@@ -68,7 +68,7 @@ start_members_in_training() {
       --peer-cert-file "$keys/member.crt" --peer-key-file "$keys/member.key"
       --peer-trusted-ca-file "$keys/ca.crt" --peer-client-cert-auth
     )
-    ROCKSDB_SHAREDLIB_DIR=$directory/native${i#0} "${words[@]}" >"$log${i#0}" 2>&1 </dev/null &
+    ROCKSDB_SHAREDLIB_DIR=$directory/native${i#0} "${words[@]}" >>"$log${i#0}" 2>&1 </dev/null &
     pids+=($!)
   done
   ready='ready to serve client requests'

@@ -24,17 +24,22 @@ import picocli.CommandLine.Mixin;
         description = "Loads a cluster as Kubernetes does, and moves its leader.",
         mixinStandardHelpOptions = true)
 final class TrainCommand implements Callable<Integer> {
-    /// The updates of one role. With few in flight, a write has a log entry of its own.
+    /// The updates of one role. With few in flight, a write has a log entry of its own. Many in
+    /// flight make enough calls for the optimizing compiler.
     private static final List<Updates> UPDATES =
-            List.of(new Updates(2, 3_000, 0.4), new Updates(4, 30_000, 0.15));
+            List.of(
+                    new Updates(2, 3_000, 0.25),
+                    new Updates(4, 30_000, 0.1),
+                    new Updates(64, 1_000, 0.25));
 
     /// The parts of a role's time for saturated puts, for gets, and for lists.
-    private static final double PUTS = 0.3;
+    private static final double PUTS = 0.25;
 
     private static final double GETS = 0.1;
     private static final double LISTS = 0.05;
 
-    private static final int UPDATED_KEYS = 20;
+    private static final int KEYS_PER_UPDATE_IN_FLIGHT = 10;
+    private static final int KEYS_PER_LIST = 10;
     private static final int READS_IN_FLIGHT = 8;
 
     @Mixin private LoadOptions options = new LoadOptions();
@@ -65,7 +70,7 @@ final class TrainCommand implements Callable<Integer> {
         KeyGenerator keys = keys(UPDATES.getFirst());
         Pace reads = new Pace.ClosedLoop(READS_IN_FLIGHT);
         run("gets", Loads.get(connections, keys), reads, GETS);
-        run("lists", Loads.range(connections, keys, UPDATED_KEYS / 2, false), reads, LISTS);
+        run("lists", Loads.range(connections, keys, KEYS_PER_LIST, false), reads, LISTS);
         run("puts", Loads.put(connections, options.keyGenerator()), options.pace(), PUTS);
     }
 
@@ -74,13 +79,14 @@ final class TrainCommand implements Callable<Integer> {
         int watchers = options.target().endpoints().size();
         try (var _ = WatchedUpdates.watch(connections, keys, watchers, phases(updates.part))) {
             Load load = WatchedUpdates.updates(connections, keys);
-            run("updates", load, new Pace.ClosedLoop(updates.inFlight), updates.part);
+            run("updates", load, new Pace.ClosedLoop(updates.inFlight, true), updates.part);
         }
     }
 
     private static KeyGenerator keys(Updates updates) {
         String prefix = "/registry/pods/%d-bytes/".formatted(updates.valueBytes);
-        return KeyGenerator.ofObjects(prefix, UPDATED_KEYS, updates.valueBytes);
+        return KeyGenerator.ofObjects(
+                prefix, KEYS_PER_UPDATE_IN_FLIGHT * updates.inFlight, updates.valueBytes);
     }
 
     private void run(String what, Load load, Pace pace, double part) throws InterruptedException {
