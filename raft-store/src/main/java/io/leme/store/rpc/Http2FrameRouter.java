@@ -6,6 +6,7 @@ import io.leme.store.rpc.call.InboundMemory;
 import io.leme.store.rpc.http.Http2RequestHandler;
 import io.leme.store.rpc.http2.MessageAdmission;
 import io.leme.store.rpc.http2.MessageStreamFactory;
+import io.leme.store.rpc.http2.RequestJoiner;
 import io.leme.store.rpc.http2.StreamAdmission;
 import io.leme.store.rpc.http2.UnaryFastPath;
 import io.netty.buffer.ByteBuf;
@@ -15,6 +16,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2ConnectionAdapter;
 import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2FrameListener;
 import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
@@ -30,6 +32,7 @@ final class Http2FrameRouter extends Http2FrameListenerDecorator {
     private final MessageStreamFactory streams;
     private final UnaryFastPath unary;
     private final MessageAdmission admission;
+    private final RequestJoiner joiner;
     private final StreamAdmission openStreams;
 
     private Http2FrameRouter(
@@ -44,7 +47,8 @@ final class Http2FrameRouter extends Http2FrameListenerDecorator {
         this.requests = requests;
         this.streams = streams;
         this.unary = unary;
-        this.admission = new MessageAdmission(handler, listener, memory);
+        this.admission = new MessageAdmission(handler, new AdmittedFrames(listener), memory);
+        this.joiner = new RequestJoiner(handler.connection());
         this.openStreams = openStreams;
     }
 
@@ -65,6 +69,7 @@ final class Http2FrameRouter extends Http2FrameListenerDecorator {
                             public void onStreamClosed(Http2Stream stream) {
                                 unary.closed(stream);
                                 router.admission.closed(stream);
+                                router.joiner.closed(stream);
                                 openStreams.closed(stream);
                                 var _ = requests.cancel(stream.id());
                             }
@@ -133,12 +138,8 @@ final class Http2FrameRouter extends Http2FrameListenerDecorator {
             boolean endOfStream)
             throws Http2Exception {
         int bytes = data.readableBytes();
-        if (unary.tryStart(stream, data, endOfStream)) {
+        if (!joiner.holdsFrames(stream) && unary.tryStart(stream, data, endOfStream)) {
             return bytes + padding;
-        }
-        Http2Headers unserved = unary.takeHeaders(stream);
-        if (unserved != null) {
-            startInGrpc(context, stream, unserved, false);
         }
         return requests.receive(context, stream, data, endOfStream)
                 ? bytes + padding
@@ -162,5 +163,41 @@ final class Http2FrameRouter extends Http2FrameListenerDecorator {
     private static boolean isGrpc(Http2Headers headers) {
         CharSequence type = headers.get(HttpHeaderNames.CONTENT_TYPE);
         return type != null && type.toString().startsWith(GRPC);
+    }
+
+    /// Takes the frames of gRPC calls for which there is memory.
+    private final class AdmittedFrames extends Http2FrameListenerDecorator {
+        AdmittedFrames(Http2FrameListener grpc) {
+            super(grpc);
+        }
+
+        /// Frames that are held count as consumed only with the last one, because gRPC consumes by
+        /// itself what it is given.
+        @Override
+        public int onDataRead(
+                ChannelHandlerContext context,
+                int stream,
+                ByteBuf data,
+                int padding,
+                boolean endOfStream)
+                throws Http2Exception {
+            if (!unary.isWaiting(stream)) {
+                return super.onDataRead(context, stream, data, padding, endOfStream);
+            }
+            ByteBuf request = joiner.add(context.alloc(), stream, data, endOfStream);
+            if (request == null) {
+                return padding;
+            }
+            try {
+                int bytes = request.readableBytes();
+                if (unary.tryStart(stream, request, endOfStream)) {
+                    return bytes + padding;
+                }
+                startInGrpc(context, stream, unary.takeHeaders(stream), false);
+                return super.onDataRead(context, stream, request, padding, endOfStream);
+            } finally {
+                request.release();
+            }
+        }
     }
 }

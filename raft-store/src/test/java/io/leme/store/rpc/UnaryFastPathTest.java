@@ -111,14 +111,36 @@ class UnaryFastPathTest {
     }
 
     @Test
+    void soDoesOneInSeveralFrames() {
+        for (int size : List.of(16_370, 16_384, 30_000, 250_000)) {
+            assertThat(client(channel).put(request("answer 10", size)).hasPrevKv()).isTrue();
+            assertThat(headers.get().containsKey(ACCEPTED)).as("%d bytes", size).isFalse();
+        }
+    }
+
+    /// Together they are larger than the window of their connection.
+    @Test
+    void theFramesOfManyCallsMayAlternate() throws Exception {
+        List<ListenableFuture<PutResponse>> answers = new ArrayList<>();
+        for (int i = 1; i <= 100; i++) {
+            KVGrpc.KVFutureStub client = KVGrpc.newFutureStub(channel);
+            answers.add(client.put(request("answer " + i, 3_000 * i)));
+        }
+        for (int i = 1; i <= 100; i++) {
+            PutResponse answer = answers.get(i - 1).get(2, TimeUnit.MINUTES);
+            assertThat(answer.getPrevKv().getValue().size()).isEqualTo(i);
+        }
+    }
+
+    @Test
     void anyOtherIsServedByGrpc() {
         KVGrpc.KVBlockingStub client = client(channel);
 
         assertThat(client.withCompression("gzip").put(request("answer 10", 0)).hasPrevKv())
                 .isTrue();
         assertThat(headers.get().containsKey(ACCEPTED)).as("compressed").isTrue();
-        assertThat(client.put(request("answer 10", 50_000)).hasPrevKv()).isTrue();
-        assertThat(headers.get().containsKey(ACCEPTED)).as("in many frames").isTrue();
+        assertThat(client.put(request("answer 10", 300_000)).hasPrevKv()).isTrue();
+        assertThat(headers.get().containsKey(ACCEPTED)).as("large").isTrue();
     }
 
     /// A server throws out who sends pings that follow nothing.

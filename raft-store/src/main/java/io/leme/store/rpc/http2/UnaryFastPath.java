@@ -23,13 +23,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Serves the unary calls of one HTTP/2 connection without gRPC's transport, which creates streams,
-/// queues, tasks and promises for everything that a call can be. These calls are one frame that
+/// queues, tasks and promises for everything that a call can be. These calls are one message that
 /// comes in and one write that goes out.
 ///
-/// A call is served here if its request arrives complete in one frame, uncompressed, as nearly all
-/// do. All other calls are passed to gRPC as if they had just arrived. Interceptors and services
-/// see no difference, except that the client's deadline is not applied: the client applies it
-/// itself, and the store has a timeout of its own.
+/// A call is served here if its request is uncompressed and ends with the stream, in one frame or
+/// in those that [RequestJoiner] joins, as nearly all do. All other calls are passed to gRPC as if
+/// they had just arrived. Interceptors and services see no difference, except that the client's
+/// deadline is not applied: the client applies it itself, and the store has a timeout of its own.
 ///
 /// Threads: the connection's event loop; [#send] on any thread.
 public final class UnaryFastPath {
@@ -92,11 +92,14 @@ public final class UnaryFastPath {
         return call != null && endOfStream && call.start(data);
     }
 
-    /// The headers of a call that [#tryStart] has not started, to be passed to gRPC; null if gRPC
-    /// has them.
-    public @Nullable Http2Headers takeHeaders(int id) {
-        UnaryCall<?, ?> call = handler.connection().stream(id).removeProperty(callKey);
-        return call == null ? null : call.headers();
+    /// Whether the stream has a call that was accepted here, and neither started nor passed on.
+    public boolean isWaiting(int id) {
+        return handler.connection().stream(id).getProperty(callKey) != null;
+    }
+
+    /// The headers of a waiting call, which is passed to gRPC.
+    public Http2Headers takeHeaders(int id) {
+        return handler.connection().stream(id).<UnaryCall<?, ?>>removeProperty(callKey).headers();
     }
 
     /// Cancels the call of a stream that has closed before its response was sent.

@@ -1,0 +1,62 @@
+package io.leme.store.rpc.http2;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.handler.codec.http2.Http2Connection;
+import io.netty.handler.codec.http2.Http2Stream;
+import io.netty.util.ReferenceCountUtil;
+import org.jspecify.annotations.Nullable;
+
+/// Joins the frames of a request for [UnaryFastPath], because Go's client cuts everything above 16
+/// KB, such as most pods. [MessageAdmission] has reserved the memory. Belongs to the connection's
+/// event loop.
+public final class RequestJoiner {
+    /// Below every limit of a message, and well below the window of a stream, which is not refilled
+    /// while frames are held.
+    private static final int MAX_BYTES = 256 << 10;
+
+    private final Http2Connection connection;
+    private final Http2Connection.PropertyKey key;
+
+    public RequestJoiner(Http2Connection connection) {
+        this.connection = connection;
+        this.key = connection.newKey();
+    }
+
+    public boolean holdsFrames(int id) {
+        return connection.stream(id).getProperty(key) != null;
+    }
+
+    /// Takes the next frame of a request.
+    ///
+    /// @return all its bytes so far, which the caller has to release; null while more are awaited
+    public @Nullable ByteBuf add(
+            ByteBufAllocator buffers, int id, ByteBuf frame, boolean endOfStream) {
+        Http2Stream stream = connection.stream(id);
+        ByteBuf held = stream.getProperty(key);
+        if (held == null) {
+            long bytes = announcedBytes(frame);
+            if (endOfStream || bytes <= frame.readableBytes() || bytes > MAX_BYTES) {
+                return frame.retain();
+            }
+            held = buffers.buffer((int) bytes);
+            stream.setProperty(key, held);
+        }
+        held.writeBytes(frame);
+        return endOfStream || held.readableBytes() >= announcedBytes(held)
+                ? stream.removeProperty(key)
+                : null;
+    }
+
+    /// Has to be called for each stream that ends.
+    public void closed(Http2Stream stream) {
+        ReferenceCountUtil.release(stream.removeProperty(key));
+    }
+
+    /// The size of the first message with its prefix; 0 if the prefix is not complete.
+    private static long announcedBytes(ByteBuf bytes) {
+        return bytes.readableBytes() < MessageStream.PREFIX_BYTES
+                ? 0
+                : MessageStream.PREFIX_BYTES + bytes.getUnsignedInt(bytes.readerIndex() + 1);
+    }
+}
