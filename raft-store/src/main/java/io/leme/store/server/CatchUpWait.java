@@ -14,15 +14,20 @@ import java.util.function.Supplier;
 /// turn, so a member that is still catching up would delay its share of all calls.
 ///
 /// The wait ends when the member leads, or a linearizable read takes it no longer than a heartbeat
-/// interval. Status and serializable reads need no quorum, so it also ends after two election
-/// timeouts without a leader, and after [#MAX_WAIT] in any case.
+/// interval. That limit grows with the wait, because a round trip to the leader may be longer.
+/// Status and serializable reads need no quorum, so it also ends after two election timeouts
+/// without a leader, and after [#MAX_WAIT] in any case.
 final class CatchUpWait implements Leadership.Listener {
     static final Duration MAX_WAIT = Duration.ofMinutes(1);
+
+    /// The time that a read may take grows by this part of the time waited.
+    private static final int LIMIT_GROWTH_DIVISOR = 20;
 
     private final Supplier<CompletableFuture<Void>> read;
     private final Ticker ticker;
     private final Duration heartbeatInterval;
     private final Duration maxLeaderless;
+    private final long startNanos;
     private final AtomicLong leaderChanges = new AtomicLong();
     private final AtomicBoolean reading = new AtomicBoolean();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -41,6 +46,7 @@ final class CatchUpWait implements Leadership.Listener {
         this.heartbeatInterval = heartbeatInterval;
         this.maxLeaderless = electionTimeout.multipliedBy(2);
         this.later = later;
+        this.startNanos = ticker.nanos();
     }
 
     /// Completes when the wait ends. Has to be called before this listens to the leadership.
@@ -69,7 +75,9 @@ final class CatchUpWait implements Leadership.Listener {
         if (ended.isDone()) {
             return;
         }
-        long deadline = ticker.nanos() + heartbeatInterval.toNanos();
+        long now = ticker.nanos();
+        long deadline =
+                now + heartbeatInterval.toNanos() + (now - startNanos) / LIMIT_GROWTH_DIVISOR;
         var _ =
                 read.get()
                         .whenComplete((_, failure) -> {

@@ -48,6 +48,18 @@ class CatchUpWaitTest {
     }
 
     @Test
+    void aFollowerFarFromItsLeaderWaitsForSecondsOnly() {
+        follow();
+        for (int i = 0; i < 12; i++) {
+            pass(HEARTBEAT.multipliedBy(2));
+            reads.getLast().complete(null);
+            pass(Duration.ZERO);
+        }
+
+        assertThat(ended).isDone();
+    }
+
+    @Test
     void aLeaderDoesNotWait() {
         wait.elected(1);
         pass(Duration.ZERO);
