@@ -61,6 +61,13 @@ jvm() {
       # A cache of classes that stays at the address for which it was made is shared by all processes.
       # Otherwise each has a copy.
       words+=(-XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0)
+      if [[ $main == *StoreMain ]]; then
+        # Much of a member's code runs once for each log entry, and entries are few under any load.
+        # At the JVM's thresholds it would be optimized only after many minutes, and 100 to 250 times
+        # later if it ran rarely in training.
+        words+=(-XX:Tier4InvocationThreshold=1500 -XX:Tier4MinInvocationThreshold=300 -XX:Tier4CompileThreshold=4000)
+        words+=(-XX:Tier0ProfileDelayFactor=1 -XX:Tier2ProfileDelayFactor=1)
+      fi
       if ((memory < 1024)); then
         # No huge pages, because much of them stays unused.
         # Large buffers go back to the system when they are freed. glibc would raise this threshold.
