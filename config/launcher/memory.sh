@@ -96,6 +96,12 @@ size_server() {
   # The JVM would begin with a 64th of the memory, which on a large machine is the whole heap.
   ((own_initial > 0 || own_young > 0)) || words+=("-XX:InitialHeapSize=$((heap < 80 ? heap : 80))m")
 
+  # The survivor spaces of a member must hold the last segments of its log, or each collection would
+  # move them to the old generation.
+  if [[ $1 == *StoreMain ]] && ((own_initial == 0 && own_young == 0 && young >= 64 && heap >= 192)); then
+    words+=(-XX:NewSize=64m)
+  fi
+
   # NativeBudget divides the rest among network buffers and RocksDB.
   rest=$((memory - heap - jvm_itself))
   words+=("-Dleme.store.nativeMegabytes=$((rest > 0 ? rest : 0))")

@@ -79,7 +79,7 @@ public final class StoreMain {
 
     private static void start(StoreSettings settings, ResourceStack resources) throws IOException {
         LogSetup.apply(settings.member().telemetry());
-        MemoryWatchdog.start();
+        MemoryWatchdog.startInMember();
         SystemdNotifier systemd = SystemdNotifier.ofProcess();
         systemd.status("opening the data directory");
         settings.warnings().forEach(log()::warn);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,6 +52,19 @@ class LauncherMemoryTest {
                 .endsWith(" nativeMegabytes=" + rest);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "Store, 1024, '', true",
+        "Store, 512, '', false",
+        "Store, 4096, LEME_JAVA_OPTS=-Xmx128m, false",
+        "Store, 4096, LEME_JAVA_OPTS=-Xmn32m, false",
+        "Leme, 4096, '', false"
+    })
+    void aMemberWithEnoughMemoryHasALowerLimitOfItsYoungGeneration(
+            String main, int memory, String variables, boolean limited) throws Exception {
+        assertThat(words(main, memory, variables).contains("-XX:NewSize=64m")).isEqualTo(limited);
+    }
+
     @Test
     void aHeapThatDoesNotFitIsReported() throws Exception {
         assertThat(sizes("Store", 512, "LEME_JAVA_OPTS=-Xmx1g"))
@@ -90,6 +104,15 @@ class LauncherMemoryTest {
     }
 
     private String sizes(String main, int memory, String variables) throws Exception {
+        return words(main, memory, variables)
+                .lines()
+                .filter(word ->
+                        word.matches("a heap of.*|.*(\\w(Heap|New)Size|nativeMegabytes)=.*"))
+                .map(word -> word.replaceFirst("^-(XX:|Dleme.store.)", ""))
+                .collect(Collectors.joining(" "));
+    }
+
+    private String words(String main, int memory, String variables) throws Exception {
         return bash(
                 """
                 say() { echo "$*"; }
@@ -97,8 +120,7 @@ class LauncherMemoryTest {
                 class_path_of() { :; }
                 home= %s
                 jvm module %sMain
-                printf '%%s\\n' "${words[@]}" \\
-                  | grep -oE '(\\w+(Heap|New)Size|nativeMegabytes)=.*' | paste -s -d ' '
+                printf '%%s\\n' "${words[@]}"
                 """
                         .formatted(memory, variables, main));
     }

@@ -9,11 +9,9 @@ import java.util.function.LongSupplier;
 final class HeapShrinker {
     private static final long QUIET_MILLIS = 15_000;
 
-    /// The part of one processor below which the process is quiet.
-    private static final double QUIET_LOAD = 0.2;
-
     private static final long WORTHWHILE_BYTES = 48L << 20;
 
+    private final double quietLoad;
     private final LongSupplier committedBytes;
     private final Runnable shrink;
     private long restingBytes;
@@ -21,19 +19,22 @@ final class HeapShrinker {
     private long startMillis;
     private long startProcessorMillis;
 
-    HeapShrinker(LongSupplier committedBytes, Runnable shrink) {
+    /// @param quietLoad the part of one processor below which the process is quiet
+    HeapShrinker(double quietLoad, LongSupplier committedBytes, Runnable shrink) {
+        this.quietLoad = quietLoad;
         this.committedBytes = committedBytes;
         this.shrink = shrink;
         this.restingBytes = committedBytes.getAsLong();
     }
 
-    static HeapShrinker ofProcess() {
-        return new HeapShrinker(Runtime.getRuntime()::totalMemory, () -> FullCollection.run(0, 30));
+    static HeapShrinker ofProcess(double quietLoad) {
+        return new HeapShrinker(
+                quietLoad, Runtime.getRuntime()::totalMemory, () -> FullCollection.run(0, 30));
     }
 
     /// Takes the processor time of the process so far.
     void observe(long millis, long processorMillis) {
-        boolean busy = processorMillis - startProcessorMillis > QUIET_LOAD * QUIET_MILLIS;
+        boolean busy = processorMillis - startProcessorMillis > quietLoad * QUIET_MILLIS;
         if (!busy && millis - startMillis < QUIET_MILLIS) {
             return;
         }

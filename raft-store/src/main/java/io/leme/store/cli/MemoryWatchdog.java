@@ -27,6 +27,12 @@ public final class MemoryWatchdog {
     private static final long TICK_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final int MAX_CAUSES = 16;
 
+    /// The parts of one processor below which a process may be paused to return memory. A member
+    /// that takes a hundred writes a second needs little more than its part.
+    private static final double QUIET_GATEWAY = 0.2;
+
+    private static final double QUIET_MEMBER = 0.04;
+
     /// Libraries catch the error, log it and close one connection, which may free enough. The
     /// process ends if that happens in so many of the last ten ticks.
     private static final int MAX_FAILING_TICKS = 5;
@@ -40,14 +46,25 @@ public final class MemoryWatchdog {
     private final byte[] uncaught = line("a thread has died of it");
 
     private final AtomicBoolean logged = new AtomicBoolean();
-    private final HeapShrinker shrinker = HeapShrinker.ofProcess();
+    private final HeapShrinker shrinker;
     private final HeapGrower grower = HeapGrower.ofProcess();
 
-    private MemoryWatchdog() {}
+    private MemoryWatchdog(double quietLoad) {
+        shrinker = HeapShrinker.ofProcess(quietLoad);
+    }
 
-    /// Has to be called once, by the main class of a server.
+    /// Has to be called once, by the main class of a gateway.
     public static void start() {
-        var watchdog = new MemoryWatchdog();
+        start(QUIET_GATEWAY);
+    }
+
+    /// The same for a member of a store.
+    public static void startInMember() {
+        start(QUIET_MEMBER);
+    }
+
+    private static void start(double quietLoad) {
+        var watchdog = new MemoryWatchdog(quietLoad);
         Thread.setDefaultUncaughtExceptionHandler(watchdog::threadDied);
         var _ = Thread.ofPlatform().daemon().name("memory-watchdog").start(watchdog::watch);
     }

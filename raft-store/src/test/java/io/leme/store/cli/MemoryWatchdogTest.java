@@ -46,7 +46,7 @@ class MemoryWatchdogTest {
     void theHeapShrinksOnceWhenTheLoadHasEnded() {
         var committed = new AtomicLong(80 << 20);
         var collections = new AtomicInteger();
-        var shrinker = new HeapShrinker(committed::get, collections::incrementAndGet);
+        var shrinker = new HeapShrinker(0.2, committed::get, collections::incrementAndGet);
         committed.set(800 << 20);
 
         LongStream.rangeClosed(1, 100)
