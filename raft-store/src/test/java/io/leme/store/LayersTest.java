@@ -112,7 +112,12 @@ final class LayersTest {
 
     @Test
     void onlyRpcAndTheRootSeeTheWire() {
-        onlyIn(List.of(ROOT, ROOT + ".rpc.."), "io.grpc..", "io.netty..");
+        onlyIn(List.of(ROOT, ROOT + ".rpc.."), "io.grpc..");
+    }
+
+    @Test
+    void nettyStaysAtThePortsOfClientsAndPeers() {
+        onlyIn(List.of(ROOT, ROOT + ".rpc..", ROOT + ".consensus.ratis.transport"), "io.netty..");
     }
 
     /// Rows of an etcd hold messages, too.

@@ -195,11 +195,12 @@ final class RatisServer implements AutoCloseable {
     @Override
     public void close() throws IOException {
         supervisor.closing();
+        // First, because calls of other members use the log.
+        port.close();
         if (started) {
             CacheEviction.stop(division);
         }
         server.close();
-        port.close();
     }
 
     private static boolean isRunning(LifeCycle.State state) {

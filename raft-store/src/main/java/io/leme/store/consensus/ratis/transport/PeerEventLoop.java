@@ -51,6 +51,12 @@ public final class PeerEventLoop implements AutoCloseable {
         }
     }
 
+    /// Runs a task when the messages that were sent by now have been passed to their sockets. Each
+    /// of them adds a task for the flush, so this one has to queue twice.
+    void afterFlush(Runnable task) {
+        var _ = execute(() -> execute(task));
+    }
+
     EventLoop netty() {
         return loop;
     }
@@ -72,7 +78,7 @@ public final class PeerEventLoop implements AutoCloseable {
                             group.shutdownGracefully(
                                     0, CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
                 };
-        var _ = execute(() -> execute(stop));
+        afterFlush(stop);
         var _ = group.terminationFuture().awaitUninterruptibly(CLOSE_TIMEOUT.toMillis());
     }
 }

@@ -14,13 +14,18 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /// The listening sockets of the peer port.
 public final class PeerSockets implements AutoCloseable {
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
+
     private final PeerEventLoop loop;
     private final StreamService service;
     private final List<Address> bound = new ArrayList<>();
@@ -86,9 +91,14 @@ public final class PeerSockets implements AutoCloseable {
         return List.copyOf(bound);
     }
 
-    /// Also closes the connections that have come in.
+    /// Also closes the connections that have come in, after the replies that were sent by now.
+    /// Waits for that, so no listener gets a message afterwards.
     @Override
     public void close() {
-        var _ = channels.close();
+        var closed = new CompletableFuture<Void>();
+        loop.afterFlush(() -> {
+            var _ = channels.close().addListener(_ -> closed.complete(null));
+        });
+        closed.completeOnTimeout(null, CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).join();
     }
 }
