@@ -11,6 +11,7 @@ import io.etcd.jetcd.watch.WatchResponse;
 import io.leme.store.conformance.process.Cluster;
 import io.leme.store.conformance.process.Member;
 import io.leme.testing.Eventually;
+import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -119,8 +120,7 @@ abstract class WithWatches {
         int count = 60;
         var events = new CopyOnWriteArrayList<WatchEvent>();
         long first = put("r", "begin");
-        var option = WatchOption.builder().withRevision(first + 1).build();
-        try (var watcher = watch("r", option, events)) {
+        try (var watcher = watchAcrossKills("r", first + 1, events)) {
             for (int i = 0; i < count; i++) {
                 if (i % 20 == 10) {
                     Member member = cluster.member(i / 20);
@@ -155,6 +155,26 @@ abstract class WithWatches {
                         Endpoints.bytes(key),
                         option,
                         response -> events.addAll(response.getEvents()));
+    }
+
+    /// jetcd resumes a watch whose member was killed, unless a write to that connection has noticed
+    /// it first: gRPC reports that as UNKNOWN, and the application has to open the watch again.
+    private Watch.Watcher watchAcrossKills(String key, long revision, List<WatchEvent> events) {
+        return client.getWatchClient()
+                .watch(
+                        Endpoints.bytes(key),
+                        WatchOption.builder().withRevision(revision).build(),
+                        response -> events.addAll(response.getEvents()),
+                        failure -> {
+                            if (failure.getCause() instanceof ClosedChannelException) {
+                                long next =
+                                        events.isEmpty()
+                                                ? revision
+                                                : events.getLast().getKeyValue().getModRevision()
+                                                        + 1;
+                                var _ = watchAcrossKills(key, next, events);
+                            }
+                        });
     }
 
     /// A put whose outcome is unknown is tried again, which a watcher may see as two events.
