@@ -70,8 +70,13 @@ class PeerTlsTest {
                         here.directory(),
                         9,
                         here.cluster(),
-                        List.of(new Member(9, here.listen()), new Member(1, here.listen())),
-                        here.listen(),
+                        List.of(
+                                new Member(
+                                        9, new RatisSettings.Address("127.0.0.1", cluster.port(1))),
+                                new Member(
+                                        1,
+                                        new RatisSettings.Address("127.0.0.1", cluster.port(1)))),
+                        new RatisSettings.Address("127.0.0.1", cluster.port(1)),
                         here.timing(),
                         tls);
         try (var loop = new PeerEventLoop(Duration.ZERO);

@@ -95,12 +95,6 @@ public record RatisSettings(
         return directory.resolve(PeerIds.group(cluster).getUuid().toString()).resolve("current");
     }
 
-    /// The first address of the peer port. Without listeners it is one that is never opened.
-    public Address listen() {
-        List<Address> all = listeners.addresses();
-        return all.isEmpty() ? new Address("localhost", 65535) : all.getFirst();
-    }
-
     /// The sockets of the peer port.
     ///
     /// @param addresses empty for a member that no other can reach

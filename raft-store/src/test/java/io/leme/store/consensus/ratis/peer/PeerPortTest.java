@@ -87,9 +87,12 @@ class PeerPortTest {
                         9,
                         here.cluster() + 1,
                         List.of(
-                                new RatisSettings.Member(9, here.listen()),
-                                new RatisSettings.Member(1, here.listen())),
-                        here.listen(),
+                                new RatisSettings.Member(
+                                        9, new RatisSettings.Address("127.0.0.1", cluster.port(1))),
+                                new RatisSettings.Member(
+                                        1,
+                                        new RatisSettings.Address("127.0.0.1", cluster.port(1)))),
+                        new RatisSettings.Address("127.0.0.1", cluster.port(1)),
                         here.timing(),
                         here.tls());
         try (var loop = new PeerEventLoop(Duration.ZERO);
@@ -115,7 +118,7 @@ class PeerPortTest {
                         1,
                         taken.cluster() + 1,
                         taken.members(),
-                        taken.listen(),
+                        new RatisSettings.Address("127.0.0.1", cluster.port(1)),
                         taken.timing(),
                         taken.tls());
         LinesState state = new LinesState(directory.resolve("lines"));
@@ -128,7 +131,9 @@ class PeerPortTest {
                                     throw new AssertionError(reason, cause);
                                 }))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("cannot listen for peers on " + taken.listen());
+                .hasMessageContaining(
+                        "cannot listen for peers on "
+                                + new RatisSettings.Address("127.0.0.1", cluster.port(1)));
     }
 
     @Test
