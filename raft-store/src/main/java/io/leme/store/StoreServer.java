@@ -244,16 +244,15 @@ public final class StoreServer implements AutoCloseable {
                         member.name(),
                         texts(member.urls().peer()),
                         ports.advertisedClientUrls());
+        CompletableFuture<Void> published = membership.publish(proposer, self);
         var _ =
-                membership
-                        .publish(proposer, self)
-                        .runAfterBoth(
-                                ports.acceptClientsWhenCaughtUp(node, tasks),
-                                () -> {
-                                    MemberPorts.logConnections(node.peerStats());
-                                    LOG.info("ready to serve client requests");
-                                    ready.complete(null);
-                                });
+                published.runAfterBoth(
+                        ports.acceptClientsWhenCaughtUp(node, tasks, published),
+                        () -> {
+                            MemberPorts.logConnections(node.peerStats());
+                            LOG.info("ready to serve client requests");
+                            ready.complete(null);
+                        });
     }
 
     private static List<String> texts(List<URI> urls) {

@@ -5,6 +5,7 @@ import io.leme.store.config.ClusterSettings;
 import io.leme.store.config.SocketUrl;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.consensus.PeerStats;
+import io.leme.store.consensus.Voter;
 import io.leme.store.consensus.ratis.RatisNode;
 import io.leme.store.consensus.ratis.config.RatisSettings.Address;
 import io.leme.store.mvcc.ReadViewSource;
@@ -84,11 +85,20 @@ public final class MemberPorts {
 
     /// Accepts clients on the open port when the member has caught up ([CatchUpWait]), and
     /// completes then.
-    public CompletableFuture<Void> acceptClientsWhenCaughtUp(RatisNode node, PeriodicTasks tasks) {
+    ///
+    /// @param published a member that lost its data has caught up only then, because it votes again
+    public CompletableFuture<Void> acceptClientsWhenCaughtUp(
+            RatisNode node, PeriodicTasks tasks, CompletableFuture<Void> published) {
         ClusterSettings cluster = settings.cluster();
         CatchUpWait wait =
                 new CatchUpWait(
-                        node.readIndex()::await,
+                        () ->
+                                node.readIndex()
+                                        .await()
+                                        .thenCompose(_ ->
+                                                node.voter().history() == Voter.History.LOST
+                                                        ? published
+                                                        : CompletableFuture.completedFuture(null)),
                         Ticker.SYSTEM,
                         cluster.heartbeatInterval(),
                         cluster.electionTimeout(),

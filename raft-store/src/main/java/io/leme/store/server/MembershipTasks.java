@@ -114,11 +114,22 @@ public final class MembershipTasks {
         Voter voter = node.voter();
         return firstStart
                 .known()
-                .thenCompose(_ -> new MemberPublisher(proposer, threads.timers).publish(self))
+                .thenCompose(_ ->
+                        new MemberPublisher(afterRefill(proposer), threads.timers).publish(self))
                 .thenCompose(_ ->
                         voter.history() == Voter.History.LOST
                                 ? CompletableFuture.runAsync(() -> refilled(voter), threads.disks)
                                 : CompletableFuture.completedFuture(null));
+    }
+
+    /// A member that lost its data proposes only when it has caught up. Otherwise its entry could
+    /// be part of the checkpoint that it fetches, and it would wait for that entry until the
+    /// timeout.
+    private Proposer afterRefill(Proposer proposer) {
+        return command ->
+                node.voter().history() == Voter.History.LOST
+                        ? node.readIndex().await().thenCompose(_ -> proposer.propose(command))
+                        : proposer.propose(command);
     }
 
     private static void refilled(Voter voter) {
