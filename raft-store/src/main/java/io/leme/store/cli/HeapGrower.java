@@ -29,7 +29,7 @@ final class HeapGrower {
         liveBytes = oldBytes.getAsLong();
     }
 
-    /// The result does nothing unless the JVM uses the serial collector.
+    /// Returns a grower that does nothing unless the JVM uses the serial collector.
     static HeapGrower ofProcess() {
         for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
             if (pool.getName().equals("Tenured Gen")) {

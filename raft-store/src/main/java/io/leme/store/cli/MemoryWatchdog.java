@@ -27,8 +27,9 @@ public final class MemoryWatchdog {
     private static final long TICK_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final int MAX_CAUSES = 16;
 
-    /// The parts of one processor below which a process may be paused to return memory. A member
-    /// that takes a hundred writes a second needs little more than its part.
+    /// The parts of one processor below which a process may be paused to return memory. A member's
+    /// limit is lower, because it can serve a hundred writes a second with less than a fifth of a
+    /// processor.
     private static final double QUIET_GATEWAY = 0.2;
 
     private static final double QUIET_MEMBER = 0.04;

@@ -86,7 +86,8 @@ public final class MemberPorts {
     /// Accepts clients on the open port when the member has caught up ([CatchUpWait]), and
     /// completes then.
     ///
-    /// @param published a member that lost its data has caught up only then, because it votes again
+    /// @param published completes when a member that lost its data votes again; such a member
+    ///   accepts clients only then
     public CompletableFuture<Void> acceptClientsWhenCaughtUp(
             RatisNode node, PeriodicTasks tasks, CompletableFuture<Void> published) {
         ClusterSettings cluster = settings.cluster();

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /// KB, such as most pods. [MessageAdmission] has reserved the memory. Belongs to the connection's
 /// event loop.
 public final class RequestJoiner {
-    /// Below every limit of a message, and well below the window of a stream, which is not refilled
-    /// while frames are held.
+    /// The largest request that is joined. It must be below gRPC's size limit, which the fast path
+    /// does not check, and below the flow-control window, because held frames are not acknowledged.
     private static final int MAX_BYTES = 256 << 10;
 
     private final Http2Connection connection;

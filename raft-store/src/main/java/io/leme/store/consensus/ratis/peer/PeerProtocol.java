@@ -33,7 +33,7 @@ public final class PeerProtocol {
     /// member that doesn't know its cluster yet.
     static final byte DESCRIBE = 18;
 
-    /// The kind of requests whose method says it all.
+    /// The kind of checkpoint requests and notices, which their method identifies.
     static final byte NO_KIND = 0;
 
     private static final int HEADER_BYTES = Long.BYTES + 1;

@@ -78,8 +78,8 @@ public final class PeerRpc implements RaftServerRpc {
         return RequestVoteReplyProto.parseFrom(reply).toBuilder().clearShouldShutdown().build();
     }
 
-    /// So a member that starts a little later votes as soon as it can, and not in the next
-    /// election.
+    /// Retries until the voter can be reached, so that a member that starts a little later votes in
+    /// this election.
     private byte[] callWhenReachable(RequestVoteRequestProto request) throws IOException {
         long untilNanos = Ticker.SYSTEM.nanos() + timeout.toNanos();
         RaftRpcRequestProto header = request.getServerRequest();

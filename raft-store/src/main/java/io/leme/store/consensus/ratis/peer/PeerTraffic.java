@@ -9,8 +9,9 @@ import java.util.concurrent.atomic.LongAdder;
 
 /// Counts the messages between this member and the others.
 ///
-/// A call on the peer port is counted for its caller, who is named in a header, or by members of
-/// earlier releases in the first message of Ratis' calls. Calls of unknown callers are not counted.
+/// Incoming calls are counted for the member that their header names. Earlier releases send no such
+/// header with Ratis' calls, so the first message names the member there. Calls of unknown callers
+/// are not counted.
 ///
 /// Threads: any.
 public final class PeerTraffic implements PeerStats {

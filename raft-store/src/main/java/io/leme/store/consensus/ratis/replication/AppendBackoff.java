@@ -3,8 +3,8 @@ package io.leme.store.consensus.ratis.replication;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// The pauses of an appender whose follower refuses its messages or can't be reached. A member that
-/// was away for long waits for its leader for the longest of them at most.
+/// The pauses of an appender whose follower refuses its messages or can't be reached. They stop
+/// growing at 500 ms, so that a member that comes back hears from its leader soon.
 ///
 /// Threads: any.
 final class AppendBackoff {

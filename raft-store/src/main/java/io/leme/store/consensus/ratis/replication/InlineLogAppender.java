@@ -241,7 +241,7 @@ public final class InlineLogAppender extends LogAppenderBase {
         return !backoff.isFailing() || open.wasAnswered();
     }
 
-    /// If the streams are full, the next reply leads here again.
+    /// False also while the streams are full; the next reply makes the appender check again.
     private boolean maySendEntries(AppendStreams open) {
         return hasAppendEntries() && isHeard(open) && open.takesEntries();
     }
@@ -269,7 +269,7 @@ public final class InlineLogAppender extends LogAppenderBase {
         }
     }
 
-    /// On the event loop. Refusals are left to the appender's own thread.
+    /// Handles a reply on the event loop. Refusals are left to the appender's own thread.
     private void replied(AppendEntriesReplyProto reply) {
         FollowerInfo follower = getFollower();
         follower.updateLastRpcResponseTime();
@@ -292,7 +292,7 @@ public final class InlineLogAppender extends LogAppenderBase {
         }
     }
 
-    /// On another thread, because it waits for Ratis' lock.
+    /// Steps down on another thread, because that waits for Ratis' lock.
     private void deposed(long laterTerm) {
         Thread.ofVirtual().start(() -> onFollowerTerm(laterTerm));
     }

@@ -2,7 +2,8 @@
 ///
 /// The leader has an [InlineLogAppender] for each follower, which sends entries and heartbeats, and
 /// tells of commits ([CommitNotifier]). On the follower, an [AppendService] passes them to Ratis.
-/// Both work on the thread that has learnt something, unless that would block it.
+/// Both run on the thread that has appended an entry or read a message, and hand work that may
+/// block to another thread.
 ///
 /// Some classes here close a gap of Ratis 3.3.0. Each says what would go wrong without it, and
 /// which test shows that.

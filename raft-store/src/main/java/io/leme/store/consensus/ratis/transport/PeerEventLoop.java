@@ -21,8 +21,8 @@ public final class PeerEventLoop implements AutoCloseable {
     /// Members of earlier releases close a connection that is pinged more than once a second.
     private static final Duration MIN_PING_INTERVAL = Duration.ofSeconds(1);
 
-    /// One arena with chunks of 2 MB. The pool of clients is not used, because their requests are
-    /// refused by how much of it is taken.
+    /// Peers have their own buffer pool, because the client port refuses requests when its pool is
+    /// full. It has one arena with chunks of 2 MB.
     private static final ByteBufAllocator BUFFERS =
             new PooledByteBufAllocator(true, 1, 1, 8192, 8, 256, 64, false);
 
@@ -51,8 +51,8 @@ public final class PeerEventLoop implements AutoCloseable {
         }
     }
 
-    /// Runs a task when the messages that were sent by now have been passed to their sockets. Each
-    /// of them adds a task for the flush, so this one has to queue twice.
+    /// Runs a task when the messages that were sent by now have been passed to their sockets. The
+    /// task is queued twice, because each write queues its flush behind the tasks that wait.
     void afterFlush(Runnable task) {
         var _ = execute(() -> execute(task));
     }

@@ -29,10 +29,12 @@ import org.jspecify.annotations.Nullable;
 public final class PeerLink {
     private static final Duration PAUSE = Duration.ofMillis(100);
 
-    /// A handshake is expensive, and certificates don't mend themselves.
+    /// The pause after a failed TLS handshake is longer, because a retry is expensive and will most
+    /// likely fail too.
     private static final Duration PAUSE_AFTER_TLS = Duration.ofSeconds(1);
 
-    /// TCP would repeat its first packet ever more rarely.
+    /// An attempt is restarted after this time, because TCP retransmits its SYN at growing
+    /// intervals.
     private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(2500);
 
     private final PeerEventLoop loop;

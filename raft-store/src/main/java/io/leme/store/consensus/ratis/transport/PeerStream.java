@@ -59,7 +59,7 @@ public final class PeerStream {
         whenOpen(open -> write(open, message, size));
     }
 
-    /// No later message may follow one that is missing.
+    /// Fails the stream if there is no buffer, because later messages must not follow a lost one.
     private void write(StreamOutput open, OutboundMessage message, int size) {
         try {
             open.write(message, () -> sent(size));
@@ -205,7 +205,7 @@ public final class PeerStream {
         input.end(cause);
     }
 
-    /// Leaves the listener what has arrived.
+    /// Resets the stream. The listener still gets the messages that have arrived.
     void resetIfOpen() {
         whenOpen(StreamOutput::reset);
     }

@@ -25,7 +25,7 @@ public final class StreamException extends RuntimeException {
         this.description = description;
     }
 
-    /// The failure itself if it has a status, and otherwise one with [StreamStatus.INTERNAL].
+    /// The failure itself if it has a status, and otherwise one with [StreamStatus#INTERNAL].
     public static StreamException of(Throwable failure) {
         Throwable cause = StoreErrorException.causeOf(failure);
         return cause instanceof StreamException known
