@@ -75,9 +75,8 @@ final class CompareCommand implements Callable<Integer> {
 
     @Option(
             names = "--rounds",
-            defaultValue = "3",
             description = "measurements of each, interleaved (${DEFAULT-VALUE})")
-    private int rounds;
+    private int rounds = 3;
 
     @Option(
             names = "--warm-up",
@@ -120,7 +119,6 @@ final class CompareCommand implements Callable<Integer> {
 
     @Option(
             names = "--java-opts",
-            defaultValue = "",
             description = "JVM options for leme and the ceiling, as in '-Xmx512m'")
     private String javaOptions = "";
 
@@ -132,11 +130,10 @@ final class CompareCommand implements Callable<Integer> {
 
     @Option(
             names = "--output",
-            defaultValue = "leme-bench",
             description =
                     "directory of results.txt, results.jsonl and index.html"
                             + " (${DEFAULT-VALUE})")
-    private Path output = Path.of(".");
+    private Path output = Path.of("leme-bench");
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -182,8 +179,7 @@ final class CompareCommand implements Callable<Integer> {
 
     private List<ServerProgram> contenders() {
         List<ServerProgram> programs = new ArrayList<>();
-        List<String> options =
-                javaOptions.isBlank() ? List.of() : List.of(javaOptions.strip().split(" +"));
+        List<String> options = ServerProgram.javaOptions(javaOptions);
         for (String name : contenders) {
             programs.add(
                     switch (name) {

@@ -1,5 +1,6 @@
 package io.leme.bench;
 
+import io.leme.bench.cluster.ServerProgram;
 import io.leme.bench.gateway.ColdRun;
 import io.leme.bench.gateway.GatewayPlan;
 import io.leme.bench.gateway.GatewayRun;
@@ -62,24 +63,21 @@ final class GatewayCommand implements Callable<Integer> {
     @Option(
             names = "--http",
             paramLabel = "1.1|2",
-            defaultValue = "2",
             description =
                     "version of HTTP; Go's clients, such as kubelet and kubectl, use 2"
                             + " (${DEFAULT-VALUE})")
-    private String http = "";
+    private String http = "2";
 
     @Option(
             names = "--pods",
-            defaultValue = "2000",
             description = "pods that are read, changed and listed (${DEFAULT-VALUE})")
-    private int pods;
+    private int pods = 2000;
 
     @Option(
             names = "--watchers",
-            defaultValue = "100",
             description =
                     "watchers of one namespace, each on its own connection (${DEFAULT-VALUE})")
-    private int watchers;
+    private int watchers = 100;
 
     @Option(
             names = "--watched-writes",
@@ -89,23 +87,18 @@ final class GatewayCommand implements Callable<Integer> {
 
     @Option(
             names = "--connections",
-            defaultValue = "32",
             description = "connections of the other loads (${DEFAULT-VALUE})")
-    private int connections;
+    private int connections = 32;
 
     @Option(
             names = "--streams",
-            defaultValue = "1",
             description =
                     "requests in flight on each of them, with HTTP/2; a Go client has one"
                             + " connection for all its requests (${DEFAULT-VALUE})")
-    private int streams;
+    private int streams = 1;
 
-    @Option(
-            names = "--rounds",
-            defaultValue = "3",
-            description = "measurements of each scenario (${DEFAULT-VALUE})")
-    private int rounds;
+    @Option(names = "--rounds", description = "measurements of each scenario (${DEFAULT-VALUE})")
+    private int rounds = 3;
 
     @Option(
             names = "--warm-up",
@@ -125,10 +118,7 @@ final class GatewayCommand implements Callable<Integer> {
             description = "length of each measurement (${DEFAULT-VALUE})")
     private double seconds;
 
-    @Option(
-            names = "--java-opts",
-            defaultValue = "",
-            description = "JVM options for the gateway, as in '-Xmx1g'")
+    @Option(names = "--java-opts", description = "JVM options for the gateway, as in '-Xmx1g'")
     private String javaOptions = "";
 
     @Option(
@@ -139,9 +129,8 @@ final class GatewayCommand implements Callable<Integer> {
 
     @Option(
             names = "--output",
-            defaultValue = "leme-bench-gateway",
             description = "directory of results.txt and results.jsonl (${DEFAULT-VALUE})")
-    private Path output = Path.of(".");
+    private Path output = Path.of("leme-bench-gateway");
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -163,7 +152,8 @@ final class GatewayCommand implements Callable<Integer> {
         return new GatewayPlan(
                 GatewayScenario.parseAll(scenarios),
                 runningServer(),
-                new GatewayPlan.OwnServer(options(), List.of(), directory),
+                new GatewayPlan.OwnServer(
+                        ServerProgram.javaOptions(javaOptions), List.of(), directory),
                 new GatewayPlan.Client(HttpProtocol.of(http), connections, streams),
                 new GatewayPlan.Sizes(pods, watchers, watchedWrites),
                 new GatewayPlan.Times(
@@ -182,10 +172,6 @@ final class GatewayCommand implements Callable<Integer> {
             throw new IllegalArgumentException("--server-pid needs --against");
         }
         return Optional.empty();
-    }
-
-    private List<String> options() {
-        return javaOptions.isBlank() ? List.of() : List.of(javaOptions.strip().split(" +"));
     }
 
     private String conditions(GatewayPlan plan) {

@@ -1,6 +1,9 @@
 package io.leme.bench;
 
+import io.leme.bench.load.Connections;
 import io.leme.bench.load.KeyGenerator;
+import io.leme.bench.load.Load;
+import io.leme.bench.load.LoadDriver;
 import io.leme.bench.load.Pace;
 import io.leme.bench.load.Phases;
 import io.leme.bench.load.Target;
@@ -32,17 +35,14 @@ final class LoadOptions {
 
     @Option(
             names = "--connections",
-            defaultValue = "8",
             description =
                     "HTTP/2 connections, assigned to the endpoints in turn (${DEFAULT-VALUE})")
-    private int connections;
+    private int connections = 8;
 
     @Option(
             names = "--in-flight",
-            defaultValue = "256",
-            description =
-                    "requests in flight; at most this many with --rate" + " (${DEFAULT-VALUE})")
-    private int inFlight;
+            description = "requests in flight; at most this many with --rate (${DEFAULT-VALUE})")
+    private int inFlight = 256;
 
     @Option(
             names = "--rate",
@@ -53,23 +53,14 @@ final class LoadOptions {
                             + " --in-flight allows")
     private double rate;
 
-    @Option(
-            names = "--keys",
-            defaultValue = "100000",
-            description = "size of the key space (${DEFAULT-VALUE})")
-    private int keys;
+    @Option(names = "--keys", description = "size of the key space (${DEFAULT-VALUE})")
+    private int keys = 100_000;
 
-    @Option(
-            names = "--value-bytes",
-            defaultValue = "256",
-            description = "size of a value (${DEFAULT-VALUE})")
-    private int valueBytes;
+    @Option(names = "--value-bytes", description = "size of a value (${DEFAULT-VALUE})")
+    private int valueBytes = 256;
 
-    @Option(
-            names = "--prefix",
-            defaultValue = "bench/",
-            description = "prefix of all keys (${DEFAULT-VALUE})")
-    private String prefix = "";
+    @Option(names = "--prefix", description = "prefix of all keys (${DEFAULT-VALUE})")
+    private String prefix = "bench/";
 
     @Option(
             names = "--warm-up",
@@ -94,12 +85,8 @@ final class LoadOptions {
         return new Target(endpoints, tls);
     }
 
-    int connections() {
-        return connections;
-    }
-
-    int valueBytes() {
-        return valueBytes;
+    Connections connect() {
+        return Connections.open(target(), connections);
     }
 
     KeyGenerator keyGenerator() {
@@ -112,6 +99,11 @@ final class LoadOptions {
 
     Phases phases() {
         return new Phases(seconds(warmUpSeconds), seconds(seconds));
+    }
+
+    /// Measures a load, prints the result, and returns the exit status.
+    int measure(String operations, Load load) throws InterruptedException {
+        return MeasurementText.print(operations, new LoadDriver(load, pace(), phases()).run());
     }
 
     static Duration seconds(double seconds) {

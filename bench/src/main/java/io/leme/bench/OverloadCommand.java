@@ -34,27 +34,19 @@ final class OverloadCommand implements Callable<Integer> {
 
     @Option(
             names = "--heap",
-            defaultValue = "256m",
             description = "heap of the server, or `default` for the launcher's (${DEFAULT-VALUE})")
-    private String heap = "";
+    private String heap = "256m";
 
-    @Option(
-            names = "--rounds",
-            defaultValue = "10",
-            description = "repetitions of each scenario (${DEFAULT-VALUE})")
-    private int rounds;
+    @Option(names = "--rounds", description = "repetitions of each scenario (${DEFAULT-VALUE})")
+    private int rounds = 10;
 
     @Option(
             names = "--pods",
-            defaultValue = "50000",
             description = "pods that are listed, if so many fit (${DEFAULT-VALUE})")
-    private int pods;
+    private int pods = 50_000;
 
-    @Option(
-            names = "--keys",
-            defaultValue = "1000000",
-            description = "keys of json-range (${DEFAULT-VALUE})")
-    private int keys;
+    @Option(names = "--keys", description = "keys of json-range (${DEFAULT-VALUE})")
+    private int keys = 1_000_000;
 
     @Option(
             names = "--http",

@@ -1,5 +1,6 @@
 package io.leme.bench;
 
+import io.leme.bench.cluster.ServerProgram;
 import io.leme.bench.overload.RunReport;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,10 +10,7 @@ import picocli.CommandLine.Option;
 
 /// The options that `leme bench overload` and `leme bench soak` share.
 final class OverloadOptions {
-    @Option(
-            names = "--java-opts",
-            defaultValue = "",
-            description = "more JVM options for the server")
+    @Option(names = "--java-opts", description = "more JVM options for the server")
     private String javaOptions = "";
 
     @Option(
@@ -21,16 +19,13 @@ final class OverloadOptions {
             description = "parent directory for the server's data (${DEFAULT-VALUE})")
     private Path directory = Path.of(".");
 
-    @Option(
-            names = "--output",
-            defaultValue = "leme-bench-overload",
-            description = "directory of the results (${DEFAULT-VALUE})")
-    private Path output = Path.of(".");
+    @Option(names = "--output", description = "directory of the results (${DEFAULT-VALUE})")
+    private Path output = Path.of("leme-bench-overload");
 
     /// @param heap as in `-Xmx`, or `default` for that of the launcher
     List<String> javaOptions(String heap) {
-        String all = heap.equals("default") ? javaOptions : "-Xmx" + heap + " " + javaOptions;
-        return all.isBlank() ? List.of() : List.of(all.strip().split(" +"));
+        return ServerProgram.javaOptions(
+                heap.equals("default") ? javaOptions : "-Xmx" + heap + " " + javaOptions);
     }
 
     Path directory() {

@@ -1,9 +1,7 @@
 package io.leme.bench;
 
 import io.leme.bench.load.Connections;
-import io.leme.bench.load.LoadDriver;
 import io.leme.bench.load.Loads;
-import io.leme.bench.load.Measurement;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -19,15 +17,8 @@ final class PutCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        try (Connections connections = Connections.open(options.target(), options.connections())) {
-            Measurement measurement =
-                    new LoadDriver(
-                                    Loads.put(connections, options.keyGenerator()),
-                                    options.pace(),
-                                    options.phases())
-                            .run(() -> {}, () -> {});
-            System.out.print(MeasurementText.of("puts", measurement));
-            return measurement.failures() == 0 ? 0 : 1;
+        try (Connections connections = options.connect()) {
+            return options.measure("puts", Loads.put(connections, options.keyGenerator()));
         }
     }
 }

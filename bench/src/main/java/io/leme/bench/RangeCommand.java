@@ -1,9 +1,7 @@
 package io.leme.bench;
 
 import io.leme.bench.load.Connections;
-import io.leme.bench.load.LoadDriver;
 import io.leme.bench.load.Loads;
-import io.leme.bench.load.Measurement;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,27 +20,15 @@ final class RangeCommand implements Callable<Integer> {
             description = "serializable reads: local state of the member, without a quorum")
     private boolean serializable;
 
-    @Option(
-            names = "--range-keys",
-            defaultValue = "1",
-            description = "keys per read (${DEFAULT-VALUE})")
-    private int rangeKeys;
+    @Option(names = "--range-keys", description = "keys per read (${DEFAULT-VALUE})")
+    private int rangeKeys = 1;
 
     @Override
     public Integer call() throws InterruptedException {
-        try (Connections connections = Connections.open(options.target(), options.connections())) {
-            Measurement measurement =
-                    new LoadDriver(
-                                    Loads.range(
-                                            connections,
-                                            options.keyGenerator(),
-                                            rangeKeys,
-                                            serializable),
-                                    options.pace(),
-                                    options.phases())
-                            .run(() -> {}, () -> {});
-            System.out.print(MeasurementText.of("ranges", measurement));
-            return measurement.failures() == 0 ? 0 : 1;
+        try (Connections connections = options.connect()) {
+            return options.measure(
+                    "ranges",
+                    Loads.range(connections, options.keyGenerator(), rangeKeys, serializable));
         }
     }
 }

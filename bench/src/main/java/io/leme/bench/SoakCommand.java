@@ -19,27 +19,19 @@ import picocli.CommandLine.Option;
 final class SoakCommand implements Callable<Integer> {
     @Option(
             names = "--heap",
-            defaultValue = "512m",
             description = "heap of the server, or `default` for the launcher's (${DEFAULT-VALUE})")
-    private String heap = "";
+    private String heap = "512m";
 
     @Option(
             names = "--kinds",
-            defaultValue = "48",
             description = "custom resources, with one object each (${DEFAULT-VALUE})")
-    private int kinds;
+    private int kinds = 48;
 
-    @Option(
-            names = "--updates",
-            defaultValue = "10000",
-            description = "updates of each kind (${DEFAULT-VALUE})")
-    private int updates;
+    @Option(names = "--updates", description = "updates of each kind (${DEFAULT-VALUE})")
+    private int updates = 10_000;
 
-    @Option(
-            names = "--object-bytes",
-            defaultValue = "20000",
-            description = "size of an object (${DEFAULT-VALUE})")
-    private int objectBytes;
+    @Option(names = "--object-bytes", description = "size of an object (${DEFAULT-VALUE})")
+    private int objectBytes = 20_000;
 
     @Option(
             names = "--duration",

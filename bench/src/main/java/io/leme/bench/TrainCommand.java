@@ -6,7 +6,6 @@ import io.leme.bench.load.KeyGenerator;
 import io.leme.bench.load.Load;
 import io.leme.bench.load.LoadDriver;
 import io.leme.bench.load.Loads;
-import io.leme.bench.load.Measurement;
 import io.leme.bench.load.Pace;
 import io.leme.bench.load.Phases;
 import io.leme.bench.load.watch.WatchedUpdates;
@@ -44,14 +43,14 @@ final class TrainCommand implements Callable<Integer> {
 
     @Mixin private LoadOptions options = new LoadOptions();
 
-    private long failures;
+    private int status;
 
     /// @param part of a role's time
     private record Updates(int inFlight, int valueBytes, double part) {}
 
     @Override
     public Integer call() throws InterruptedException {
-        try (Connections connections = Connections.open(options.target(), options.connections());
+        try (Connections connections = options.connect();
                 ClusterLeader leadership = ClusterLeader.of(options.target())) {
             for (int leader : List.of(0, 1)) {
                 leadership.moveTo(leader);
@@ -60,7 +59,7 @@ final class TrainCommand implements Callable<Integer> {
             // The first member may have led from the start, and has then not taken over yet.
             leadership.moveTo(0);
         }
-        return failures == 0 ? 0 : 1;
+        return status;
     }
 
     private void load(Connections connections) throws InterruptedException {
@@ -90,9 +89,7 @@ final class TrainCommand implements Callable<Integer> {
     }
 
     private void run(String what, Load load, Pace pace, double part) throws InterruptedException {
-        Measurement measurement = new LoadDriver(load, pace, phases(part)).run(() -> {}, () -> {});
-        System.out.print(MeasurementText.of(what, measurement));
-        failures += measurement.failures();
+        status |= MeasurementText.print(what, new LoadDriver(load, pace, phases(part)).run());
     }
 
     private Phases phases(double part) {

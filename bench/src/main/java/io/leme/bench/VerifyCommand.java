@@ -58,11 +58,8 @@ final class VerifyCommand implements Callable<Integer> {
             description = "of ${COMPLETION-CANDIDATES} (default: all that this machine allows)")
     private List<FaultKind> kinds = new ArrayList<>();
 
-    @Option(
-            names = "--rate",
-            defaultValue = "500",
-            description = "most requests in a second (${DEFAULT-VALUE})")
-    private int rate;
+    @Option(names = "--rate", description = "most requests in a second (${DEFAULT-VALUE})")
+    private int rate = 500;
 
     @Option(
             names = "--flag",

@@ -47,11 +47,8 @@ final class VerifyGatewayCommand implements Callable<Integer> {
             description = "whether members are killed, paused and cut off too (${DEFAULT-VALUE})")
     private boolean memberFaults;
 
-    @Option(
-            names = "--rate",
-            defaultValue = "200",
-            description = "most requests in a second (${DEFAULT-VALUE})")
-    private int rate;
+    @Option(names = "--rate", description = "most requests in a second (${DEFAULT-VALUE})")
+    private int rate = 200;
 
     @Mixin private VerifyOptions options = new VerifyOptions();
 

@@ -1,5 +1,6 @@
 package io.leme.bench;
 
+import io.leme.bench.cluster.ServerProgram;
 import io.leme.bench.verify.FaultCampaign;
 import io.leme.bench.verify.report.CampaignReport;
 import java.io.IOException;
@@ -18,31 +19,27 @@ final class VerifyOptions {
 
     @Option(
             names = "--duration",
-            defaultValue = "60",
             description = "seconds of faults, without starts and checks (${DEFAULT-VALUE})")
-    private int seconds;
+    private int seconds = 60;
 
     @Option(
             names = "--round",
-            defaultValue = "60",
             description = "seconds after which a new cluster is started (${DEFAULT-VALUE})")
-    private int roundSeconds;
+    private int roundSeconds = 60;
 
     @Option(
             names = "--bound",
-            defaultValue = "30",
             description =
                     "seconds within which a connected quorum has to serve,"
                             + " with the start of its members (${DEFAULT-VALUE})")
-    private int boundSeconds;
+    private int boundSeconds = 30;
 
     @Option(
             names = "--java-opts",
-            defaultValue = "-XX:TieredStopAtLevel=1",
             description =
                     "JVM options for the servers, which run too briefly"
                             + " for the optimizing compiler (${DEFAULT-VALUE})")
-    private String javaOptions = "";
+    private String javaOptions = "-XX:TieredStopAtLevel=1";
 
     @Option(
             names = "--directory",
@@ -52,17 +49,16 @@ final class VerifyOptions {
 
     @Option(
             names = "--output",
-            defaultValue = "leme-bench-verify",
             description =
                     "directory of the page, and of the logs of a failed round (${DEFAULT-VALUE})")
-    private Path output = Path.of(".");
+    private Path output = Path.of("leme-bench-verify");
 
     Duration bound() {
         return Duration.ofSeconds(boundSeconds);
     }
 
     List<String> javaOptions() {
-        return javaOptions.isBlank() ? List.of() : List.of(javaOptions.strip().split(" +"));
+        return ServerProgram.javaOptions(javaOptions);
     }
 
     Path directory() {

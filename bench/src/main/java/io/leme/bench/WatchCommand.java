@@ -1,7 +1,6 @@
 package io.leme.bench;
 
 import io.leme.bench.load.Connections;
-import io.leme.bench.load.Measurement;
 import io.leme.bench.load.watch.WatchLoad;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -18,18 +17,15 @@ final class WatchCommand implements Callable<Integer> {
 
     @Option(
             names = "--watchers",
-            defaultValue = "100",
             description = "watchers, spread over the connections (${DEFAULT-VALUE})")
-    private int watchers;
+    private int watchers = 100;
 
     @Override
     public Integer call() throws InterruptedException {
-        try (Connections connections = Connections.open(options.target(), options.connections())) {
-            Measurement measurement =
-                    new WatchLoad(connections, options.keyGenerator(), watchers)
-                            .run(options.pace(), options.phases(), () -> {}, () -> {});
-            System.out.print(MeasurementText.of("events", measurement));
-            return measurement.failures() == 0 ? 0 : 1;
+        try (Connections connections = options.connect()) {
+            var load = new WatchLoad(connections, options.keyGenerator(), watchers);
+            return MeasurementText.print(
+                    "events", load.run(options.pace(), options.phases(), () -> {}, () -> {}));
         }
     }
 }

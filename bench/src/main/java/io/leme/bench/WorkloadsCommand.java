@@ -1,5 +1,6 @@
 package io.leme.bench;
 
+import io.leme.bench.cluster.ServerProgram;
 import io.leme.bench.report.Spread;
 import io.leme.bench.report.TextTable;
 import io.leme.bench.workloads.DeploymentRun;
@@ -27,34 +28,19 @@ final class WorkloadsCommand implements Callable<Integer> {
     private static final List<String> HEADING = List.of("", "median", "least", "greatest");
     private static final double MEBIBYTE = 1 << 20;
 
-    @Option(
-            names = "--nodes",
-            defaultValue = "3",
-            description = "simulated nodes (${DEFAULT-VALUE})")
-    private int nodes;
+    @Option(names = "--nodes", description = "simulated nodes (${DEFAULT-VALUE})")
+    private int nodes = 3;
 
-    @Option(
-            names = "--deployments",
-            defaultValue = "20",
-            description = "Deployments in each round (${DEFAULT-VALUE})")
-    private int deployments;
+    @Option(names = "--deployments", description = "Deployments in each round (${DEFAULT-VALUE})")
+    private int deployments = 20;
 
-    @Option(
-            names = "--replicas",
-            defaultValue = "3",
-            description = "pods of each Deployment (${DEFAULT-VALUE})")
-    private int replicas;
+    @Option(names = "--replicas", description = "pods of each Deployment (${DEFAULT-VALUE})")
+    private int replicas = 3;
 
-    @Option(
-            names = "--rounds",
-            defaultValue = "5",
-            description = "rounds, each on a new server (${DEFAULT-VALUE})")
-    private int rounds;
+    @Option(names = "--rounds", description = "rounds, each on a new server (${DEFAULT-VALUE})")
+    private int rounds = 5;
 
-    @Option(
-            names = "--java-opts",
-            defaultValue = "",
-            description = "more JVM options for the server")
+    @Option(names = "--java-opts", description = "more JVM options for the server")
     private String javaOptions = "";
 
     @Option(
@@ -75,8 +61,7 @@ final class WorkloadsCommand implements Callable<Integer> {
             throw new IllegalArgumentException(
                     "--nodes, --deployments, --replicas and --rounds must be at least 1");
         }
-        List<String> options =
-                javaOptions.isBlank() ? List.of() : List.of(javaOptions.strip().split(" +"));
+        List<String> options = ServerProgram.javaOptions(javaOptions);
         var run = new DeploymentRun(nodes, deployments, replicas, options, directory);
         if (against != null) {
             var millis = run.deployAll(against, System.err::println).stream();

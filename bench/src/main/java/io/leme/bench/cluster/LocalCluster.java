@@ -27,7 +27,7 @@ public final class LocalCluster implements AutoCloseable {
     private final List<LinkProxy> proxies;
     private final Link link;
     private final Path directory;
-    private volatile List<MemberProcess> members = List.of();
+    private volatile List<ServerProcess> members = List.of();
     private Duration readyAfter = Duration.ZERO;
     private double cpuSecondsUntilReady;
 
@@ -90,25 +90,33 @@ public final class LocalCluster implements AutoCloseable {
 
     private void startAll() throws IOException, InterruptedException {
         long start = System.nanoTime();
-        List<MemberProcess> started = new ArrayList<>();
+        List<ServerProcess> started = new ArrayList<>();
         try {
             for (MemberAddress address : addresses) {
-                started.add(MemberProcess.start(program, address, addresses, directory));
+                started.add(startMember(address));
             }
             members = List.copyOf(started);
             awaitReady();
             readyAfter = Duration.ofNanos(System.nanoTime() - start);
             cpuSecondsUntilReady = cpuSeconds();
         } catch (IOException | InterruptedException | RuntimeException e) {
-            started.forEach(MemberProcess::close);
+            started.forEach(ServerProcess::close);
             throw e;
         }
+    }
+
+    private ServerProcess startMember(MemberAddress self) throws IOException {
+        Path libraries = directory.resolve(self.name() + ".lib");
+        List<String> command = new ArrayList<>(program.commandWithLibrariesIn(libraries));
+        command.addAll(self.identityFlags(addresses, directory.resolve(self.name())));
+        command.addAll(self.listenerFlags());
+        return ServerProcess.start(command, directory.resolve(self.name() + ".log"));
     }
 
     /// Kills all members, starts them again with their data, and returns when each of them
     /// responds.
     public void crashAndRestart() throws IOException, InterruptedException {
-        for (MemberProcess member : members) {
+        for (ServerProcess member : members) {
             member.kill();
         }
         startAll();
@@ -126,32 +134,33 @@ public final class LocalCluster implements AutoCloseable {
 
     /// Starts a killed or stopped member with its data, and returns when it responds.
     public void restart(int number) throws IOException, InterruptedException {
-        MemberProcess started =
-                MemberProcess.start(program, addresses.get(number), addresses, directory);
-        List<MemberProcess> now = new ArrayList<>(members);
+        ServerProcess started = startMember(addresses.get(number));
+        List<ServerProcess> now = new ArrayList<>(members);
         now.set(number, started);
         members = List.copyOf(now);
-        awaitReady(started, System.nanoTime() + READY_TIMEOUT.toNanos());
+        awaitReady(number, System.nanoTime() + READY_TIMEOUT.toNanos());
     }
 
     private void awaitReady() throws InterruptedException {
         long deadline = System.nanoTime() + READY_TIMEOUT.toNanos();
-        for (MemberProcess member : members) {
-            awaitReady(member, deadline);
+        for (int number = 0; number < members.size(); number++) {
+            awaitReady(number, deadline);
         }
     }
 
-    private void awaitReady(MemberProcess member, long deadline) throws InterruptedException {
-        awaitUntil(deadline, member, () -> ReadinessProbe.acceptsConnections(member.clientUrl()));
+    private void awaitReady(int number, long deadline) throws InterruptedException {
+        ServerProcess member = members.get(number);
+        URI url = addresses.get(number).clientUrl();
+        awaitUntil(deadline, member, () -> ReadinessProbe.acceptsConnections(url));
         // Connects only now, because gRPC retries a refused connection after a second.
-        Target target = new Target(List.of(member.clientUrl()), Optional.empty());
+        Target target = new Target(List.of(url), Optional.empty());
         try (Connections connections = Connections.open(target, 1)) {
             ReadinessProbe readiness = new ReadinessProbe(connections.get(0));
             awaitUntil(deadline, member, readiness::answersRead);
         }
     }
 
-    private void awaitUntil(long deadline, MemberProcess member, BooleanSupplier ready)
+    private void awaitUntil(long deadline, ServerProcess member, BooleanSupplier ready)
             throws InterruptedException {
         while (!ready.getAsBoolean()) {
             if (!member.isAlive() || System.nanoTime() - deadline > 0) {
@@ -179,7 +188,7 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     public Target target() {
-        List<URI> urls = members.stream().map(MemberProcess::clientUrl).toList();
+        List<URI> urls = addresses.stream().map(MemberAddress::clientUrl).toList();
         return new Target(urls, Optional.empty());
     }
 
@@ -194,23 +203,23 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     public List<Long> processIds() {
-        return members.stream().map(MemberProcess::pid).toList();
+        return members.stream().map(ServerProcess::pid).toList();
     }
 
     /// CPU time of all members since they started.
     public double cpuSeconds() {
-        return members.stream().mapToDouble(MemberProcess::cpuSeconds).sum();
+        return ProcessUsage.cpuSeconds(processIds());
     }
 
     /// Resident memory of the member that uses the most, in bytes.
     public long largestResidentBytes() {
-        return members.stream().mapToLong(MemberProcess::residentBytes).max().orElse(0);
+        return members.stream().mapToLong(member -> member.usage().residentBytes()).max().orElse(0);
     }
 
     @Override
     public void close() {
-        members.forEach(MemberProcess::requestStop);
-        members.forEach(MemberProcess::close);
+        members.forEach(ServerProcess::requestStop);
+        members.forEach(ServerProcess::close);
         proxies.forEach(LinkProxy::close);
     }
 }

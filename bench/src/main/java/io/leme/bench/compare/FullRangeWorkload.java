@@ -8,7 +8,6 @@ import io.leme.bench.load.Loads;
 import io.leme.bench.load.Measurement;
 import io.leme.bench.load.Pace;
 import io.leme.bench.load.Phases;
-import io.leme.bench.load.RangeStreamLoad;
 import io.leme.bench.report.Figure;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.RangeResponse;
@@ -70,7 +69,7 @@ final class FullRangeWorkload implements Workload {
         Load load =
                 switch (responseForm) {
                     case ONE_MESSAGE -> Loads.fullRange(connections, keys, responseBytes);
-                    case STREAM -> new RangeStreamLoad(connections, keys, responseBytes);
+                    case STREAM -> Loads.fullRangeStream(connections, keys, responseBytes);
                 };
         Measurement measurement = new LoadDriver(load, pace, phases).run(meter::start, meter::stop);
         return RunResult.of(measurement)

@@ -88,9 +88,7 @@ final class LargeStoreWorkload implements Workload {
     public RunResult run(Pace pace, Phases phases, ResourceMeter meter)
             throws InterruptedException {
         Phases ramped = new Phases(phases.warmUp().dividedBy(RAMP_SHARE), phases.measure());
-        var _ =
-                new LoadDriver(Loads.put(connections, fewKeys), pace, phases)
-                        .run(() -> {}, () -> {});
+        var _ = new LoadDriver(Loads.put(connections, fewKeys), pace, phases).run();
         settle();
         Measurement empty = puts(Loads.put(connections, fewKeys), pace, ramped, UNMETERED);
         double filledPerSecond = fill();

@@ -55,9 +55,7 @@ record LeaderChangeWorkload(
     private static void warmUp(Load load, Duration length) throws InterruptedException {
         if (length.isPositive()) {
             Phases phases = new Phases(Duration.ZERO, length);
-            var _ =
-                    new LoadDriver(load, new Pace.ClosedLoop(WARM_UP_IN_FLIGHT), phases)
-                            .run(() -> {}, () -> {});
+            var _ = new LoadDriver(load, new Pace.ClosedLoop(WARM_UP_IN_FLIGHT), phases).run();
         }
     }
 }

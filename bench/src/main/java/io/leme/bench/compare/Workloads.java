@@ -37,7 +37,9 @@ final class Workloads {
             case OPEN, CLOSED, READ, ROLLING_RESTART ->
                     new ProductionWorkload(scenario, cluster, connections, progress);
             case PUT, PUT_OPEN -> new Requests(Loads.put(connections, keys));
-            case TXN -> new Requests(new TxnLoad(connections, keys));
+            case TXN ->
+                    new Requests(
+                            TxnLoad.of(connections, keys, (sequence, _) -> keys.value(sequence)));
             case GET -> {
                 KeyGenerator some = new KeyGenerator("get/", GET_KEYS, VALUE_BYTES);
                 yield new ReadWorkload(connections, some, Loads.get(connections, some));

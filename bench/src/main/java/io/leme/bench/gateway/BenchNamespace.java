@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.bench.gateway.http.BlockingResponse;
 import io.leme.bench.gateway.http.HttpConnections;
+import io.leme.bench.gateway.http.OutgoingRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.time.Duration;
@@ -14,7 +15,6 @@ import java.util.UUID;
 public final class BenchNamespace {
     private static final String NAMESPACES = "/api/v1/namespaces";
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final int FIRST_SLOT = 0;
 
     /// How long the controllers of the cluster may take to finalize a namespace.
     private static final Duration FINALIZED_WITHIN = Duration.ofSeconds(10);
@@ -97,21 +97,16 @@ public final class BenchNamespace {
         }
         ObjectNode namespace = (ObjectNode) JSON.readTree(text);
         namespace.withObjectProperty("spec").putArray("finalizers");
-        var finalized = new BlockingResponse();
         byte[] body = JSON.writeValueAsBytes(namespace);
-        connections.send(FIRST_SLOT, HttpMethod.PUT, path() + "/finalize", body, finalized);
-        var _ = finalized.await(200, 404, 409);
+        var request = OutgoingRequest.of(HttpMethod.PUT, path() + "/finalize", body);
+        var _ = connections.call(request).await(200, 404, 409);
     }
 
     private BlockingResponse send(HttpMethod method, String path) {
-        var response = new BlockingResponse();
-        connections.send(FIRST_SLOT, method, path, response);
-        return response;
+        return connections.call(OutgoingRequest.of(method, path));
     }
 
     private BlockingResponse post(String path, byte[] body) {
-        var response = new BlockingResponse();
-        connections.send(FIRST_SLOT, HttpMethod.POST, path, body, response);
-        return response;
+        return connections.call(OutgoingRequest.of(HttpMethod.POST, path, body));
     }
 }

@@ -52,21 +52,17 @@ final class FixedCountRun {
         load.start(
                 connection,
                 number,
-                new Load.Done() {
-                    @Override
-                    public void succeeded() {
-                        latencies.recordValue(
-                                Math.clamp(System.nanoTime() - startedAt, 1, MAX_NANOS));
-                        startNext(connection);
-                    }
-
-                    @Override
-                    public void failed(Throwable cause) {
-                        failures.incrementAndGet();
-                        firstFailure.compareAndSet(
-                                Optional.empty(), Optional.of(String.valueOf(cause)));
-                        startNext(connection);
-                    }
-                });
+                Load.Done.of(
+                        () -> {
+                            latencies.recordValue(
+                                    Math.clamp(System.nanoTime() - startedAt, 1, MAX_NANOS));
+                            startNext(connection);
+                        },
+                        cause -> {
+                            failures.incrementAndGet();
+                            firstFailure.compareAndSet(
+                                    Optional.empty(), Optional.of(String.valueOf(cause)));
+                            startNext(connection);
+                        }));
     }
 }

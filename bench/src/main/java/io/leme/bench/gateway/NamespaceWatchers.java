@@ -2,6 +2,7 @@ package io.leme.bench.gateway;
 
 import io.leme.bench.gateway.http.BlockingResponse;
 import io.leme.bench.gateway.http.HttpConnections;
+import io.leme.bench.gateway.http.OutgoingRequest;
 import io.leme.bench.gateway.http.ResponseHandler;
 import io.leme.bench.load.Load;
 import io.leme.bench.load.LoadDriver;
@@ -61,13 +62,10 @@ final class NamespaceWatchers implements AutoCloseable {
     /// @return the resource version after which the watches start
     private String prepare() throws IOException, InterruptedException {
         for (int number = 0; number < CONFIG_MAPS; number++) {
-            BlockingResponse created = new BlockingResponse();
             byte[] body = RequestBodies.configMap(number, 0);
-            writers.send(0, HttpMethod.POST, configMaps, body, created);
-            created.await(201, 409);
+            writers.call(OutgoingRequest.of(HttpMethod.POST, configMaps, body)).await(201, 409);
         }
-        BlockingResponse listed = new BlockingResponse();
-        writers.send(0, HttpMethod.GET, configMaps + "?limit=1", listed);
+        BlockingResponse listed = writers.call(OutgoingRequest.get(configMaps + "?limit=1"));
         return ResourceVersionParser.first(listed.await(200));
     }
 

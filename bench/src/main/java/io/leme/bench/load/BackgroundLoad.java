@@ -67,26 +67,22 @@ public final class BackgroundLoad implements AutoCloseable {
         load.start(
                 connection,
                 number,
-                new Load.Done() {
-                    @Override
-                    public void succeeded() {
-                        long now = System.nanoTime();
-                        window.succeeded(connection, dueAt, now);
-                        successes.add(now);
-                        latestDueAt.accumulateAndGet(dueAt, Math::max);
-                        arrivals.ended();
-                    }
-
-                    @Override
-                    public void failed(Throwable cause) {
-                        if (resends > 0 && cause.getCause() instanceof ConnectException) {
-                            startAt(dueAt, number, resends - 1);
-                            return;
-                        }
-                        window.failed(cause);
-                        arrivals.ended();
-                    }
-                });
+                Load.Done.of(
+                        () -> {
+                            long now = System.nanoTime();
+                            window.succeeded(connection, dueAt, now);
+                            successes.add(now);
+                            latestDueAt.accumulateAndGet(dueAt, Math::max);
+                            arrivals.ended();
+                        },
+                        cause -> {
+                            if (resends > 0 && cause.getCause() instanceof ConnectException) {
+                                startAt(dueAt, number, resends - 1);
+                                return;
+                            }
+                            window.failed(cause);
+                            arrivals.ended();
+                        }));
     }
 
     public SuccessTimes successes() {

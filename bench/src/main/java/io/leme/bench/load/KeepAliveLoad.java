@@ -71,14 +71,7 @@ public final class KeepAliveLoad implements Load, AutoCloseable {
     }
 
     private static final class LeaseStream implements StreamObserver<LeaseKeepAliveResponse> {
-        private static final Done NO_REQUEST =
-                new Done() {
-                    @Override
-                    public void succeeded() {}
-
-                    @Override
-                    public void failed(Throwable cause) {}
-                };
+        private static final Done NO_REQUEST = Done.of(() -> {}, _ -> {});
 
         private final LeaseKeepAliveRequest request;
         private final Queue<LeaseStream> idleStreams;

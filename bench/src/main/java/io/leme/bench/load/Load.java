@@ -1,5 +1,7 @@
 package io.leme.bench.load;
 
+import java.util.function.Consumer;
+
 /// Sends requests of one kind over a fixed number of connections.
 public interface Load {
     int connectionCount();
@@ -23,5 +25,19 @@ public interface Load {
         void succeeded();
 
         void failed(Throwable cause);
+
+        static Done of(Runnable onSuccess, Consumer<Throwable> onFailure) {
+            return new Done() {
+                @Override
+                public void succeeded() {
+                    onSuccess.run();
+                }
+
+                @Override
+                public void failed(Throwable cause) {
+                    onFailure.accept(cause);
+                }
+            };
+        }
     }
 }

@@ -37,6 +37,10 @@ public final class LoadDriver {
         this.sequence = new AtomicLong(firstSequence);
     }
 
+    public Measurement run() throws InterruptedException {
+        return run(() -> {}, () -> {});
+    }
+
     /// @param onMeasureStart runs after the warm-up
     /// @param onMeasureEnd runs after the measurement
     public Measurement run(Runnable onMeasureStart, Runnable onMeasureEnd)

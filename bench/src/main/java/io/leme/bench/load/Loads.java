@@ -6,6 +6,7 @@ import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RequestOp;
 import io.leme.wire.rpc.TxnRequest;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 
 /// Creates the loads of KV requests.
@@ -17,7 +18,7 @@ public final class Loads {
 
     /// Puts random keys.
     public static Load put(Connections connections, KeyGenerator keys) {
-        return new UnaryLoad<>(
+        return GrpcLoad.of(
                 connections,
                 KVGrpc.getPutMethod(),
                 sequence -> putRequest(keys.key(sequence), keys.value(sequence)));
@@ -26,7 +27,7 @@ public final class Loads {
     /// Puts every key once: request number n puts the keys n * 100 to n * 100 + 99, in one
     /// transaction.
     public static Load fill(Connections connections, KeyGenerator keys) {
-        return new UnaryLoad<>(
+        return GrpcLoad.of(
                 connections,
                 KVGrpc.getTxnMethod(),
                 sequence -> {
@@ -42,7 +43,7 @@ public final class Loads {
     ///
     /// @param requests the number of requests that will be sent
     public static Load scatter(Connections connections, KeyGenerator keys, long requests) {
-        return new UnaryLoad<>(
+        return GrpcLoad.of(
                 connections,
                 KVGrpc.getTxnMethod(),
                 sequence ->
@@ -66,7 +67,7 @@ public final class Loads {
     public static Load range(
             Connections connections, KeyGenerator keys, int rangeKeys, boolean serializable) {
         ByteString end = endOfPrefix(keys.prefix());
-        return new UnaryLoad<>(
+        return GrpcLoad.of(
                 connections,
                 KVGrpc.getRangeMethod(),
                 sequence -> {
@@ -83,7 +84,7 @@ public final class Loads {
 
     /// Reads one existing key, linearizably.
     public static Load get(Connections connections, KeyGenerator keys) {
-        return new UnaryLoad<>(
+        return GrpcLoad.of(
                 connections,
                 KVGrpc.getRangeMethod(),
                 sequence -> RangeRequest.newBuilder().setKey(keys.key(sequence)).build());
@@ -92,11 +93,11 @@ public final class Loads {
     /// Reads all keys. A response of another size than `responseBytes` counts as failed.
     public static Load fullRange(Connections connections, KeyGenerator keys, long responseBytes) {
         RangeRequest request = all(keys).build();
-        return new UnaryLoad<>(
+        return GrpcLoad.of(
                 connections,
                 ResponseSizeMarshaller.of(KVGrpc.getRangeMethod()),
                 sequence -> request,
-                (sequence, bytes) -> {
+                bytes -> {
                     // Revision and Raft term in the header have a variable size.
                     if (Math.abs(bytes - responseBytes) > 64) {
                         throw new IllegalStateException(
@@ -105,14 +106,44 @@ public final class Loads {
                 });
     }
 
+    /// Reads all keys through RangeStream. A request ends with its last message, and fails if the
+    /// messages together are smaller than `responseBytes`, the size of the range in one message.
+    public static Load fullRangeStream(
+            Connections connections, KeyGenerator keys, long responseBytes) {
+        var method = ResponseSizeMarshaller.of(KVGrpc.getRangeStreamMethod());
+        RangeRequest request = all(keys).build();
+        return new GrpcLoad(
+                connections,
+                (channel, _, done) -> {
+                    var bytes = new AtomicLong();
+                    Runnable end = () -> endStream(bytes.get(), responseBytes, done);
+                    GrpcLoad.send(
+                            channel,
+                            method,
+                            request,
+                            bytes::addAndGet,
+                            Load.Done.of(end, done::failed));
+                });
+    }
+
+    private static void endStream(long bytes, long expected, Load.Done done) {
+        if (bytes < expected) {
+            done.failed(
+                    new IllegalStateException(
+                            "%d bytes in the stream, not %d".formatted(bytes, expected)));
+        } else {
+            done.succeeded();
+        }
+    }
+
     /// Counts all keys. Another count than that of the generator counts as failed.
     public static Load count(Connections connections, KeyGenerator keys) {
         RangeRequest request = all(keys).setCountOnly(true).build();
-        return new UnaryLoad<>(
+        return GrpcLoad.of(
                 connections,
                 KVGrpc.getRangeMethod(),
                 sequence -> request,
-                (sequence, answer) -> {
+                answer -> {
                     if (answer.getCount() != keys.count()) {
                         throw new IllegalStateException(
                                 "a count of %d, not %d".formatted(answer.getCount(), keys.count()));

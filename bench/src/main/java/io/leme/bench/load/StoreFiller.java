@@ -66,17 +66,11 @@ public final class StoreFiller {
         load.start(
                 connection,
                 number,
-                new Load.Done() {
-                    @Override
-                    public void succeeded() {
-                        startNext(connection);
-                    }
-
-                    @Override
-                    public void failed(Throwable cause) {
-                        failure.compareAndSet(Optional.empty(), Optional.of(cause));
-                        ended.countDown();
-                    }
-                });
+                Load.Done.of(
+                        () -> startNext(connection),
+                        cause -> {
+                            failure.compareAndSet(Optional.empty(), Optional.of(cause));
+                            ended.countDown();
+                        }));
     }
 }

@@ -50,21 +50,12 @@ public final class SuccessRates {
 
         @Override
         public void start(int connection, long sequence, Done done) {
-            load.start(
-                    connection,
-                    sequence,
-                    new Done() {
-                        @Override
-                        public void succeeded() {
-                            rates.add(System.nanoTime());
-                            done.succeeded();
-                        }
-
-                        @Override
-                        public void failed(Throwable cause) {
-                            done.failed(cause);
-                        }
-                    });
+            Runnable count =
+                    () -> {
+                        rates.add(System.nanoTime());
+                        done.succeeded();
+                    };
+            load.start(connection, sequence, Done.of(count, done::failed));
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.leme.bench.load;
 
 import com.google.protobuf.ByteString;
+import io.grpc.Channel;
 import io.leme.wire.rpc.Compare;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.PutRequest;
@@ -15,8 +16,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 ///
 /// The mod revisions come from the responses, so nearly every transaction puts. One of two
 /// concurrent transactions on the same key fails its comparison.
-public final class TxnLoad implements Load {
-    private final UnaryLoad<TxnRequest, TxnResponse> calls;
+public final class TxnLoad {
     private final Values values;
     private final KeyGenerator keys;
     private final AtomicLongArray modRevisions;
@@ -27,35 +27,23 @@ public final class TxnLoad implements Load {
         ByteString of(long sequence, long dueAt);
     }
 
-    public TxnLoad(Connections connections, KeyGenerator keys) {
-        this(connections, keys, (sequence, dueAt) -> keys.value(sequence));
-    }
-
-    public TxnLoad(Connections connections, KeyGenerator keys, Values values) {
+    private TxnLoad(KeyGenerator keys, Values values) {
         this.values = values;
         this.keys = keys;
         this.modRevisions = new AtomicLongArray(keys.count());
-        this.calls =
-                new UnaryLoad<>(
-                        connections,
-                        KVGrpc.getTxnMethod(),
-                        sequence -> request(sequence, System.nanoTime()),
-                        this::updateModRevision);
     }
 
-    @Override
-    public int servers() {
-        return calls.servers();
+    public static Load of(Connections connections, KeyGenerator keys, Values values) {
+        return new GrpcLoad(connections, new TxnLoad(keys, values)::call);
     }
 
-    @Override
-    public int connectionCount() {
-        return calls.connectionCount();
-    }
-
-    @Override
-    public void start(int connection, long sequence, Done done) {
-        calls.send(connection, sequence, request(sequence, done.dueAt()), done);
+    private void call(Channel channel, long sequence, Load.Done done) {
+        GrpcLoad.send(
+                channel,
+                KVGrpc.getTxnMethod(),
+                request(sequence, done.dueAt()),
+                answer -> updateModRevision(sequence, answer),
+                done);
     }
 
     private TxnRequest request(long sequence, long dueAt) {

@@ -4,21 +4,12 @@ import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import java.io.IOException;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
-import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Fork;
-import org.openjdk.jmh.annotations.Measurement;
-import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
-import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
-import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
-import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
-import org.openjdk.jmh.annotations.Warmup;
 
 /// Measures the delivery of one event to many watchers: one operation is one applied change of 256
 /// bytes that reaches `watchers` watchers of its prefix on 8 streams.
@@ -26,13 +17,7 @@ import org.openjdk.jmh.annotations.Warmup;
 /// It includes matching, encoding once, and passing a message to every stream, but no sockets. The
 /// benchmark publishes `burst` changes before it waits: 1 represents an idle store, 64 one with a
 /// busy apply thread.
-@State(Scope.Thread)
-@BenchmarkMode(Mode.Throughput)
-@OutputTimeUnit(TimeUnit.MILLISECONDS)
-@Warmup(iterations = 3, time = 2)
-@Measurement(iterations = 5, time = 2)
-@Fork(value = 1, jvmArgsAppend = "--enable-native-access=ALL-UNNAMED")
-public class WatchFanOutBenchmark {
+public class WatchFanOutBenchmark extends StoreBenchmark {
     private static final int CHANGES = 64;
 
     @Param({"1", "100", "1000"})

@@ -45,14 +45,14 @@ final class ApiUser implements AutoCloseable {
                     "name":"default","namespace":"%1$s"}]}\
                     """
                             .formatted(namespace.name());
-            send(asAdmin, OutgoingRequest.post(RBAC + "/clusterrolebindings", binding)).await(201);
+            asAdmin.call(OutgoingRequest.post(RBAC + "/clusterrolebindings", binding)).await(201);
             var request =
                     OutgoingRequest.post(
                             namespace.serviceAccounts() + "/default/token",
                             "{\"spec\":{\"expirationSeconds\":2592000}}");
             String token =
                     new ObjectMapper()
-                            .readTree(send(asAdmin, request).await(201))
+                            .readTree(asAdmin.call(request).await(201))
                             .at("/status/token")
                             .asText();
             var user =
@@ -92,7 +92,7 @@ final class ApiUser implements AutoCloseable {
     private static HttpConnections withSettings(HttpConnections connection)
             throws IOException, InterruptedException {
         try {
-            send(connection, OutgoingRequest.get("/livez")).await(200);
+            connection.call(OutgoingRequest.get("/livez")).await(200);
             return connection;
         } catch (IOException | InterruptedException e) {
             connection.close();
@@ -104,7 +104,7 @@ final class ApiUser implements AutoCloseable {
     ///
     /// @throws IOException unless the request succeeds
     String call(OutgoingRequest request) throws IOException, InterruptedException {
-        return send(connection(), request).await(200, 201);
+        return connection().call(request).await(200, 201);
     }
 
     /// Repeats a request for as long as it gets this status code.
@@ -113,7 +113,7 @@ final class ApiUser implements AutoCloseable {
     void repeatWhile(int code, OutgoingRequest request) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         while (System.nanoTime() - deadline < 0) {
-            BlockingResponse response = send(connection(), request);
+            BlockingResponse response = connection().call(request);
             response.await(200, 201, code);
             if (response.status() != code) {
                 return;
@@ -132,12 +132,6 @@ final class ApiUser implements AutoCloseable {
         }
         lastUseNanos = System.nanoTime();
         return connection;
-    }
-
-    private static BlockingResponse send(HttpConnections connection, OutgoingRequest request) {
-        var response = new BlockingResponse();
-        connection.send(0, request, response);
-        return response;
     }
 
     @Override

@@ -65,7 +65,7 @@ final class OrdinaryWork implements AutoCloseable {
         return work;
     }
 
-    /// That of the slowest of create, event and get.
+    /// The latency of the slowest of create, event and get.
     long p99Millis() {
         return nanos.values().stream()
                 .mapToLong(each -> each.getValueAtPercentile(99) / 1_000_000)

@@ -60,10 +60,7 @@ final class ScenarioRun {
             measure(rounds.prepare(scenario));
         } catch (IOException | IllegalStateException | ExecutionException e) {
             server.process().awaitExit(DIES_WITHIN);
-            problems.add(
-                    e.getMessage()
-                            + "; the server's log ends with:\n"
-                            + server.process().logTail());
+            problems.add(server.explain(e));
         }
         if (!server.process().isAlive()) {
             problems.add("the process died");

@@ -90,6 +90,11 @@ final class ServerUnderLoad implements AutoCloseable {
         return URI.create(endpoints.getProperty("store", ""));
     }
 
+    /// The message of a failure, with the end of the server's log.
+    String explain(Exception failure) {
+        return failure.getMessage() + "; the server's log ends with:\n" + process.logTail();
+    }
+
     /// Causes a full collection.
     MemoryUse memory() throws IOException, InterruptedException {
         if (!process.isAlive()) {
@@ -99,7 +104,7 @@ final class ServerUnderLoad implements AutoCloseable {
         return new MemoryUse(process.liveHeapBytes(), resident);
     }
 
-    /// What requests hold of the gateway's budget.
+    /// The bytes that requests hold of the gateway's budget.
     long requestBytes() throws IOException, InterruptedException {
         Matcher found =
                 REQUEST_BYTES.matcher(

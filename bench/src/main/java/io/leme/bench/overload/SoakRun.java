@@ -68,10 +68,7 @@ public final class SoakRun {
             try (work) {
                 update(server, kinds);
             } catch (IOException e) {
-                problems.add(
-                        e.getMessage()
-                                + "; the server's log ends with:\n"
-                                + server.process().logTail());
+                problems.add(server.explain(e));
             }
             work.problem().ifPresent(problems::add);
             notes.add(

@@ -7,9 +7,9 @@ import io.grpc.Status;
 import io.leme.bench.gateway.http.HttpProtocol;
 import io.leme.bench.gateway.http.OutgoingRequest;
 import io.leme.bench.load.Connections;
+import io.leme.bench.load.GrpcLoad;
 import io.leme.bench.load.Load;
 import io.leme.bench.load.StoreFiller;
-import io.leme.bench.load.UnaryLoad;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.TxnRequest;
@@ -32,7 +32,7 @@ final class StoreRounds {
             throws IOException, InterruptedException {
         try (Connections connections = Connections.open(server.store(), 1)) {
             var load =
-                    new UnaryLoad<>(
+                    GrpcLoad.of(
                             connections,
                             KVGrpc.getTxnMethod(),
                             number -> txn(number * KEYS_PER_TXN, keys));
@@ -56,7 +56,7 @@ final class StoreRounds {
         return (protocol, outcomes) -> {
             int count = protocol == HttpProtocol.HTTP_2 ? 1 : MANY_CONNECTIONS;
             try (Connections connections = Connections.open(server.store(), count)) {
-                var load = new UnaryLoad<>(connections, KVGrpc.getPutMethod(), _ -> put);
+                var load = GrpcLoad.of(connections, KVGrpc.getPutMethod(), _ -> put);
                 var open = new CountDownLatch(puts);
                 for (int number = 0; number < puts; number++) {
                     load.start(

@@ -3,7 +3,6 @@ package io.leme.bench.workloads;
 import io.leme.bench.cluster.DataDirectory;
 import io.leme.bench.cluster.LocalGateway;
 import io.leme.bench.cluster.ProcessUsage;
-import io.leme.bench.gateway.http.BlockingResponse;
 import io.leme.bench.gateway.http.HttpConnections;
 import io.leme.bench.gateway.http.HttpConnector;
 import io.leme.bench.gateway.http.HttpProtocol;
@@ -24,7 +23,7 @@ public record DeploymentRun(
     private static final int TIMEOUT_SECONDS = 900;
     private static final double NANOS_PER_MILLI = 1e6;
 
-    /// What was measured.
+    /// The measurements of one run.
     ///
     /// @param startMillis from the start of the process until its nodes are ready
     /// @param availableMillis of each Deployment, from sending it until all replicas are available
@@ -68,9 +67,7 @@ public record DeploymentRun(
     private double deploy(HttpConnections connection, String name, Consumer<String> progress)
             throws IOException, InterruptedException {
         long start = System.nanoTime();
-        var created = new BlockingResponse();
-        connection.send(0, OutgoingRequest.post(PATH, manifest(name)), created);
-        created.await(201);
+        connection.call(OutgoingRequest.post(PATH, manifest(name))).await(201);
         var watch = new AvailabilityWatch(replicas);
         String query =
                 "?watch=1&timeoutSeconds=%d&fieldSelector=metadata.name%%3D%s"

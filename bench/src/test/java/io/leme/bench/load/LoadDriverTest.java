@@ -84,8 +84,7 @@ class LoadDriverTest {
                 });
         long end = System.nanoTime() + SHORT.warmUp().plus(SHORT.measure()).toNanos();
 
-        Measurement measurement =
-                new LoadDriver(load, new Pace.OpenLoop(5500, 1000), SHORT).run(() -> {}, () -> {});
+        Measurement measurement = new LoadDriver(load, new Pace.OpenLoop(5500, 1000), SHORT).run();
 
         long most = (long) (perNano * SHORT.warmUp().plus(SHORT.measure()).toNanos()) + 6;
         long least = (long) (perNano * (end - firstAt.get())) - 6;
@@ -106,7 +105,7 @@ class LoadDriverTest {
         Thread run =
                 Thread.ofPlatform()
                         .start(() ->
-                                assertThatThrownBy(() -> driver.run(() -> {}, () -> {}))
+                                assertThatThrownBy(driver::run)
                                         .isInstanceOf(InterruptedException.class));
         started.acquire(3);
 
@@ -230,10 +229,10 @@ class LoadDriverTest {
     private static Measurement run(Load load, Pace pace, Predicate<Measurement> isSufficient)
             throws InterruptedException {
         Phases phases = SHORT;
-        Measurement found = new LoadDriver(load, pace, phases).run(() -> {}, () -> {});
+        Measurement found = new LoadDriver(load, pace, phases).run();
         while (!isSufficient.test(found) && phases.measure().compareTo(LONGEST) < 0) {
             phases = new Phases(phases.warmUp(), phases.measure().multipliedBy(4));
-            found = new LoadDriver(load, pace, phases).run(() -> {}, () -> {});
+            found = new LoadDriver(load, pace, phases).run();
         }
         return found;
     }

@@ -16,7 +16,7 @@ public record ApiEndpoint(
         Optional<String> token) {
     private static final int DEFAULT_PORT = 443;
 
-    /// What the server's certificate has to be.
+    /// The requirements on the server's certificate.
     ///
     /// @param authorities PEM text of its issuers; empty for those of the platform
     /// @param serverName in the certificate

@@ -38,6 +38,13 @@ public final class HttpConnections implements AutoCloseable {
         connections.get(slot % connections.size()).send(request, handler);
     }
 
+    /// Sends a request in the first slot, for a thread that waits for the response.
+    public BlockingResponse call(OutgoingRequest request) {
+        var response = new BlockingResponse();
+        send(0, request, response);
+        return response;
+    }
+
     /// Reads nothing from now on, like a client whose process is suspended.
     public void stopReading() {
         connections.forEach(HttpConnection::stopReading);

@@ -11,7 +11,7 @@ import java.util.Arrays;
 public enum HttpProtocol {
     /// One request in flight on each connection.
     HTTP_1_1("1.1", ApplicationProtocolNames.HTTP_1_1),
-    /// That of Go's clients, such as kubelet and kubectl.
+    /// The version of Go's clients, such as kubelet and kubectl.
     HTTP_2("2", ApplicationProtocolNames.HTTP_2);
 
     private final String version;

@@ -34,11 +34,7 @@ public final class CatchUpLoad {
     /// @param puts measured with the watcher
     /// @param putsAlone measured before, without a watcher
     /// @param events received by the watchers during the measurement of `puts`
-    public record Result(Measurement puts, Measurement putsAlone, long events) {
-        public double eventsPerSecond() {
-            return events / puts.seconds();
-        }
-    }
+    public record Result(Measurement puts, Measurement putsAlone, long events) {}
 
     /// @param watching its first connection is for the watcher
     public CatchUpLoad(
@@ -57,7 +53,7 @@ public final class CatchUpLoad {
     public Result run(Pace pace, Phases phases, Runnable onMeasureStart, Runnable onMeasureEnd)
             throws InterruptedException {
         Load puts = Loads.put(connections, keys);
-        Measurement putsAlone = new LoadDriver(puts, pace, phases).run(() -> {}, () -> {});
+        Measurement putsAlone = new LoadDriver(puts, pace, phases).run();
         events.reset();
         measuring = true;
         Watching watchers = new Watching();

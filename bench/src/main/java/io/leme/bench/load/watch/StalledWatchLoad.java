@@ -39,7 +39,7 @@ public final class StalledWatchLoad {
     public Result run(Pace pace, Phases phases, Runnable onMeasureStart, Runnable onMeasureEnd)
             throws InterruptedException {
         Load puts = Loads.put(connections, keys);
-        Measurement alone = new LoadDriver(puts, pace, phases).run(() -> {}, () -> {});
+        Measurement alone = new LoadDriver(puts, pace, phases).run();
         OrderCheck reader = new OrderCheck();
         try (WatchStreams stream =
                 WatchStreams.open(watching, 1, WatchStreams.FlowControl.ONE_MESSAGE, reader)) {

@@ -2,6 +2,7 @@ package io.leme.bench.load.watch;
 
 import com.google.protobuf.ByteString;
 import io.leme.bench.load.Connections;
+import io.leme.bench.load.GrpcLoad;
 import io.leme.bench.load.KeyGenerator;
 import io.leme.bench.load.Load;
 import io.leme.bench.load.LoadDriver;
@@ -10,7 +11,6 @@ import io.leme.bench.load.Measurement;
 import io.leme.bench.load.MeasurementWindow;
 import io.leme.bench.load.Pace;
 import io.leme.bench.load.Phases;
-import io.leme.bench.load.UnaryLoad;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.WatchCreateRequest;
@@ -41,8 +41,7 @@ public final class WatchLoad {
                 streams.create(ofPrefix(keys).build());
             }
             streams.awaitCreated();
-            Load stampedPuts =
-                    new UnaryLoad<>(connections, KVGrpc.getPutMethod(), this::stampedPut);
+            Load stampedPuts = GrpcLoad.of(connections, KVGrpc.getPutMethod(), this::stampedPut);
             MeasurementWindow events = recorder.start(phases);
             Measurement puts =
                     new LoadDriver(stampedPuts, pace, phases).run(onMeasureStart, onMeasureEnd);

@@ -21,7 +21,7 @@ public final class WatchedUpdates implements AutoCloseable {
 
     /// Update transactions whose values begin with the time at which they were due.
     public static Load updates(Connections connections, KeyGenerator keys) {
-        return new TxnLoad(
+        return TxnLoad.of(
                 connections,
                 keys,
                 (sequence, dueAt) -> ValueTimestamp.value(dueAt, keys.value(sequence)));

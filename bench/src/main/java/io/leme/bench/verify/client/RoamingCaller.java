@@ -22,7 +22,7 @@ import java.util.random.RandomGenerator;
 /// random one after a failure, so that requests keep arriving at members that are paused or cut
 /// off.
 final class RoamingCaller {
-    /// What a member that hangs costs a client.
+    /// The time that a member that hangs costs a client.
     private static final Duration DEADLINE = Duration.ofMillis(1500);
 
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(100);

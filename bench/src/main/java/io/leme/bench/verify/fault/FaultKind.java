@@ -53,7 +53,7 @@ public enum FaultKind {
                         .contains(this);
     }
 
-    /// What this machine or this store lacks for the fault, if anything.
+    /// The prerequisite of the fault that this machine or this store lacks, if any.
     ///
     /// @param directory for a trial
     public Optional<String> missingPrerequisite(StoreUnderTest store, Path directory)

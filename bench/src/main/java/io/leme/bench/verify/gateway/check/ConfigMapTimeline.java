@@ -29,7 +29,7 @@ final class ConfigMapTimeline {
         return Objects.requireNonNull(states.floorEntry(revision)).getValue();
     }
 
-    /// What a change has replaced.
+    /// The state that a change has replaced.
     Optional<ConfigMapState> before(StoredChange<ConfigMapState> change) {
         return Optional.ofNullable(at(change.revision() - 1).get(change.name()));
     }

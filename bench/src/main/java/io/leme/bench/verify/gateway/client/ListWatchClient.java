@@ -95,14 +95,8 @@ final class ListWatchClient {
                 completeList(first.version());
                 return;
             }
-            page =
-                    nextGateway()
-                            .get(
-                                    path(
-                                            query
-                                                    + "&continue="
-                                                    + URLEncoder.encode(
-                                                            token, StandardCharsets.UTF_8)));
+            String next = query + "&continue=" + URLEncoder.encode(token, StandardCharsets.UTF_8);
+            page = nextGateway().get(path(next));
         }
     }
 
@@ -139,10 +133,8 @@ final class ListWatchClient {
     }
 
     private String path(String query) {
-        return ConfigMapClient.PATH
-                + "?"
-                + query
-                + (color.isEmpty() ? "" : "&labelSelector=color%3D" + color);
+        String selector = color.isEmpty() ? "" : "&labelSelector=color%3D" + color;
+        return ConfigMapClient.PATH + "?" + query + selector;
     }
 
     private GatewayCaller nextGateway() {
