@@ -56,7 +56,7 @@ public final class ClusterComponents implements AutoCloseable {
         TimeScaleController.restore(api, clock);
     }
 
-    /// What the simulated nodes and their pods use.
+    /// The resource usage of the simulated nodes and their pods.
     public UsageMetrics usage() {
         return new UsageMetrics(nodes);
     }

@@ -13,6 +13,7 @@ import io.leme.machinery.meta.status.StatusReason;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /// The verbs of the API, for one user. Any thread may call them.
 public final class ApiClient {
@@ -31,14 +32,7 @@ public final class ApiClient {
 
     /// Reads the most recent state of an object from the server.
     public Optional<KubeObject> find(ApiKind kind, NamespacedName name) {
-        try {
-            return Optional.of(object(new ApiRequest.Get(kind, name, "")));
-        } catch (ApiException failure) {
-            if (failure.is(StatusReason.NOT_FOUND)) {
-                return Optional.empty();
-            }
-            throw failure;
-        }
+        return unless(StatusReason.NOT_FOUND, () -> object(new ApiRequest.Get(kind, name, "")));
     }
 
     /// Lists the most recent state from the server.
@@ -61,15 +55,7 @@ public final class ApiClient {
     ///
     /// @return whether it was created
     public boolean createIfAbsent(ApiKind kind, ObjectNode object) {
-        try {
-            create(kind, object);
-            return true;
-        } catch (ApiException failure) {
-            if (failure.is(StatusReason.ALREADY_EXISTS)) {
-                return false;
-            }
-            throw failure;
-        }
+        return unless(StatusReason.ALREADY_EXISTS, () -> create(kind, object)).isPresent();
     }
 
     /// Writes a changed copy of an object, unless the copy is equal to it.
@@ -112,6 +98,12 @@ public final class ApiClient {
                         guarded));
     }
 
+    /// Like [#patch]; empty if the object is gone.
+    public Optional<KubeObject> patchIfPresent(
+            KubeObject object, String subresource, ObjectNode patch) {
+        return unless(StatusReason.NOT_FOUND, () -> patch(object, subresource, patch));
+    }
+
     /// Deletes an object with its usual grace period, and its dependents in the background.
     ///
     /// @return false if it was gone already, also if another object has its name now
@@ -134,6 +126,19 @@ public final class ApiClient {
         } catch (ApiException failure) {
             if (failure.is(StatusReason.NOT_FOUND) || failure.is(StatusReason.CONFLICT)) {
                 return false;
+            }
+            throw failure;
+        }
+    }
+
+    /// Empty if the request is refused for the expected reason.
+    private static Optional<KubeObject> unless(
+            StatusReason expected, Supplier<KubeObject> request) {
+        try {
+            return Optional.of(request.get());
+        } catch (ApiException failure) {
+            if (failure.is(expected)) {
+                return Optional.empty();
             }
             throw failure;
         }

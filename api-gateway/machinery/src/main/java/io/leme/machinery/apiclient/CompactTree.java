@@ -13,7 +13,7 @@ final class CompactTree {
     /// Larger objects keep a hash table, because a search in an array would be slow.
     private static final int MAX_COMPACT_FIELDS = 24;
 
-    /// What the parts of a compact tree take on the heap.
+    /// The sizes of the parts of a compact tree on the heap.
     private static final int CONTAINER_BYTES = 64;
 
     private static final int COMPACT_ENTRY_BYTES = 8;

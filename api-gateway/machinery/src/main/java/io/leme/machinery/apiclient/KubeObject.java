@@ -110,6 +110,15 @@ public final class KubeObject {
         return selector.matches(this::label);
     }
 
+    /// The selector of a workload, a service or a disruption budget. The kinds of the core group
+    /// have a plain map of labels.
+    public LabelSelector podSelector() {
+        JsonNode selector = spec().path("selector");
+        return kind.group().isEmpty()
+                ? LabelSelector.ofLabels(selector)
+                : LabelSelector.ofObject(selector);
+    }
+
     /// The owner that controls this object.
     public Optional<OwnerReference> controller() {
         return controller;

@@ -3,6 +3,7 @@ package io.leme.machinery.placement;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.machinery.meta.selector.LabelRequirement;
 import io.leme.machinery.meta.selector.LabelSelector;
+import io.leme.machinery.view.ApiEnum;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -58,15 +59,16 @@ public record NodeSelectorTerm(LabelSelector labels, LabelSelector fields) {
         String key = expression.path("key").asText("");
         JsonNode values = expression.path("values");
         Set<String> texts = values.valueStream().map(JsonNode::asText).collect(Collectors.toSet());
-        String operator = expression.path("operator").asText("");
+        Operator operator =
+                ApiEnum.of(Operator.class, expression.path("operator")).orElse(Operator.IN);
         return switch (operator) {
-            case "NotIn" -> new LabelRequirement.NotIn(key, texts);
-            case "Exists" -> new LabelRequirement.Exists(key);
-            case "DoesNotExist" -> new LabelRequirement.DoesNotExist(key);
-            case "Gt", "Lt" ->
+            case NOT_IN -> new LabelRequirement.NotIn(key, texts);
+            case EXISTS -> new LabelRequirement.Exists(key);
+            case DOES_NOT_EXIST -> new LabelRequirement.DoesNotExist(key);
+            case GT, LT ->
                     new LabelRequirement.Compared(
-                            key, operator.equals("Gt"), Long.parseLong(values.path(0).asText()));
-            default -> new LabelRequirement.In(key, texts);
+                            key, operator == Operator.GT, Long.parseLong(values.path(0).asText()));
+            case IN, EQUAL -> new LabelRequirement.In(key, texts);
         };
     }
 }

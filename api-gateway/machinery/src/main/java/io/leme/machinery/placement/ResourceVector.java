@@ -40,7 +40,7 @@ public record ResourceVector(
         return list;
     }
 
-    /// What a node offers to pods.
+    /// The resources that a node offers to pods.
     public static ResourceVector allocatable(KubeObject node) {
         return of(node.asNode().allocatable());
     }

@@ -12,9 +12,6 @@ import java.util.OptionalLong;
 /// @param seconds how long a `NoExecute` taint is tolerated; empty for ever
 public record Toleration(
         String key, String operator, String value, String effect, OptionalLong seconds) {
-    private static final String EXISTS = "Exists";
-    private static final String EQUAL = "Equal";
-
     public static Toleration of(JsonNode toleration) {
         JsonNode seconds = toleration.path("tolerationSeconds");
         return new Toleration(
@@ -28,11 +25,7 @@ public record Toleration(
     public boolean tolerates(Taint taint) {
         return (effect.isEmpty() || effect.equals(taint.effect()))
                 && (key.isEmpty() || key.equals(taint.key()))
-                && switch (operator) {
-                    case EXISTS -> true;
-                    case "", EQUAL -> value.equals(taint.value());
-                    default -> false;
-                };
+                && accepts(taint.value().equals(value));
     }
 
     /// Whether this one tolerates all that the other one does, and at least as long.
@@ -40,7 +33,7 @@ public record Toleration(
         if (equals(other)) {
             return true;
         }
-        boolean sameTaints = key.equals(other.key) || (key.isEmpty() && operator.equals(EXISTS));
+        boolean sameTaints = key.equals(other.key) || (key.isEmpty() && has(Operator.EXISTS));
         boolean sameEffects = effect.isEmpty() || effect.equals(other.effect);
         boolean asLong =
                 !effect.equals(TaintEffect.NO_EXECUTE.text())
@@ -50,10 +43,14 @@ public record Toleration(
         return sameTaints
                 && sameEffects
                 && asLong
-                && switch (operator) {
-                    case EXISTS -> true;
-                    case "", EQUAL -> other.operator.equals(EQUAL) && other.value.equals(value);
-                    default -> false;
-                };
+                && accepts(other.has(Operator.EQUAL) && other.value.equals(value));
+    }
+
+    private boolean accepts(boolean sameValue) {
+        return has(Operator.EXISTS) || (sameValue && (operator.isEmpty() || has(Operator.EQUAL)));
+    }
+
+    private boolean has(Operator wanted) {
+        return operator.equals(wanted.text());
     }
 }

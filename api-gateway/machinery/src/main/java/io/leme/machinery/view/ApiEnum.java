@@ -1,6 +1,7 @@
 package io.leme.machinery.view;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -19,7 +20,7 @@ public interface ApiEnum {
 
     /// Empty if the value is absent or unknown.
     static <E extends Enum<E> & ApiEnum> Optional<E> of(Class<E> type, JsonNode value) {
-        for (E constant : type.getEnumConstants()) {
+        for (E constant : EnumSet.allOf(type)) {
             if (constant.is(value)) {
                 return Optional.of(constant);
             }

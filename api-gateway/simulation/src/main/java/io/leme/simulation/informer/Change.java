@@ -2,6 +2,7 @@ package io.leme.simulation.informer;
 
 import io.leme.machinery.apiclient.KubeObject;
 import java.util.List;
+import java.util.function.Predicate;
 
 /// A change that an informer has seen. An object that was replaced by another of its name is
 /// reported as deleted, and the other as added.
@@ -14,6 +15,10 @@ public sealed interface Change {
         return this instanceof Updated(KubeObject before, KubeObject after)
                 ? List.of(before, after)
                 : List.of(object());
+    }
+
+    default boolean anyState(Predicate<KubeObject> condition) {
+        return states().stream().anyMatch(condition);
     }
 
     /// A new object, or one that existed when the listener was added.

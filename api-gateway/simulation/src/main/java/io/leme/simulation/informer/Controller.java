@@ -11,6 +11,7 @@ import io.leme.machinery.workqueue.WorkQueue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.event.Level;
 
 /// Calls a sync function for each key that was enqueued, and again after a failure.
@@ -46,23 +47,28 @@ public final class Controller {
 
     /// Enqueues each object of the informer that changes.
     public void watch(Informer informer) {
-        context.listen(informer, change -> enqueue(change.object().key()));
+        watch(informer, _ -> true);
     }
 
-    /// When an object changes, enqueues its controlling owner, if that is an `ownerKind`.
-    public void watchControlled(Informer informer, ApiKind ownerKind) {
+    /// Enqueues the object of each change that matters.
+    public void watch(Informer informer, Predicate<Change> matters) {
         context.listen(
                 informer,
                 change -> {
-                    for (KubeObject state : change.states()) {
-                        state.controller()
-                                .filter(owner -> owner.is(ownerKind))
-                                .ifPresent(owner ->
-                                        enqueue(
-                                                new NamespacedName(
-                                                        state.namespace(), owner.name())));
+                    if (matters.test(change)) {
+                        enqueue(change.object().key());
                     }
                 });
+    }
+
+    /// Enqueues the controlling owners before and after a change, if they are of this kind.
+    public void enqueueOwners(Change change, ApiKind kind) {
+        for (KubeObject state : change.states()) {
+            state.controller()
+                    .filter(owner -> owner.is(kind))
+                    .ifPresent(
+                            owner -> enqueue(new NamespacedName(state.namespace(), owner.name())));
+        }
     }
 
     public void enqueue(NamespacedName key) {

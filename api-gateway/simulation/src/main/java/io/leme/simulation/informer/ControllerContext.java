@@ -1,5 +1,6 @@
 package io.leme.simulation.informer;
 
+import io.leme.common.lifecycle.Closer;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.ApiTransport;
@@ -9,8 +10,6 @@ import io.leme.machinery.meta.User;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -25,10 +24,9 @@ public final class ControllerContext implements AutoCloseable {
     private final EventSink events;
     private final List<Controller> controllers = new CopyOnWriteArrayList<>();
     private final List<Runnable> subscriptions = new ArrayList<>();
-    private final Closings closings = new Closings();
-    private volatile boolean stopped;
+    private final Closer closer = new Closer();
 
-    /// What all components of a process share.
+    /// The dependencies that all components of a process share.
     ///
     /// @param random thread-safe
     public record Shared(
@@ -113,11 +111,11 @@ public final class ControllerContext implements AutoCloseable {
 
     /// Registers what ends with the component.
     public void onStop(Runnable action) {
-        closings.add(action);
+        closer.add(component, action::run);
     }
 
     public boolean isStopped() {
-        return stopped;
+        return closer.isClosed();
     }
 
     /// Waits until the informers are filled, then calls the listeners and starts the controllers.
@@ -130,27 +128,8 @@ public final class ControllerContext implements AutoCloseable {
     /// From now on all requests of the component fail.
     @Override
     public void close() {
-        stopped = true;
-        closings.run();
+        closer.close();
         controllers.forEach(Controller::close);
         events.close();
-    }
-
-    /// Actions that run once, also those that are added late.
-    private final class Closings {
-        private final Queue<Runnable> actions = new ConcurrentLinkedQueue<>();
-
-        void add(Runnable action) {
-            actions.add(action);
-            if (stopped) {
-                run();
-            }
-        }
-
-        void run() {
-            for (Runnable action = actions.poll(); action != null; action = actions.poll()) {
-                action.run();
-            }
-        }
     }
 }

@@ -98,6 +98,14 @@ public final class Informer {
         return found;
     }
 
+    /// The services of this informer that have a selector, and select the pod.
+    public List<KubeObject> selecting(KubeObject pod) {
+        return ObjectIndex.LABEL.valuesOf(pod).stream()
+                .flatMap(label -> cache.indexed(ObjectIndex.SELECTED_LABEL, label).stream())
+                .filter(service -> pod.matches(service.podSelector()))
+                .toList();
+    }
+
     /// Waits until all listeners have been told of the states that [#get] has returned so far.
     public void awaitListeners() {
         synchronized (listeners) {

@@ -25,7 +25,12 @@ public final class ObjectIndex {
                                     .map(OwnerReference::uid)
                                     .orElseGet(() -> orphansOf(object.namespace()))));
 
-    static final ObjectIndex LABEL = new ObjectIndex(ObjectIndex::labels);
+    static final ObjectIndex LABEL = new ObjectIndex(object -> labels(object, object.labels()));
+
+    /// Services by the first label of their selector, which each of their pods must have.
+    static final ObjectIndex SELECTED_LABEL =
+            new ObjectIndex(service ->
+                    labels(service, service.asService().selector()).stream().limit(1).toList());
 
     private final Function<KubeObject, List<String>> values;
 
@@ -45,9 +50,9 @@ public final class ObjectIndex {
         return namespace + " " + key + "=" + value;
     }
 
-    private static List<String> labels(KubeObject object) {
+    private static List<String> labels(KubeObject object, JsonNode labels) {
         List<String> all = new ArrayList<>();
-        for (Map.Entry<String, JsonNode> label : object.labels().properties()) {
+        for (Map.Entry<String, JsonNode> label : labels.properties()) {
             all.add(label(object.namespace(), label.getKey(), label.getValue().asText("")));
         }
         return all;

@@ -140,10 +140,8 @@ final class MissingReferences {
         return name.isEmpty() || objects.get(pod.namespace(), name).isPresent()
                 ? Optional.empty()
                 : Optional.of(
-                        objects.kind().kind().toLowerCase(Locale.ROOT)
-                                + " \""
-                                + name
-                                + "\" not found");
+                        "%s \"%s\" not found"
+                                .formatted(objects.kind().kind().toLowerCase(Locale.ROOT), name));
     }
 
     /// @param holder has the field `key`

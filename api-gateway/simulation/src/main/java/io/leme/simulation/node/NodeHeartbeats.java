@@ -38,14 +38,11 @@ final class NodeHeartbeats {
 
     static void register(ControllerContext context) {
         var heartbeats = new NodeHeartbeats(context);
-        context.listen(
+        heartbeats.controller.watch(
                 heartbeats.nodes,
-                change -> {
-                    if (!(change instanceof Change.Updated(var before, var after))
-                            || beats(before) != beats(after)) {
-                        heartbeats.controller.enqueue(change.object().key());
-                    }
-                });
+                change ->
+                        !(change instanceof Change.Updated(var before, var after))
+                                || beats(before) != beats(after));
     }
 
     private static boolean beats(KubeObject node) {

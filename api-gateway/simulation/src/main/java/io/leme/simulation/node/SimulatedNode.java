@@ -96,9 +96,8 @@ record SimulatedNode(KubeObject object) {
         List<String> problems = new ArrayList<>();
         if (!List.of("ready", NOT_READY, SimulationKeys.SILENT).contains(state())) {
             problems.add(
-                    "The annotation "
-                            + SimulationKeys.NODE_STATE
-                            + " must be ready, not-ready or silent");
+                    "The annotation %s must be ready, not-ready or silent"
+                            .formatted(SimulationKeys.NODE_STATE));
         }
         if (pressures().size() < pressureNames().size()) {
             problems.add("The annotation " + PRESSURE + " must be a list of memory, disk and pid");

@@ -27,7 +27,7 @@ public final class UsageMetrics {
     public static final ApiKind NODE_METRICS =
             new ApiKind(ApiKind.POD_METRICS.group(), "v1beta1", "NodeMetrics", "nodes");
 
-    /// What a node uses without any pod.
+    /// The usage of a node without any pod.
     private static final ComputeUsage SYSTEM = ComputeUsage.of("50m", "256Mi");
 
     private final ControllerContext context;

@@ -161,14 +161,6 @@ final class FailureWriter {
                         Scheduler.NAME + ": preempting to accommodate a higher priority pod");
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         Condition.set(patch.putObject("status"), observed(victim, condition), context.now());
-        try {
-            client.patch(victim, "status", patch);
-        } catch (ApiException failure) {
-            if (failure.is(StatusReason.NOT_FOUND)) {
-                return false;
-            }
-            throw failure;
-        }
-        return client.delete(victim);
+        return client.patchIfPresent(victim, "status", patch).isPresent() && client.delete(victim);
     }
 }

@@ -23,7 +23,7 @@ final class QueuedPod {
 
     PendingPod pod;
 
-    /// What kept the pod off the nodes in its last attempt.
+    /// The obstacles that kept the pod off the nodes in its last attempt.
     Set<Obstacle> obstacles = Set.of();
 
     /// Whether its victims are being deleted. It is not tried meanwhile, because it would choose

@@ -93,7 +93,7 @@ record VictimSelection(FilterChain filters, Informer pods, Informer budgets) {
 
     /// As in kube-scheduler, a budget with an empty selector protects no pod from preemption.
     private static boolean chargesFor(KubeObject budget, PodFootprint pod) {
-        LabelSelector selector = LabelSelector.ofObject(budget.spec().path("selector"));
+        LabelSelector selector = budget.podSelector();
         return !selector.isEverything()
                 && pod.matches(selector)
                 && !budget.status().path("disruptedPods").has(pod.key().name());

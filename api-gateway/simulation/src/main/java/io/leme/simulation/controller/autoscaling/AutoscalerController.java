@@ -53,7 +53,7 @@ public final class AutoscalerController {
     }
 
     private void listen() {
-        context.listen(autoscalers, this::autoscalerChanged);
+        controller.watch(autoscalers, change -> !keepsSpec(change));
         context.listen(pods, this::podChanged);
         for (ApiKind kind :
                 List.of(
@@ -77,12 +77,6 @@ public final class AutoscalerController {
                         .equals(after.metadata().path("annotations"));
     }
 
-    private void autoscalerChanged(Change change) {
-        if (!keepsSpec(change)) {
-            controller.enqueue(change.object().key());
-        }
-    }
-
     /// Notices a target that is created after its autoscaler, is scaled by somebody else, or gets
     /// another simulated load by an annotation.
     private void workloadChanged(Change change) {
@@ -99,7 +93,7 @@ public final class AutoscalerController {
 
     private void podChanged(Change change) {
         for (KubeObject autoscaler : autoscalers.in(change.object().namespace())) {
-            if (change.states().stream().anyMatch(pod -> selects(autoscaler, pod))) {
+            if (change.anyState(pod -> selects(autoscaler, pod))) {
                 pacing.enqueue(
                         autoscaler.key(), autoscaler.status().path("currentReplicas").asInt());
             }

@@ -44,11 +44,8 @@ record Recommender(
                     autoscalers.stream().map(NamespacedName::path).collect(Collectors.joining(" "));
             refuseSelector(
                     "AmbiguousSelector",
-                    "pods by selector "
-                            + target.selectorText()
-                            + " are controlled by multiple HPAs: ["
-                            + names
-                            + "]");
+                    "pods by selector %s are controlled by multiple HPAs: [%s]"
+                            .formatted(target.selectorText(), names));
         } else {
             return true;
         }

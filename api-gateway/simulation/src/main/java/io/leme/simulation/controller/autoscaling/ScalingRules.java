@@ -29,10 +29,15 @@ record ScalingRules(
         DISABLED
     }
 
+    enum PolicyType implements ApiEnum {
+        PODS,
+        PERCENT
+    }
+
     /// Allows a change by a number of pods or a percentage in each period.
-    record Policy(boolean percent, int value, Duration period) {
+    record Policy(PolicyType type, int value, Duration period) {
         long step(long sizeAtStart) {
-            return percent ? Math.ceilDiv(sizeAtStart * value, 100) : value;
+            return type == PolicyType.PERCENT ? Math.ceilDiv(sizeAtStart * value, 100) : value;
         }
     }
 
@@ -58,7 +63,7 @@ record ScalingRules(
 
     private static Policy policy(JsonNode policy) {
         return new Policy(
-                policy.path("type").asText().equals("Percent"),
+                ApiEnum.of(PolicyType.class, policy.path("type")).orElse(PolicyType.PODS),
                 policy.path("value").asInt(),
                 Duration.ofSeconds(policy.path("periodSeconds").asInt()));
     }

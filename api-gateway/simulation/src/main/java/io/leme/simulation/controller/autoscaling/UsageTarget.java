@@ -26,7 +26,7 @@ sealed interface UsageTarget {
     /// The usage of these pods divided by the target.
     double ratio(Map<KubeObject, Long> usage);
 
-    /// What a pod without a sample is assumed to use before a scale-down.
+    /// The usage assumed for a pod without a sample before a scale-down.
     long assumedUsage(KubeObject pod);
 
     static long average(Map<KubeObject, Long> usage) {

@@ -46,13 +46,7 @@ record AccountTokenSecrets(Informer secrets, Informer configMaps, ApiClient clie
                         self.secrets
                                 .indexed(TOKENS, namespace)
                                 .forEach(secret -> controller.enqueue(secret.key()));
-        context.listen(
-                self.secrets,
-                change -> {
-                    if (isToken(change.object())) {
-                        controller.enqueue(change.object().key());
-                    }
-                });
+        controller.watch(self.secrets, change -> isToken(change.object()));
         context.listen(
                 context.informer(ApiKind.SERVICE_ACCOUNT),
                 change -> {

@@ -24,11 +24,8 @@ final class BootstrapTokenCleaner {
 
     static void register(ControllerContext context) {
         var self = new BootstrapTokenCleaner(context);
-        context.listen(
-                self.secrets,
-                change ->
-                        BootstrapToken.of(change.object())
-                                .ifPresent(token -> self.controller.enqueue(token.secret().key())));
+        self.controller.watch(
+                self.secrets, change -> BootstrapToken.of(change.object()).isPresent());
     }
 
     private void sync(NamespacedName key) {

@@ -61,12 +61,7 @@ public final class CronJobController {
                 && before.controller().equals(after.controller())) {
             return;
         }
-        for (KubeObject job : change.states()) {
-            job.controller()
-                    .filter(owner -> owner.is(ApiKind.CRON_JOB))
-                    .ifPresent(owner ->
-                            controller.enqueue(new NamespacedName(job.namespace(), owner.name())));
-        }
+        controller.enqueueOwners(change, ApiKind.CRON_JOB);
     }
 
     private void sync(NamespacedName key) {

@@ -4,7 +4,6 @@ import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.view.PodPhase;
 import io.leme.simulation.controller.history.RevisionHistory;
 import io.leme.simulation.controller.history.Revisions;
@@ -62,7 +61,7 @@ public final class DaemonSetController {
 
     private void watch() {
         controller.watch(sets);
-        ownership.watch(context, controller, sets, RevisionHistory::selector);
+        ownership.watch(context, controller, sets);
         history.watch(context, controller, sets);
         context.listen(
                 nodes,
@@ -86,9 +85,8 @@ public final class DaemonSetController {
     }
 
     private void sync(KubeObject set) {
-        LabelSelector selector = RevisionHistory.selector(set);
         Revisions revisions = history.record(set);
-        List<KubeObject> pods = ownership.claim(set, pod -> pod.matches(selector));
+        List<KubeObject> pods = ownership.claim(set);
         var template = new DaemonTemplate(set, revisions);
         var state = DaemonSetState.of(set, template, nodes.all(), pods, context.now());
         pods.stream()

@@ -3,6 +3,7 @@ package io.leme.simulation.controller.daemonset;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.placement.Operator;
 import io.leme.machinery.placement.RequiredNodeAffinity;
 import io.leme.machinery.placement.Taint;
 import io.leme.machinery.placement.Tolerations;
@@ -105,7 +106,7 @@ final class DaemonTemplate {
                 .putArray("matchFields")
                 .addObject()
                 .put("key", "metadata.name")
-                .put("operator", "In")
+                .put("operator", Operator.IN.text())
                 .putArray("values")
                 .add(node);
         return pod;
@@ -128,7 +129,7 @@ final class DaemonTemplate {
     /// Adds a toleration, or replaces one that differs only in `tolerationSeconds`.
     private static void tolerate(ArrayNode all, String key, TaintEffect effect) {
         ObjectNode wanted = all.objectNode().put("key", "node.kubernetes.io/" + key);
-        wanted.put("operator", "Exists").put("effect", effect.text());
+        wanted.put("operator", Operator.EXISTS.text()).put("effect", effect.text());
         for (int i = 0; i < all.size(); i++) {
             if (wanted.equals(all.get(i).<ObjectNode>deepCopy().without("tolerationSeconds"))) {
                 all.set(i, wanted);

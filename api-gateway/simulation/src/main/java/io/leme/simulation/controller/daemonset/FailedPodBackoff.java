@@ -1,6 +1,7 @@
 package io.leme.simulation.controller.daemonset;
 
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.workqueue.Backoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -11,13 +12,13 @@ import java.util.Map;
 ///
 /// Threads: the one that syncs the set.
 final class FailedPodBackoff {
-    private static final Duration FIRST = Duration.ofSeconds(1);
-    private static final Duration MAX = Duration.ofMinutes(15);
+    private static final Backoff PAUSES =
+            new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(15));
 
     private final Map<String, Deletion> lastByNode = new HashMap<>();
     private String generation = "";
 
-    private record Deletion(Instant time, Duration pause) {}
+    private record Deletion(Instant time, int number) {}
 
     /// Forgets the failures of other generations, and those that are long past.
     void expire(KubeObject set, Instant now) {
@@ -26,19 +27,18 @@ final class FailedPodBackoff {
             generation = present;
             lastByNode.clear();
         }
-        Instant oldest = now.minus(MAX.multipliedBy(2));
+        Instant oldest = now.minus(PAUSES.longest().multipliedBy(2));
         lastByNode.values().removeIf(deletion -> deletion.time().isBefore(oldest));
     }
 
     /// When the next failed pod on a node may be deleted.
     Instant notBefore(String node) {
         Deletion last = lastByNode.get(node);
-        return last == null ? Instant.MIN : last.time().plus(last.pause());
+        return last == null ? Instant.MIN : last.time().plus(PAUSES.after(last.number()));
     }
 
     void recordDeletion(String node, Instant now) {
         Deletion last = lastByNode.get(node);
-        Duration pause = last == null ? FIRST : last.pause().multipliedBy(2);
-        lastByNode.put(node, new Deletion(now, pause.compareTo(MAX) < 0 ? pause : MAX));
+        lastByNode.put(node, new Deletion(now, last == null ? 1 : last.number() + 1));
     }
 }

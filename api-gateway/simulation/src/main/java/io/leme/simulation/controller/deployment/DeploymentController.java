@@ -3,7 +3,6 @@ package io.leme.simulation.controller.deployment;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
-import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.simulation.controller.owner.Ownership;
 import io.leme.simulation.informer.Controller;
 import io.leme.simulation.informer.ControllerContext;
@@ -40,16 +39,11 @@ public final class DeploymentController {
 
     private void listen() {
         controller.watch(deployments);
-        ownership.watch(context, controller, deployments, DeploymentController::selectorOf);
-    }
-
-    private static LabelSelector selectorOf(KubeObject deployment) {
-        return LabelSelector.ofObject(deployment.spec().path("selector"));
+        ownership.watch(context, controller, deployments);
     }
 
     private void sync(KubeObject deployment) {
-        LabelSelector selector = selectorOf(deployment);
-        List<KubeObject> sets = ownership.claim(deployment, set -> set.matches(selector));
+        List<KubeObject> sets = ownership.claim(deployment);
         new DeploymentSync(client, events, deployment, sets, context.now())
                 .run()
                 .ifPresent(deadline -> controller.enqueueAt(deployment.key(), deadline));

@@ -145,10 +145,8 @@ final class DeploymentSync {
             } else if (!refused.is(StatusReason.ALREADY_EXISTS)
                     && !PodControl.isNamespaceTerminating(refused)) {
                 String message =
-                        "Failed to create new replica set \""
-                                + name
-                                + "\": "
-                                + refused.getMessage();
+                        "Failed to create new replica set \"%s\": %s"
+                                .formatted(name, refused.getMessage());
                 events.warning(deployment, CREATION_FAILURE, message);
                 status.noteCreationFailure(CREATION_FAILURE, message);
                 writeStatus();
@@ -181,14 +179,8 @@ final class DeploymentSync {
             events.normal(
                     deployment,
                     "ScalingReplicaSet",
-                    "Scaled "
-                            + (to > from ? "up" : "down")
-                            + " replica set "
-                            + set
-                            + " from "
-                            + from
-                            + " to "
-                            + to);
+                    "Scaled %s replica set %s from %s to %s"
+                            .formatted(to > from ? "up" : "down", set, from, to));
         }
     }
 

@@ -40,10 +40,8 @@ final class RevisionTemplates {
         spec.set("template", deployment.spec().path("template").deepCopy());
         spec.withObject("/selector/matchLabels").put(HASH_LABEL, hash);
         ObjectNode labels = spec.withObject("/template/metadata/labels").put(HASH_LABEL, hash);
-        ObjectNode metadata = ObjectMeta.of(set).writable();
-        metadata.set("labels", labels.deepCopy());
-        metadata.putArray("ownerReferences").add(deployment.reference().asController());
-        return set;
+        ObjectMeta.of(set).writable().set("labels", labels.deepCopy());
+        return deployment.reference().control(set);
     }
 
     private static String hash(KubeObject deployment) {

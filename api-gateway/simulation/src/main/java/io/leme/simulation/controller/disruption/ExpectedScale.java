@@ -90,11 +90,8 @@ final class ExpectedScale {
                 client.discover(owner.apiVersion(), owner.kind())
                         .orElseThrow(() ->
                                 notFound(
-                                        "no matches for kind \""
-                                                + owner.kind()
-                                                + "\" in version \""
-                                                + owner.apiVersion()
-                                                + "\""));
+                                        "no matches for kind \"%s\" in version \"%s\""
+                                                .formatted(owner.kind(), owner.apiVersion())));
         var name = new NamespacedName(pod.namespace(), owner.name());
         try {
             var scale = new KubeObject(kind, client.send(new ApiRequest.Get(kind, name, "scale")));

@@ -6,7 +6,6 @@ import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.view.Condition;
-import io.leme.simulation.informer.Change;
 import io.leme.simulation.informer.Controller;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.Informer;
@@ -35,14 +34,9 @@ final class StaleDisruptionTargets {
 
     static void register(ControllerContext context, ApiClient client) {
         var targets = new StaleDisruptionTargets(context, client);
-        context.listen(targets.pods, targets::podChanged);
-    }
-
-    /// Also syncs a pod that has just stopped waiting for its deletion, which cancels its timer.
-    private void podChanged(Change change) {
-        if (change.states().stream().anyMatch(StaleDisruptionTargets::awaitsDeletion)) {
-            controller.enqueue(change.object().key());
-        }
+        // Also syncs a pod that has just stopped waiting for its deletion, which cancels its timer.
+        targets.controller.watch(
+                targets.pods, change -> change.anyState(StaleDisruptionTargets::awaitsDeletion));
     }
 
     /// Whether the condition announces a deletion that has not begun. The reason

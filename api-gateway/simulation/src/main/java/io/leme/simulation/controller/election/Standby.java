@@ -57,13 +57,8 @@ public final class Standby {
             String name,
             Consumer<ControllerContext> component) {
         var standby = new Standby(context, shared, name, component);
-        context.listen(
-                standby.leases,
-                change -> {
-                    if (change.object().key().equals(standby.leaseName)) {
-                        standby.controller.enqueue(standby.leaseName);
-                    }
-                });
+        standby.controller.watch(
+                standby.leases, change -> change.object().key().equals(standby.leaseName));
         context.onStop(standby::stop);
         standby.controller.enqueue(standby.leaseName);
     }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.KubeObject;
-import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.view.ServiceType;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,10 +39,6 @@ record SelectingService(KubeObject object) {
 
     static String familyOf(String address) {
         return address.contains(":") ? "IPv6" : "IPv4";
-    }
-
-    LabelSelector selector() {
-        return LabelSelector.ofLabels(object.asService().selector());
     }
 
     /// The primary one first.

@@ -1,6 +1,5 @@
 package io.leme.simulation.controller.endpoint;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
@@ -9,13 +8,11 @@ import io.leme.simulation.informer.Change;
 import io.leme.simulation.informer.Controller;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.Informer;
-import io.leme.simulation.informer.ObjectIndex;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /// Calls a sync function for each service that changes, or whose backends change. A sync reads all
 /// backends, so those of a large service are paced.
@@ -24,11 +21,6 @@ final class ServiceQueue {
 
     /// For pacing, a backend counts as this many pods, because a sync also builds its endpoint.
     private static final int COST_PER_BACKEND = 5;
-
-    /// Services by the first label of their selector, which each of their pods must have.
-    private static final ObjectIndex BY_SELECTOR =
-            new ObjectIndex(service ->
-                    labelKeys(service, service.asService().selector()).limit(1).toList());
 
     private final Informer services;
     private final Informer pods;
@@ -72,13 +64,9 @@ final class ServiceQueue {
     }
 
     void enqueueServicesOf(KubeObject pod) {
-        if (!SelectingService.isBackend(pod)) {
-            return;
+        if (SelectingService.isBackend(pod)) {
+            services.selecting(pod).forEach(service -> enqueue(service.key()));
         }
-        labelKeys(pod, pod.labels())
-                .flatMap(label -> services.indexed(BY_SELECTOR, label).stream())
-                .filter(service -> pod.matches(new SelectingService(service).selector()))
-                .forEach(service -> enqueue(service.key()));
     }
 
     void enqueue(NamespacedName service) {
@@ -88,7 +76,7 @@ final class ServiceQueue {
     /// Reads the backends for a sync, sorted by name.
     List<KubeObject> backendsOf(SelectingService service) {
         KubeObject object = service.object();
-        List<KubeObject> backends = pods.select(object.namespace(), service.selector());
+        List<KubeObject> backends = pods.select(object.namespace(), object.podSelector());
         backends.removeIf(pod -> !SelectingService.isBackend(pod));
         backends.sort(Comparator.comparing(KubeObject::name));
         sizes.put(object.key(), backends.size());
@@ -96,12 +84,5 @@ final class ServiceQueue {
             sizes.remove(object.key());
         }
         return backends;
-    }
-
-    private static Stream<String> labelKeys(KubeObject object, JsonNode labels) {
-        return labels.propertyStream()
-                .map(label ->
-                        object.namespace() + " " + label.getKey() + "=" + label.getValue().asText())
-                .sorted();
     }
 }

@@ -100,11 +100,8 @@ final class SliceWriter {
 
     private void create(KubeObject owner, SliceContent content, Consumer<ObjectNode> describe) {
         ObjectNode slice = ApiKind.ENDPOINT_SLICE.newObject(owner.namespace(), "");
-        ObjectMeta.of(slice)
-                .writable()
-                .put("generateName", owner.name() + "-")
-                .putArray("ownerReferences")
-                .add(owner.reference().asController());
+        ObjectMeta.of(slice).set("generateName", owner.name() + "-");
+        owner.reference().control(slice);
         describe.accept(slice);
         content.writeTo(slice);
         try {

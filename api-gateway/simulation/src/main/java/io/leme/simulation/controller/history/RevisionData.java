@@ -18,7 +18,7 @@ public final class RevisionData {
     private static final int FNV_OFFSET = 0x811c9dc5;
     private static final int FNV_PRIME = 0x01000193;
 
-    /// What Kubernetes writes in a hash for the digits 0 to 9.
+    /// The characters that Kubernetes writes in a hash for the digits 0 to 9.
     private static final String DIGITS = "456789bcdf";
 
     private RevisionData() {}

@@ -7,7 +7,6 @@ import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
-import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import io.leme.simulation.controller.owner.Ownership;
@@ -41,12 +40,7 @@ public final class RevisionHistory {
 
     /// Makes a controller sync a set when one of its revisions changes.
     public void watch(ControllerContext context, Controller controller, Informer sets) {
-        ownership.watch(context, controller, sets, RevisionHistory::selector);
-    }
-
-    /// The selector of a set's pods and revisions.
-    public static LabelSelector selector(KubeObject set) {
-        return LabelSelector.ofObject(set.spec().path("selector"));
+        ownership.watch(context, controller, sets);
     }
 
     /// Gives the present template of a set the revision with the highest number. A template that
@@ -82,8 +76,7 @@ public final class RevisionHistory {
     }
 
     private List<KubeObject> claim(KubeObject set) {
-        LabelSelector selector = selector(set);
-        List<KubeObject> all = ownership.claim(set, revision -> revision.matches(selector));
+        List<KubeObject> all = ownership.claim(set);
         all.sort(OLDEST_FIRST);
         return all;
     }

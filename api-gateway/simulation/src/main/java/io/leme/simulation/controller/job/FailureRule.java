@@ -2,6 +2,7 @@ package io.leme.simulation.controller.job;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.placement.Operator;
 import io.leme.machinery.view.ApiEnum;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +39,7 @@ record FailureRule(Action action, String message) {
     }
 
     private static Optional<String> byExitCode(JsonNode wanted, KubeObject pod) {
-        boolean in = wanted.path("operator").asText().equals("In");
+        boolean in = Operator.IN.is(wanted.path("operator"));
         for (String list : List.of("containerStatuses", "initContainerStatuses")) {
             for (JsonNode container : pod.status().path(list)) {
                 String name = container.path("name").asText();

@@ -31,13 +31,7 @@ final class FinishedJobCleaner {
 
     static void register(ControllerContext context) {
         var self = new FinishedJobCleaner(context);
-        context.listen(
-                self.jobs,
-                change -> {
-                    if (change.states().stream().anyMatch(job -> expiry(job).isPresent())) {
-                        self.controller.enqueue(change.object().key());
-                    }
-                });
+        self.controller.watch(self.jobs, change -> change.anyState(job -> expiry(job).isPresent()));
     }
 
     private void sync(NamespacedName key) {

@@ -2,6 +2,7 @@ package io.leme.simulation.controller.job;
 
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.workqueue.Backoff;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -21,8 +22,8 @@ import java.util.stream.Stream;
 ///
 /// Threads: any, but one for each job at a time.
 final class JobBackoff {
-    private static final Duration FIRST = Duration.ofSeconds(10);
-    private static final Duration MAX = Duration.ofMinutes(10);
+    private static final Backoff PAUSES =
+            new Backoff(Duration.ofSeconds(10), Duration.ofMinutes(10));
 
     /// More failures than these do not make the pause longer.
     private static final int MAX_FAILURES = 7;
@@ -33,8 +34,7 @@ final class JobBackoff {
 
     /// The end of the pause after this many failures, at least one.
     static Instant endsAt(long failures, Instant lastFailure) {
-        Duration pause = FIRST.multipliedBy(1L << (Math.min(failures, MAX_FAILURES) - 1));
-        return lastFailure.plus(pause.compareTo(MAX) < 0 ? pause : MAX);
+        return lastFailure.plus(PAUSES.after((int) Math.min(failures, MAX_FAILURES)));
     }
 
     /// The end of the pause of a job; empty if nothing has failed since the last success.

@@ -5,9 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.ObjectMeta;
-import io.leme.machinery.meta.selector.LabelSelector;
-import io.leme.machinery.meta.status.ApiException;
-import io.leme.machinery.meta.status.StatusReason;
 import io.leme.simulation.controller.owner.Ownership;
 import io.leme.simulation.controller.owner.PodControl;
 import io.leme.simulation.informer.EventRecorder;
@@ -32,12 +29,11 @@ final class JobPodControl {
 
     /// The pods of a job. Those that it adopts are tracked from now on.
     List<KubeObject> claim(KubeObject job) {
-        LabelSelector selector = Jobs.selector(job);
         Set<String> orphans =
                 pods.orphans(job.namespace()).stream()
                         .map(KubeObject::uid)
                         .collect(Collectors.toSet());
-        List<KubeObject> claimed = ownership.claim(job, pod -> pod.matches(selector));
+        List<KubeObject> claimed = ownership.claim(job);
         claimed.replaceAll(pod ->
                 orphans.contains(pod.uid()) && !JobPod.isTracked(pod)
                         ? client.patch(pod, "", finalizerPatch("finalizers"))
@@ -55,7 +51,8 @@ final class JobPodControl {
 
     /// Deletes a pod without counting it as failed.
     ///
-    /// @throws ApiException Conflict if it has changed, because it may have finished
+    /// @throws io.leme.machinery.meta.status.ApiException Conflict if it has changed, because it
+    ///   may have finished
     void deleteUncounted(KubeObject job, JobPod pod) {
         if (pod.isTracked()) {
             releaseUnchanged(client, pod.object());
@@ -65,26 +62,17 @@ final class JobPodControl {
 
     /// Removes the finalizer.
     void release(JobPod pod) {
-        patchIfPresent(client, pod.object(), removal());
+        client.patchIfPresent(pod.object(), "", removal());
     }
 
     /// Removes the finalizer.
     ///
-    /// @throws ApiException Conflict if the pod has changed since it was read
+    /// @throws io.leme.machinery.meta.status.ApiException Conflict if the pod has changed since it
+    ///   was read
     static void releaseUnchanged(ApiClient client, KubeObject pod) {
         ObjectNode patch = removal();
         ObjectMeta.of(patch).set("resourceVersion", pod.meta().resourceVersion());
-        patchIfPresent(client, pod, patch);
-    }
-
-    private static void patchIfPresent(ApiClient client, KubeObject pod, ObjectNode patch) {
-        try {
-            client.patch(pod, "", patch);
-        } catch (ApiException failure) {
-            if (!failure.is(StatusReason.NOT_FOUND)) {
-                throw failure;
-            }
-        }
+        client.patchIfPresent(pod, "", patch);
     }
 
     private static ObjectNode removal() {

@@ -29,7 +29,7 @@ record JobTriggers(Informer jobs, SyncPacing pacing) {
         change.states().forEach(this::enqueueOwner);
         if (pod.controller().isEmpty() && !pod.isTerminating()) {
             jobs.in(pod.namespace()).stream()
-                    .filter(job -> !Jobs.isFinished(job) && pod.matches(Jobs.selector(job)))
+                    .filter(job -> !Jobs.isFinished(job) && pod.matches(job.podSelector()))
                     .forEach(this::enqueue);
         }
     }

@@ -1,7 +1,6 @@
 package io.leme.simulation.controller.job;
 
 import io.leme.machinery.apiclient.KubeObject;
-import io.leme.machinery.meta.selector.LabelSelector;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -21,10 +20,6 @@ public final class Jobs {
 
     public static boolean isFinished(KubeObject job) {
         return finalCondition(job).isPresent();
-    }
-
-    static LabelSelector selector(KubeObject job) {
-        return LabelSelector.ofObject(job.spec().path("selector"));
     }
 
     static boolean isManagedByOther(KubeObject job) {

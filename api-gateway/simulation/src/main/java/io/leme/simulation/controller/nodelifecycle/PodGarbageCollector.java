@@ -73,14 +73,10 @@ final class PodGarbageCollector {
 
     static void register(ControllerContext context, int maxTerminated) {
         var collector = new PodGarbageCollector(context, maxTerminated);
-        context.listen(collector.nodes, collector::nodeChanged);
+        collector.byNode.watch(
+                collector.nodes,
+                change -> !(change instanceof Change.Updated) || isOutOfService(change.object()));
         context.listen(collector.pods, collector::podChanged);
-    }
-
-    private void nodeChanged(Change change) {
-        if (!(change instanceof Change.Updated) || isOutOfService(change.object())) {
-            byNode.enqueue(change.object().key());
-        }
     }
 
     private void podChanged(Change change) {

@@ -6,8 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.ObjectMeta;
-import io.leme.machinery.meta.status.ApiException;
-import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.view.Condition;
 import io.leme.machinery.view.PodPhase;
 import java.time.Instant;
@@ -40,16 +38,11 @@ final class PodStatusPatch {
 
     /// Does nothing if the pod is gone.
     ///
-    /// @throws ApiException Conflict if the pod has changed since it was read
+    /// @throws io.leme.machinery.meta.status.ApiException Conflict if the pod has changed since it
+    ///   was read
     void send(ApiClient client) {
         ObjectNode patch = status.objectNode().set("status", status);
         ObjectMeta.of(patch).set("resourceVersion", pod.meta().resourceVersion());
-        try {
-            client.patch(pod, "status", patch);
-        } catch (ApiException refused) {
-            if (!refused.is(StatusReason.NOT_FOUND)) {
-                throw refused;
-            }
-        }
+        client.patchIfPresent(pod, "status", patch);
     }
 }

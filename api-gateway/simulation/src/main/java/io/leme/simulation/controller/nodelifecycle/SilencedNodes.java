@@ -29,13 +29,8 @@ final class SilencedNodes {
 
     static void register(ControllerContext context, HeartbeatMonitor heartbeats) {
         var silenced = new SilencedNodes(context, heartbeats);
-        context.listen(
-                silenced.nodes,
-                change -> {
-                    if (change.states().stream().anyMatch(SilencedNodes::isSilenced)) {
-                        silenced.controller.enqueue(change.object().key());
-                    }
-                });
+        silenced.controller.watch(
+                silenced.nodes, change -> change.anyState(SilencedNodes::isSilenced));
     }
 
     private static boolean isSilenced(KubeObject node) {

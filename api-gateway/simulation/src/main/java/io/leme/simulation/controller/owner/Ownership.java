@@ -7,7 +7,6 @@ import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiErrors;
-import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import io.leme.simulation.informer.Change;
 import io.leme.simulation.informer.Controller;
@@ -17,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -34,21 +32,15 @@ public final class Ownership {
 
     /// Makes a controller sync an owner when one of its objects changes, and when an orphan appears
     /// that it may adopt.
-    ///
-    /// @param selector of an owner
-    public void watch(
-            ControllerContext context,
-            Controller controller,
-            Informer owners,
-            Function<KubeObject, LabelSelector> selector) {
-        controller.watchControlled(dependents, owners.kind());
+    public void watch(ControllerContext context, Controller controller, Informer owners) {
+        context.listen(dependents, change -> controller.enqueueOwners(change, owners.kind()));
         context.listen(
                 dependents,
                 change -> {
                     KubeObject object = change.object();
                     if (mayNeedAdoption(change)) {
                         for (KubeObject owner : owners.in(object.namespace())) {
-                            if (object.matches(selector.apply(owner))) {
+                            if (object.matches(owner.podSelector())) {
                                 controller.enqueue(owner.key());
                             }
                         }
@@ -67,7 +59,13 @@ public final class Ownership {
                 };
     }
 
-    /// @param belongs whether an object is to be the owner's, usually by its selector
+    /// Claims the objects that the selector of the owner matches.
+    public List<KubeObject> claim(KubeObject owner) {
+        LabelSelector selector = owner.podSelector();
+        return claim(owner, object -> object.matches(selector));
+    }
+
+    /// @param belongs whether an object is to be the owner's
     /// @return the objects that the owner controls afterwards
     public List<KubeObject> claim(KubeObject owner, Predicate<KubeObject> belongs) {
         List<KubeObject> claimed = new ArrayList<>();
@@ -111,13 +109,6 @@ public final class Ownership {
     private Optional<KubeObject> patch(KubeObject object, ObjectNode reference) {
         ObjectNode patch = reference.objectNode();
         patch.putObject("metadata").putArray("ownerReferences").add(reference);
-        try {
-            return Optional.of(client.patch(object, "", patch));
-        } catch (ApiException failure) {
-            if (failure.is(StatusReason.NOT_FOUND)) {
-                return Optional.empty();
-            }
-            throw failure;
-        }
+        return client.patchIfPresent(object, "", patch);
     }
 }

@@ -1,7 +1,5 @@
 package io.leme.simulation.controller.replicaset;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.selector.LabelSelector;
 
@@ -14,15 +12,8 @@ record ReplicaSpec(
         return new ReplicaSpec(
                 set.spec().path("replicas").asInt(),
                 set.spec().path("minReadySeconds").asInt(),
-                selectorOf(set),
+                set.podSelector(),
                 LabelSelector.ofLabels(
                         set.spec().path("template").path("metadata").path("labels")));
-    }
-
-    static LabelSelector selectorOf(KubeObject set) {
-        JsonNode selector = set.spec().path("selector");
-        return set.kind().equals(ApiKind.REPLICA_SET)
-                ? LabelSelector.ofObject(selector)
-                : LabelSelector.ofLabels(selector);
     }
 }

@@ -49,7 +49,7 @@ final class ReplicaTriggers {
         }
         if (claimMayChange && pod.controller().isEmpty() && !(change instanceof Change.Deleted)) {
             sets.in(pod.namespace()).stream()
-                    .filter(set -> pod.matches(ReplicaSpec.selectorOf(set)))
+                    .filter(set -> pod.matches(set.podSelector()))
                     .forEach(this::schedule);
         }
     }

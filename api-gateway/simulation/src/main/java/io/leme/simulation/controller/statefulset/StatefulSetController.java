@@ -53,7 +53,7 @@ public final class StatefulSetController {
 
     private void watch() {
         controller.watch(sets);
-        ownership.watch(context, controller, sets, RevisionHistory::selector);
+        ownership.watch(context, controller, sets);
         history.watch(context, controller, sets);
         context.listen(context.informer(ApiKind.POD), this::podChanged);
         context.listen(context.informer(ApiKind.VOLUME_CLAIM), this::claimChanged);
@@ -85,7 +85,7 @@ public final class StatefulSetController {
 
     private void sync(KubeObject object) {
         StatefulSet set = StatefulSet.of(object);
-        LabelSelector selector = RevisionHistory.selector(object);
+        LabelSelector selector = object.podSelector();
         List<KubeObject> pods =
                 ownership.claim(
                         object,

@@ -24,7 +24,7 @@ final class StatefulSetPlan {
     private final List<KubeObject> deleteEnded = new ArrayList<>();
     private final List<KubeObject> delete = new ArrayList<>();
 
-    /// What a sync does, in this order. A step is left out if one before it fails.
+    /// The steps of a sync, in this order. A step is left out if one before it fails.
     ///
     /// @param deleteEnded pods in the range that have failed or succeeded
     /// @param create ordinals

@@ -68,13 +68,8 @@ public final class TimeScaleController {
     /// Follows the time scale from the start of `context` on.
     public static void register(ControllerContext context, ClockThread thread, long defaultScale) {
         var created = new TimeScaleController(context, thread, defaultScale);
-        context.listen(
-                created.namespaces,
-                change -> {
-                    if (change.object().key().equals(HOLDER)) {
-                        created.controller.enqueue(HOLDER);
-                    }
-                });
+        created.controller.watch(
+                created.namespaces, change -> change.object().key().equals(HOLDER));
     }
 
     private void sync() {

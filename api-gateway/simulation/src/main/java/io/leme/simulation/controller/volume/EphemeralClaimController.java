@@ -35,14 +35,11 @@ final class EphemeralClaimController {
     }
 
     void watch(ControllerContext context) {
-        context.listen(
+        controller.watch(
                 pods,
-                change -> {
-                    if (change instanceof Change.Added(KubeObject pod)
-                            && !ephemeral(pod).isEmpty()) {
-                        controller.enqueue(pod.key());
-                    }
-                });
+                change ->
+                        change instanceof Change.Added(KubeObject pod)
+                                && !ephemeral(pod).isEmpty());
         context.listen(
                 claims,
                 change -> {

@@ -2,6 +2,7 @@ package io.leme.simulation.node.pod;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.placement.Operator;
 import io.leme.machinery.view.ContainerView;
 import io.leme.machinery.view.RestartPolicy;
 import java.time.Duration;
@@ -59,7 +60,7 @@ record ContainerSpec(KubeObject pod, Role role, JsonNode json) {
             JsonNode codes = rule.path("exitCodes");
             boolean listed =
                     codes.path("values").valueStream().anyMatch(code -> code.asInt() == exitCode);
-            if (listed == codes.path("operator").asText("").equals("In")) {
+            if (listed == Operator.IN.is(codes.path("operator"))) {
                 return true;
             }
         }

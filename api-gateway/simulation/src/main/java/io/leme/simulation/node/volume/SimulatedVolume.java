@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.placement.Operator;
 import io.leme.machinery.view.ReclaimPolicy;
 import io.leme.machinery.view.VolumePhase;
 import io.leme.machinery.view.VolumeView;
@@ -62,7 +63,7 @@ final class SimulatedVolume {
                         .addObject()
                         .putArray("matchExpressions");
         for (JsonNode label : topology.path("matchLabelExpressions")) {
-            expressions.addObject().put("operator", "In").setAll((ObjectNode) label);
+            expressions.addObject().put("operator", Operator.IN.text()).setAll((ObjectNode) label);
         }
     }
 }

@@ -27,7 +27,7 @@ public record AffinityTerm(
     private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
     private static final String PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
 
-    /// What the term asks for.
+    /// The placement that the term asks for.
     public enum Kind {
         REQUIRED_AFFINITY,
         REQUIRED_ANTI_AFFINITY,

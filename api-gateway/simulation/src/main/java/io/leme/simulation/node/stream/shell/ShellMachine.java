@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /// The container in which a shell runs.
 public interface ShellMachine {
-    /// What a command writes, and how it ends.
+    /// The output and the exit code of a command.
     record Output(String stdout, String stderr, int exitCode) {}
 
     String hostname();

@@ -4,7 +4,8 @@ import io.leme.simulation.node.stream.shell.ShellLexer.Token;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A simple command that a shell script is certain to run, read without running the script.
+/// A simple command that a shell script is certain to run, read without running the script. The
+/// tokens are not read by [SimpleCommand], because that refuses what the simulated shell can't run.
 ///
 /// @param words not empty
 /// @param failureEnds whether the script ends if the command fails
