@@ -46,15 +46,16 @@ record LemeCommand(Path launcher) {
         return onPath(System.getenv().getOrDefault("PATH", ""))
                 .orElseThrow(() ->
                         new IllegalStateException(
-                                "Leme is not installed: add the artifact io.leme:leme-server with"
-                                        + " the classifier "
-                                        + ServerArtifact.classifier()
-                                        + " to the tests, set the variable "
-                                        + HOME_VARIABLE
-                                        + " or the system property "
-                                        + HOME_PROPERTY
-                                        + " to the folder of an unpacked release or a checkout of"
-                                        + " Leme, or put its launcher leme on the PATH"));
+                                """
+                                Leme is not installed: add the artifact io.leme:leme-server \
+                                with the classifier %s to the tests, set the variable %s or the \
+                                system property %s to the folder of an unpacked release or a \
+                                checkout of Leme, or put its launcher leme on the PATH\
+                                """
+                                        .formatted(
+                                                ServerArtifact.classifier(),
+                                                HOME_VARIABLE,
+                                                HOME_PROPERTY)));
     }
 
     private static LemeCommand in(Path home, String source) {

@@ -61,10 +61,8 @@ final class LemeProcess implements AutoCloseable {
         }
         close();
         throw new IllegalStateException(
-                "Leme did not start. To try it in a shell: "
-                        + command
-                        + "\nThe end of its log:\n"
-                        + log.last(SHOWN_LINES));
+                "Leme did not start. To try it in a shell: %s\nThe end of its log:\n%s"
+                        .formatted(command, log.last(SHOWN_LINES)));
     }
 
     @Override

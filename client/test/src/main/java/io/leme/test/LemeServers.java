@@ -80,7 +80,7 @@ final class LemeServers implements AutoCloseable {
         return processes.stream().map(process -> process.log().position()).toList();
     }
 
-    /// What the servers have logged since then.
+    /// The servers' log since this position.
     String logSince(List<Long> position) {
         StringBuilder text = new StringBuilder();
         int index = 0;

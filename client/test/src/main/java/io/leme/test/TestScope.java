@@ -6,7 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/// What one test is given, or one class for its static fields and `@BeforeAll` methods. Everything
+/// The resources of one test, or of one class for its static fields and `@BeforeAll` methods. Each
 /// is made when it is first asked for, and ends with the test.
 @SuppressWarnings("deprecation") // JUnit before 5.13 closes no other type.
 final class TestScope implements ExtensionContext.Store.CloseableResource, AutoCloseable {
@@ -39,7 +39,7 @@ final class TestScope implements ExtensionContext.Store.CloseableResource, AutoC
         return value;
     }
 
-    /// What the servers have logged since the test started.
+    /// The servers' log since the test started.
     String log() {
         return servers.logSince(logStart);
     }

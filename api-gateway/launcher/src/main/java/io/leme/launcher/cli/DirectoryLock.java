@@ -34,10 +34,8 @@ final class DirectoryLock implements AutoCloseable {
             String holder = holder(channel);
             channel.close();
             throw new StartupException(
-                    file.getParent()
-                            + " is in use by process "
-                            + holder
-                            + "; stop that one, or choose another --data-dir");
+                    "%s is in use by process %s; stop that one, or choose another --data-dir"
+                            .formatted(file.getParent(), holder));
         }
         channel.truncate(0);
         String pid = Long.toString(ProcessHandle.current().pid());

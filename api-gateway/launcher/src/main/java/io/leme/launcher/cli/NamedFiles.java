@@ -90,11 +90,11 @@ public final class NamedFiles {
                 && !Collections.disjoint(
                         PemFiles.certificates(clients), PemFiles.certificates(proxies))) {
             throw new PkiException(
-                    clients
-                            + " and "
-                            + proxies
-                            + " have a certificate in common: without"
-                            + " --requestheader-allowed-names, any user could speak for any other");
+                    """
+                    %s and %s have a certificate in common: without \
+                    --requestheader-allowed-names, any user could speak for any other\
+                    """
+                            .formatted(clients, proxies));
         }
     }
 

@@ -28,12 +28,8 @@ final class PortCheck {
                 problems.add("--listen: " + host + " is not an address of this machine");
             } catch (IOException e) {
                 problems.add(
-                        "port "
-                                + port
-                                + " of "
-                                + host
-                                + " is in use; stop what uses it, or choose another with "
-                                + flag);
+                        "port %s of %s is in use; stop what uses it, or choose another with %s"
+                                .formatted(port, host, flag));
             }
         });
         if (!problems.isEmpty()) {

@@ -89,9 +89,8 @@ final class ConfigurationTypeCheck {
                     value.isNumber()
                             ? Stream.empty()
                             : Stream.of(
-                                    path
-                                            + ": expected numeric (int or float), got "
-                                            + GoText.type(value));
+                                    "%s: expected numeric (int or float), got %s"
+                                            .formatted(path, GoText.type(value)));
             case BOOLEAN -> value.isBoolean() ? Stream.empty() : expected(path, "boolean", value);
             case TIME, MICRO_TIME, DURATION, QUANTITY, INT_OR_STRING -> Stream.empty();
         };

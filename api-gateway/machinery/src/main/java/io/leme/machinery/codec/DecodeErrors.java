@@ -26,54 +26,37 @@ final class DecodeErrors {
     static ApiException cannotBeHandled(
             GroupVersionKind actual, GroupVersionKind expected, String why) {
         return ApiErrors.badRequest(
-                actual.kind()
-                        + " in version \""
-                        + actual.version()
-                        + "\" cannot be handled as a "
-                        + expected.kind()
-                        + ": "
-                        + why);
+                "%s in version \"%s\" cannot be handled as a %s: %s"
+                        .formatted(actual.kind(), actual.version(), expected.kind(), why));
     }
 
     /// The kind could not be read.
     static ApiException unrecognized(GroupVersionKind expected, String why, byte[] body) {
         return ApiErrors.badRequest(
-                "the object provided is unrecognized (must be of type "
-                        + expected.kind()
-                        + "): "
-                        + why
-                        + " ("
-                        + summary(body)
-                        + ")");
+                "the object provided is unrecognized (must be of type %s): %s (%s)"
+                        .formatted(expected.kind(), why, summary(body)));
     }
 
     static ObjectMismatchException notRegistered(GroupVersionKind actual) {
-        return new ObjectMismatchException(
-                actual,
-                "no kind \""
-                        + actual.kind()
-                        + "\" is registered for version \""
-                        + actual.apiVersion()
-                        + "\" in scheme \"pkg/runtime/scheme.go:111\"");
+        return new ObjectMismatchException(actual, noKind(actual));
     }
 
     /// The kind is not one of the request options.
     static ApiException notOptions(GroupVersionKind actual) {
-        return ApiErrors.badRequest(
-                "no kind \""
-                        + actual.kind()
-                        + "\" is registered for version \""
-                        + actual.apiVersion()
-                        + "\" in scheme \"pkg/runtime/scheme.go:111\"");
+        return ApiErrors.badRequest(noKind(actual));
+    }
+
+    private static String noKind(GroupVersionKind kind) {
+        return """
+        no kind "%s" is registered for version "%s" in scheme "pkg/runtime/scheme.go:111"\
+        """
+                .formatted(kind.kind(), kind.apiVersion());
     }
 
     static ApiException otherVersion(GroupVersionKind actual, GroupVersionKind expected) {
         return ApiErrors.badRequest(
-                "the API version in the data ("
-                        + actual.apiVersion()
-                        + ") does not match the expected API version ("
-                        + expected.apiVersion()
-                        + ")");
+                "the API version in the data (%s) does not match the expected API version (%s)"
+                        .formatted(actual.apiVersion(), expected.apiVersion()));
     }
 
     /// The configuration of a server-side apply is of another kind or version.
@@ -113,9 +96,8 @@ final class DecodeErrors {
         if (actual.kind().isEmpty()) {
             return unrecognized(
                     expected,
-                    "Object 'Kind' is missing in '"
-                            + new String(body, StandardCharsets.UTF_8)
-                            + "'",
+                    "Object 'Kind' is missing in '%s'"
+                            .formatted(new String(body, StandardCharsets.UTF_8)),
                     body);
         }
         if (!actual.groupVersion().equals(expected.groupVersion())) {

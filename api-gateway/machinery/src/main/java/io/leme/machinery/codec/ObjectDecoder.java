@@ -249,11 +249,8 @@ public final class ObjectDecoder {
 
         throw new ObjectMismatchException(
                 actual,
-                "converting (v1."
-                        + actual.kind()
-                        + ") to (core."
-                        + expected.kind()
-                        + "): unknown conversion");
+                "converting (v1.%s) to (core.%s): unknown conversion"
+                        .formatted(actual.kind(), expected.kind()));
     }
 
     /// Puts `kind`, `apiVersion` and `metadata` first and keeps the order of the other fields.

@@ -9,7 +9,6 @@ import com.google.protobuf.WireFormat;
 import io.leme.machinery.codec.schema.MessageSchema;
 import io.leme.machinery.codec.schema.ProtobufSchemas;
 import io.leme.machinery.meta.GroupVersionKind;
-import io.leme.machinery.meta.status.ApiErrors;
 import java.io.IOException;
 import java.util.Arrays;
 
@@ -84,15 +83,12 @@ final class ProtobufReader {
 
     private static Envelope envelope(byte[] body, GroupVersionKind expected) {
         if (body.length < MAGIC.length || !Arrays.equals(body, 0, 4, MAGIC, 0, 4)) {
-            throw ApiErrors.badRequest(
-                    "the object provided is unrecognized (must be of type "
-                            + expected.kind()
-                            + "): provided data does not appear to be a protobuf message, "
-                            + "expected prefix "
-                            + Arrays.toString(MAGIC).replace(",", "")
-                            + " ("
-                            + DecodeErrors.summary(body)
-                            + ")");
+            String magic = Arrays.toString(MAGIC).replace(",", "");
+            throw DecodeErrors.unrecognized(
+                    expected,
+                    "provided data does not appear to be a protobuf message, expected prefix "
+                            + magic,
+                    body);
         }
 
         try {

@@ -79,12 +79,8 @@ final class ScalarRules {
 
     static MistypedException mistyped(JsonNode value, String goType, String place) {
         return new MistypedException(
-                "json: cannot unmarshal "
-                        + jsonType(value, goType.matches("u?int\\d+"))
-                        + " into Go struct field "
-                        + place
-                        + " of type "
-                        + goType);
+                "json: cannot unmarshal %s into Go struct field %s of type %s"
+                        .formatted(jsonType(value, goType.matches("u?int\\d+")), place, goType));
     }
 
     private static JsonNode require(

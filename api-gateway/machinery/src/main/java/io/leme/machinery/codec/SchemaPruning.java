@@ -157,7 +157,7 @@ final class SchemaPruning {
         return null;
     }
 
-    /// What becomes of a null in a custom kind depends on its schema, see [CustomValues].
+    /// A null in a custom kind is kept or dropped by its schema, see [CustomValues].
     private static boolean keepsNull(ObjectSchema owner, String name) {
         return owner.openApi().isPresent() && !name.equals("metadata");
     }

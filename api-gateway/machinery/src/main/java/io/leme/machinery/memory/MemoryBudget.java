@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 ///
 /// Threads: any.
 public final class MemoryBudget {
-    /// What an idle gateway keeps on its heap: schemas, rules and the state of libraries.
+    /// The heap of an idle gateway: schemas, rules and the state of libraries.
     private static final long IDLE_BYTES = 32L << 20;
 
     private static final long SMALLEST_BYTES = 32L << 20;
@@ -49,7 +49,7 @@ public final class MemoryBudget {
         return totalBytes / 12;
     }
 
-    /// What the other parts leave, between an eighth and half of the budget.
+    /// The memory that the other parts leave, between an eighth and half of the budget.
     public long requestLimitBytes() {
         return Math.clamp(
                 totalBytes - residentBytes() - historyLimitBytes(), totalBytes / 8, totalBytes / 2);

@@ -37,7 +37,7 @@ public final class RequestPool {
     private static final Duration LONGEST_STALL = Duration.ofSeconds(60);
     private static final long STALL_CHECK_MILLIS = 100;
 
-    /// What the connection of a waiting request buffers, outside of the heap.
+    /// The buffers of a waiting request's connection, outside of the heap.
     private static final long WAITING_BYTES = 256 * 1024;
 
     /// More large requests would only share the processors, and delay the small ones.

@@ -124,25 +124,19 @@ public final class PkiDirectory {
         }
         if (!Files.exists(files.key())) {
             throw new PkiException(
-                    files.certificate()
-                            + " is there without "
-                            + files.key()
-                            + ": put the key"
-                            + " back, or remove "
-                            + folder
-                            + " to start with a new authority");
+                    """
+                    %s is there without %s: put the key back, or remove %s to start with a new \
+                    authority\
+                    """
+                            .formatted(files.certificate(), files.key(), folder));
         }
 
         Identity self = files.read();
         Instant end = self.certificate().getNotAfter().toInstant();
         if (end.isBefore(now)) {
             throw new PkiException(
-                    files.certificate()
-                            + " expired on "
-                            + end
-                            + ": remove "
-                            + folder
-                            + " to start with a new authority");
+                    "%s expired on %s: remove %s to start with a new authority"
+                            .formatted(files.certificate(), end, folder));
         }
         if (!self.isPair()) {
             throw new PkiException(files.key() + " does not belong to " + files.certificate());

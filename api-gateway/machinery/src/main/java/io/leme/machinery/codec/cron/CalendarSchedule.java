@@ -41,11 +41,8 @@ record CalendarSchedule(Values minutes, Values hours, Values days, Values months
         List<String> words = fields.isBlank() ? List.of() : List.of(fields.strip().split("\\s+"));
         if (words.size() != CronField.values().length) {
             throw new IllegalArgumentException(
-                    "expected exactly 5 fields, found "
-                            + words.size()
-                            + ": ["
-                            + String.join(" ", words)
-                            + "]");
+                    "expected exactly 5 fields, found %s: [%s]"
+                            .formatted(words.size(), String.join(" ", words)));
         }
         return new CalendarSchedule(
                 CronField.MINUTE.parse(words.get(0)),

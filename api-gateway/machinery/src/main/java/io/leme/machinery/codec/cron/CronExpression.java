@@ -23,7 +23,7 @@ public sealed interface CronExpression permits CalendarSchedule, IntervalSchedul
                 : CalendarSchedule.parse(schedule);
     }
 
-    /// What is wrong with a schedule; empty if it is valid.
+    /// The error in a schedule; empty if it is valid.
     static Optional<String> problem(String text) {
         try {
             parse(text);

@@ -24,10 +24,8 @@ record IntervalSchedule(long seconds) implements CronExpression {
                 .map(interval -> new IntervalSchedule(Math.max(1, interval.toSeconds())))
                 .orElseThrow(() ->
                         new IllegalArgumentException(
-                                "failed to parse duration "
-                                        + schedule
-                                        + ": time: "
-                                        + problemOf(duration)));
+                                "failed to parse duration %s: time: %s"
+                                        .formatted(schedule, problemOf(duration))));
     }
 
     private static String problemOf(String duration) {

@@ -33,10 +33,8 @@ final class ApplyConflicts {
     private static String message(Map<String, List<String>> conflicts, int count) {
         if (count == 1) {
             var only = conflicts.entrySet().iterator().next();
-            return "Apply failed with 1 conflict: conflict with "
-                    + only.getKey()
-                    + ": "
-                    + only.getValue().getFirst();
+            return "Apply failed with 1 conflict: conflict with %s: %s"
+                    .formatted(only.getKey(), only.getValue().getFirst());
         }
         List<String> parts = new ArrayList<>();
         conflicts.forEach((manager, paths) ->

@@ -151,20 +151,18 @@ final class JsonDocument {
         int index = position(part, max + 1);
         if (index < 0 || index > max || index > array.size()) {
             throw new PatchConflictException(
-                    operation
-                            + " operation does not apply: Unable to access invalid index: "
-                            + path
-                            + ": invalid index referenced");
+                    """
+                    %s operation does not apply: Unable to access invalid index: %s: invalid index \
+                    referenced\
+                    """
+                            .formatted(operation, path));
         }
         return index;
     }
 
     private static PatchConflictException missing(JsonPointer path, String operation) {
         return new PatchConflictException(
-                operation
-                        + " operation does not apply: doc is missing key: "
-                        + path
-                        + ": "
-                        + "missing value");
+                "%s operation does not apply: doc is missing key: %s: missing value"
+                        .formatted(operation, path));
     }
 }

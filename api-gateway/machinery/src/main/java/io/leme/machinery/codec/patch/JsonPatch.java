@@ -56,10 +56,8 @@ record JsonPatch(List<Operation> operations) implements ObjectPatch {
         }
         if (list.size() > MAX_OPERATIONS) {
             throw ApiErrors.tooLarge(
-                    "The allowed maximum operations in a JSON patch is "
-                            + MAX_OPERATIONS
-                            + ", got "
-                            + list.size());
+                    "The allowed maximum operations in a JSON patch is %s, got %s"
+                            .formatted(MAX_OPERATIONS, list.size()));
         }
 
         List<Operation> operations = new ArrayList<>();
@@ -76,10 +74,11 @@ record JsonPatch(List<Operation> operations) implements ObjectPatch {
             copied += run(operation, document, meter);
             if (copied > MAX_COPIED_BYTES) {
                 throw ApiErrors.tooLarge(
-                        "Unable to complete the copy, the accumulated size increase of copy is "
-                                + copied
-                                + ", exceeding the limit "
-                                + MAX_COPIED_BYTES);
+                        """
+                        Unable to complete the copy, the accumulated size increase of copy is %s, \
+                        exceeding the limit %s\
+                        """
+                                .formatted(copied, MAX_COPIED_BYTES));
             }
         }
         if (document.root() instanceof ObjectNode object) {

@@ -13,7 +13,7 @@ record JsonPointer(String text, List<String> parts) {
         parts = List.copyOf(parts);
     }
 
-    /// What stands before the first slash is ignored, as in the library that Kubernetes uses.
+    /// Text before the first slash is ignored, as in the library that Kubernetes uses.
     ///
     /// @throws io.leme.machinery.meta.status.ApiException Invalid when it has no slash
     static JsonPointer parse(String text) {

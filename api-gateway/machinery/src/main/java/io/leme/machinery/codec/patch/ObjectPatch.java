@@ -11,7 +11,8 @@ public interface ObjectPatch {
     ///   the patch itself is invalid or too large
     ObjectNode apply(ObjectNode current);
 
-    /// What errors about a patched object show: the object, or the patch if Kubernetes shows that.
+    /// The value in errors about a patched object: the object, or the patch if Kubernetes shows
+    /// that.
     default String shown(ObjectNode patched) {
         return patched.toString();
     }

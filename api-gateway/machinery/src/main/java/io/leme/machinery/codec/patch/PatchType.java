@@ -13,7 +13,7 @@ public enum PatchType {
     /// The configuration of a server-side apply, which is not a patch of a tree.
     APPLY("application/apply-patch+yaml");
 
-    /// What custom kinds accept, for the text of a 415 response.
+    /// The media types that custom kinds accept, for the text of a 415 response.
     static final List<String> CUSTOM_MEDIA_TYPES =
             List.of(JSON_PATCH.mediaType, MERGE_PATCH.mediaType, APPLY.mediaType);
 

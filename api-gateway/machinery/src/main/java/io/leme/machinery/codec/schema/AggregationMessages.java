@@ -60,7 +60,7 @@ final class AggregationMessages {
         return FileDescriptor.buildFrom(file, new FileDescriptor[] {meta});
     }
 
-    /// What specifications and statuses consist of.
+    /// The parts of specifications and statuses.
     private static List<DescriptorProto> parts() {
         return List.of(
                 message("APIServiceStatus", list("conditions", 1, OWN + "APIServiceCondition")),

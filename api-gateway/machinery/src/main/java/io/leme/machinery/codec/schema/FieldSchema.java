@@ -22,8 +22,7 @@ public record FieldSchema(
     ///
     /// @param merge whether elements are merged rather than the list replaced
     /// @param key field that identifies elements; empty for lists of scalars
-    /// @param retainKeys whether the strategy includes `retainKeys`
-    public record MergeRule(boolean merge, Optional<String> key, boolean retainKeys) {
-        public static final MergeRule REPLACE = new MergeRule(false, Optional.empty(), false);
+    public record MergeRule(boolean merge, Optional<String> key) {
+        public static final MergeRule REPLACE = new MergeRule(false, Optional.empty());
     }
 }

@@ -129,8 +129,7 @@ public final class MessageSchema implements ObjectSchema {
 
     private static FieldSchema.MergeRule mergeRule(JsonFieldTags.Field facts) {
         Optional<String> key = facts.valueOf("merge");
-        return new FieldSchema.MergeRule(
-                key.isPresent() || facts.has("merge"), key, facts.has("retainKeys"));
+        return new FieldSchema.MergeRule(key.isPresent() || facts.has("merge"), key);
     }
 
     private OwnershipGranularity ownership(FieldDescriptor field, JsonFieldTags.Field facts) {

@@ -124,11 +124,8 @@ public final class YamlReader {
             } else if (object.replace(key, value) != null
                     && duplicates.size() < ErrorLimits.MAX_PROBLEMS) {
                 duplicates.add(
-                        "line "
-                                + line
-                                + ": key "
-                                + GoText.quoted(ErrorLimits.path(key))
-                                + " already set in map");
+                        "line %s: key %s already set in map"
+                                .formatted(line, GoText.quoted(ErrorLimits.path(key))));
             }
             depth--;
         }

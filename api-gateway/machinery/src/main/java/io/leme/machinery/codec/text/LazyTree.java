@@ -21,7 +21,7 @@ public final class LazyTree extends AbstractMap<String, JsonNode> {
     /// Where the search goes on: at the value of the last field seen, if any; -1 at the end.
     private int resumeAt;
 
-    /// What all nodes of a tree share.
+    /// The text that all nodes of a tree share.
     private record Source(JsonCursor cursor, int knownFrom, int knownTo) {}
 
     private static final class Field {

@@ -95,9 +95,8 @@ public final class NameRules {
                 value,
                 MAX_LABEL_BYTES,
                 LABEL_1035_PATTERN,
-                "a DNS-1035 label must consist of lower case alphanumeric characters or '-', "
-                        + "start with an"
-                        + " alphabetic character, and end with an alphanumeric character"
+                "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start"
+                        + " with an alphabetic character, and end with an alphanumeric character"
                         + examples(LABEL_1035, "my-name", "abc-123"));
     }
 

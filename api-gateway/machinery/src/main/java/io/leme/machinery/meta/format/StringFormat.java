@@ -164,22 +164,9 @@ public enum StringFormat {
         private static final String BYTE = HEX + "{2}";
 
         static final String MAC =
-                BYTE
-                        + "([:-])"
-                        + BYTE
-                        + "((\\1"
-                        + BYTE
-                        + "){4}|(\\1"
-                        + BYTE
-                        + "){6}|(\\1"
-                        + BYTE
-                        + "){18})|"
-                        + HEX
-                        + "{4}((\\."
-                        + HEX
-                        + "{4}){2,3}|(\\."
-                        + HEX
-                        + "{4}){9})";
+                ("%1$s([:-])%1$s((\\1%1$s){4}|(\\1%1$s){6}|(\\1%1$s){18})"
+                                + "|%2$s{4}((\\.%2$s{4}){2,3}|(\\.%2$s{4}){9})")
+                        .formatted(BYTE, HEX);
 
         private static final String CHANNEL =
                 "\\s*(0|[1-9][0-9]?|1[0-9]{2}|2[0-4][0-9]|25[0-5])\\s*";

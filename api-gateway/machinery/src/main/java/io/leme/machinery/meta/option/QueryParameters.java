@@ -15,11 +15,6 @@ public interface QueryParameters {
     /// All values of a parameter in their order; none if it is absent.
     List<String> all(String name);
 
-    /// No parameters at all.
-    static QueryParameters none() {
-        return name -> List.of();
-    }
-
     /// The first value of a parameter; empty if it is absent.
     default Optional<String> first(String name) {
         return all(name).stream().findFirst();
@@ -51,9 +46,9 @@ public interface QueryParameters {
         }
 
         throw ApiErrors.badRequest(
-                "strconv.ParseInt: parsing "
-                        + GoText.quoted(value)
-                        + ": "
-                        + (whole ? "value out of range" : "invalid syntax"));
+                "strconv.ParseInt: parsing %s: %s"
+                        .formatted(
+                                GoText.quoted(value),
+                                whole ? "value out of range" : "invalid syntax"));
     }
 }

@@ -34,10 +34,10 @@ public final class ResourceVersion {
             // Reported below.
         }
         String why =
-                "strconv.ParseUint: parsing "
-                        + GoText.quoted(text)
-                        + ": "
-                        + (digits ? "value out of range" : "invalid syntax");
+                "strconv.ParseUint: parsing %s: %s"
+                        .formatted(
+                                GoText.quoted(text),
+                                digits ? "value out of range" : "invalid syntax");
         return Optional.of(FieldError.invalid("resourceVersion", text, why).toString());
     }
 }

@@ -6,6 +6,6 @@ public enum ResourceVersionMatch {
     UNSET,
     /// Exactly that version.
     EXACT,
-    /// That version or a later one.
+    /// The given version or a later one.
     NOT_OLDER_THAN
 }

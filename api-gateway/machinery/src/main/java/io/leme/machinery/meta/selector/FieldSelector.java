@@ -108,10 +108,8 @@ public record FieldSelector(List<FieldRequirement> requirements) {
                 plain.append(escaped);
             } else if (character == ',' || character == '=') {
                 throw ApiErrors.badRequest(
-                        "invalid field selector: unescaped character in value: "
-                                + character
-                                + " in "
-                                + selector);
+                        "invalid field selector: unescaped character in value: %s in %s"
+                                .formatted(character, selector));
             } else {
                 plain.append(character);
             }

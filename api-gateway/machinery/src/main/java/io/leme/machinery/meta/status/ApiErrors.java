@@ -11,10 +11,17 @@ public final class ApiErrors {
             "the object has been modified; please apply your changes to the latest version and "
                     + "try again";
 
+    private static final String NO_UNIQUE_NAME =
+            "the server was not able to generate a unique name for the object";
+
     private ApiErrors() {}
 
     public static ApiException of(StatusReason reason, String message) {
-        return new ApiException(ApiStatus.failure(reason, message, StatusDetails.NONE));
+        return of(reason, message, StatusDetails.NONE);
+    }
+
+    private static ApiException of(StatusReason reason, String message, StatusDetails details) {
+        return new ApiException(ApiStatus.failure(reason, message, details));
     }
 
     public static ApiException badRequest(String message) {
@@ -24,10 +31,8 @@ public final class ApiErrors {
     /// @param problems why the name can't be a segment of a path
     public static ApiException invalidName(String name, List<String> problems) {
         return badRequest(
-                "Name parameter invalid: "
-                        + GoText.quoted(name)
-                        + ": "
-                        + String.join(";", problems));
+                "Name parameter invalid: %s: %s"
+                        .formatted(GoText.quoted(name), String.join(";", problems)));
     }
 
     public static ApiException unauthorized() {
@@ -35,42 +40,33 @@ public final class ApiErrors {
     }
 
     public static ApiException notFound(GroupResource resource, String name) {
-        return new ApiException(
-                ApiStatus.failure(
-                        StatusReason.NOT_FOUND,
-                        resource + " \"" + name + "\" not found",
-                        StatusDetails.of(resource, name)));
+        return of(
+                StatusReason.NOT_FOUND,
+                resource + " \"" + name + "\" not found",
+                StatusDetails.of(resource, name));
     }
 
     public static ApiException alreadyExists(GroupResource resource, String name) {
-        return new ApiException(
-                ApiStatus.failure(
-                        StatusReason.ALREADY_EXISTS,
-                        resource + " \"" + name + "\" already exists",
-                        StatusDetails.of(resource, name)));
+        return of(
+                StatusReason.ALREADY_EXISTS,
+                resource + " \"" + name + "\" already exists",
+                StatusDetails.of(resource, name));
     }
 
     /// The name belongs to an object that is being deleted.
     public static ApiException alreadyExistsTerminating(GroupResource resource, String name) {
-        return new ApiException(
-                ApiStatus.failure(
-                        StatusReason.ALREADY_EXISTS,
-                        "object is being deleted: " + resource + " \"" + name + "\" already exists",
-                        StatusDetails.of(resource, name)));
+        return of(
+                StatusReason.ALREADY_EXISTS,
+                "object is being deleted: " + resource + " \"" + name + "\" already exists",
+                StatusDetails.of(resource, name));
     }
 
     /// No unused name was found for a `generateName`.
     public static ApiException nameNotGenerated(GroupResource resource, String name) {
-        return new ApiException(
-                ApiStatus.failure(
-                        StatusReason.ALREADY_EXISTS,
-                        resource
-                                + " \""
-                                + name
-                                + "\" already exists, the server was not able to generate a "
-                                + "unique name for"
-                                + " the object",
-                        StatusDetails.of(resource, name).withRetryAfter(1)));
+        return of(
+                StatusReason.ALREADY_EXISTS,
+                resource + " \"" + name + "\" already exists, " + NO_UNIQUE_NAME,
+                StatusDetails.of(resource, name).withRetryAfter(1));
     }
 
     /// The resourceVersion of the write is not the current one.
@@ -79,23 +75,15 @@ public final class ApiErrors {
     }
 
     public static ApiException conflict(GroupResource resource, String name, String why) {
-        return new ApiException(
-                ApiStatus.failure(
-                        StatusReason.CONFLICT,
-                        "Operation cannot be fulfilled on "
-                                + resource
-                                + " \""
-                                + name
-                                + "\": "
-                                + why,
-                        StatusDetails.of(resource, name)));
+        return of(
+                StatusReason.CONFLICT,
+                "Operation cannot be fulfilled on %s \"%s\": %s".formatted(resource, name, why),
+                StatusDetails.of(resource, name));
     }
 
     /// A server-side apply would change fields of other managers.
     public static ApiException applyConflict(String message, List<StatusCause> causes) {
-        return new ApiException(
-                ApiStatus.failure(
-                        StatusReason.CONFLICT, message, StatusDetails.NONE.withCauses(causes)));
+        return of(StatusReason.CONFLICT, message, StatusDetails.NONE.withCauses(causes));
     }
 
     public static ApiException forbidden(GroupResource resource, String name, String why) {
@@ -105,11 +93,10 @@ public final class ApiErrors {
     public static ApiException forbidden(
             GroupResource resource, String name, String why, List<StatusCause> causes) {
         String subject = name.isEmpty() ? resource.toString() : resource + " \"" + name + "\"";
-        return new ApiException(
-                ApiStatus.failure(
-                        StatusReason.FORBIDDEN,
-                        subject + " is forbidden: " + why,
-                        StatusDetails.of(resource, name).withCauses(causes)));
+        return of(
+                StatusReason.FORBIDDEN,
+                subject + " is forbidden: " + why,
+                StatusDetails.of(resource, name).withCauses(causes));
     }
 
     /// The object is invalid for its kind; `errors` is not empty.
@@ -122,11 +109,10 @@ public final class ApiErrors {
                         "",
                         errors.stream().map(FieldError::toCause).toList(),
                         0);
-        return new ApiException(
-                ApiStatus.failure(
-                        StatusReason.INVALID,
-                        kind + " \"" + details.name() + "\" is invalid: " + text(errors),
-                        details));
+        return of(
+                StatusReason.INVALID,
+                kind + " \"" + details.name() + "\" is invalid: " + text(errors),
+                details);
     }
 
     private static String text(List<FieldError> errors) {
@@ -165,11 +151,10 @@ public final class ApiErrors {
     }
 
     public static ApiException methodNotSupported(GroupResource resource, String action) {
-        return new ApiException(
-                ApiStatus.failure(
-                        StatusReason.METHOD_NOT_ALLOWED,
-                        action + " is not supported on resources of kind \"" + resource + "\"",
-                        StatusDetails.of(resource, "")));
+        return of(
+                StatusReason.METHOD_NOT_ALLOWED,
+                action + " is not supported on resources of kind \"" + resource + "\"",
+                StatusDetails.of(resource, ""));
     }
 
     public static ApiException unsupportedMediaType(List<String> accepted) {
@@ -203,11 +188,10 @@ public final class ApiErrors {
     public static ApiException tooLargeResourceVersion(long asked, long current) {
         StatusCause cause =
                 new StatusCause("ResourceVersionTooLarge", "Too large resource version", "");
-        return new ApiException(
-                ApiStatus.failure(
-                        StatusReason.TIMEOUT,
-                        "Timeout: Too large resource version: " + asked + ", current: " + current,
-                        StatusDetails.NONE.withCauses(List.of(cause)).withRetryAfter(1)));
+        return of(
+                StatusReason.TIMEOUT,
+                "Timeout: Too large resource version: " + asked + ", current: " + current,
+                StatusDetails.NONE.withCauses(List.of(cause)).withRetryAfter(1));
     }
 
     public static ApiException internal(String message) {
@@ -233,21 +217,15 @@ public final class ApiErrors {
 
     /// The store can't be reached and nothing was changed, so a retry is safe.
     public static ApiException serverTimeout(GroupResource resource, String operation) {
-        return new ApiException(
-                ApiStatus.failure(
-                        StatusReason.SERVER_TIMEOUT,
-                        "The "
-                                + operation
-                                + " operation against "
-                                + resource
-                                + " could not be completed at this time, please try again.",
-                        new StatusDetails(
-                                operation,
-                                resource.group(),
-                                resource.resource(),
-                                "",
-                                List.of(),
-                                2)));
+        return of(
+                StatusReason.SERVER_TIMEOUT,
+                """
+                The %s operation against %s could not be completed at this time, please \
+                try again.\
+                """
+                        .formatted(operation, resource),
+                new StatusDetails(
+                        operation, resource.group(), resource.resource(), "", List.of(), 2));
     }
 
     /// The request timed out; a write may or may not have happened.
@@ -256,11 +234,10 @@ public final class ApiErrors {
     }
 
     public static ApiException tooManyRequests(String message, int retryAfterSeconds) {
-        return new ApiException(
-                ApiStatus.failure(
-                        StatusReason.TOO_MANY_REQUESTS,
-                        message,
-                        StatusDetails.NONE.withRetryAfter(retryAfterSeconds)));
+        return of(
+                StatusReason.TOO_MANY_REQUESTS,
+                message,
+                StatusDetails.NONE.withRetryAfter(retryAfterSeconds));
     }
 
     public static ApiException serviceUnavailable(String message) {

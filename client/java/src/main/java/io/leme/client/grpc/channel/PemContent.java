@@ -20,7 +20,8 @@ import java.util.regex.Pattern;
 /// gRPC's reader is not used, because it takes only PKCS #8, and no key beside a certificate. Every
 /// error names the file.
 ///
-/// It finds blocks as `PemBlock` of the servers does, whose module is not published.
+/// It finds blocks as `PemBlock` of the servers does. It can't use that class, because the client
+/// is published and runs on Java 17, while `leme-common` is not published and needs Java 25.
 final class PemContent {
     /// A block begins a line, or follows the previous one or a byte order mark. Thus one that is
     /// commented out is none.
