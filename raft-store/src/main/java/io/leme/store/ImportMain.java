@@ -6,7 +6,6 @@ import io.leme.store.cli.OfflineCommandRunner;
 import io.leme.store.offline.SnapshotFile;
 import io.leme.store.offline.etcd.EtcdSnapshot;
 import io.leme.store.storage.rocksdb.RocksBackend;
-import io.leme.store.storage.rocksdb.RocksSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -52,11 +51,7 @@ public final class ImportMain implements Runnable {
                             description = "Take a file without a checksum, as member/snap/db.")
                     boolean skipHashCheck)
             throws IOException {
-        var source =
-                new EtcdSnapshot(
-                        new SnapshotFile(file),
-                        !skipHashCheck,
-                        path -> RocksBackend.open(path, RocksSettings.DEFAULT));
+        var source = new EtcdSnapshot(new SnapshotFile(file), !skipHashCheck, RocksBackend::open);
         var hash = founder.directory().build(source.withoutAlarms(), StateRestore.DEFAULT);
         System.out.println("imported revision " + hash.revision());
     }

@@ -4,24 +4,21 @@ import io.leme.store.apply.StateRestore;
 import io.leme.store.cli.DataDirectoryOptions;
 import io.leme.store.cli.LogCommand;
 import io.leme.store.cli.OfflineCommandRunner;
+import io.leme.store.config.DiscoverySettings.Login;
 import io.leme.store.config.InvalidSettingsException;
+import io.leme.store.config.PortTlsSettings.KeyFiles;
 import io.leme.store.config.SocketUrl;
 import io.leme.store.offline.DataDirectoryBuilder;
 import io.leme.store.offline.SnapshotFile;
 import io.leme.store.offline.SnapshotStatus;
 import io.leme.store.offline.etcd.EtcdSnapshot;
 import io.leme.store.rpc.SnapshotDownload;
-import io.leme.store.rpc.SnapshotDownload.Account;
-import io.leme.store.rpc.SnapshotDownload.Certificate;
-import io.leme.store.storage.Backend;
 import io.leme.store.storage.files.DurableFiles;
 import io.leme.store.storage.rocksdb.RocksBackend;
-import io.leme.store.storage.rocksdb.RocksSettings;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -94,7 +91,7 @@ public final class SnapshotMain implements Runnable {
             throws IOException {
         var snapshot = new SnapshotFile(file);
         SnapshotStatus status =
-                SnapshotStatus.of(snapshot, content(snapshot, false), SnapshotMain::open);
+                SnapshotStatus.of(snapshot, content(snapshot, false), RocksBackend::open);
         System.out.println(status.text(form == OfflineCommandRunner.Form.JSON));
     }
 
@@ -120,8 +117,7 @@ public final class SnapshotMain implements Runnable {
                     boolean skipHashCheck)
             throws IOException {
         if (bump < 0 || (markCompacted && bump == 0)) {
-            throw new InvalidSettingsException(
-                    List.of("--mark-compacted needs a --bump-revision above 0"));
+            throw new InvalidSettingsException("--mark-compacted needs a --bump-revision above 0");
         }
         var hash =
                 founder.directory()
@@ -134,12 +130,8 @@ public final class SnapshotMain implements Runnable {
     private static DataDirectoryBuilder.Source content(SnapshotFile file, boolean skipHashCheck)
             throws IOException {
         return file.isDatabase()
-                ? new EtcdSnapshot(file, !skipHashCheck, SnapshotMain::open)
+                ? new EtcdSnapshot(file, !skipHashCheck, RocksBackend::open)
                 : file::unpack;
-    }
-
-    private static Backend open(Path state) {
-        return RocksBackend.open(state, RocksSettings.DEFAULT);
     }
 
     /// The credentials of the client.
@@ -159,24 +151,21 @@ public final class SnapshotMain implements Runnable {
         SnapshotDownload.Member member(URI endpoint) {
             var socket = new SocketUrl(endpoint);
             if (socket.unixPath().isEmpty() && (socket.port() < 0 || socket.host().isEmpty())) {
-                throw new InvalidSettingsException(
-                        List.of("--endpoint: not http://host:port: " + endpoint));
+                throw new InvalidSettingsException("--endpoint: not http://host:port: " + endpoint);
             }
             return new SnapshotDownload.Member(
                     endpoint,
                     Optional.ofNullable(authority),
-                    certificate == null || key == null
-                            ? Optional.empty()
-                            : Optional.of(new Certificate(certificate, key)),
+                    KeyFiles.of(Optional.ofNullable(certificate), Optional.ofNullable(key)),
                     Optional.ofNullable(user).map(ClientOptions::account));
         }
 
-        private static Account account(String text) {
+        private static Login account(String text) {
             int colon = text.indexOf(':');
             if (colon < 1) {
-                throw new InvalidSettingsException(List.of("--user: not name:password"));
+                throw new InvalidSettingsException("--user: not name:password");
             }
-            return new Account(text.substring(0, colon), text.substring(colon + 1));
+            return new Login(text.substring(0, colon), text.substring(colon + 1));
         }
     }
 }

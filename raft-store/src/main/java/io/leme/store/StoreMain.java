@@ -17,7 +17,6 @@ import io.leme.store.consensus.FatalErrorHandler;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -99,8 +98,8 @@ public final class StoreMain {
         log.info(
                 "starting member {} ({}) of cluster {}, {} member(s), etcd API {}, settings {}",
                 settings.member().name(),
-                hex(settings.member().id()),
-                hex(settings.cluster().clusterId()),
+                Long.toHexString(settings.member().id()),
+                Long.toHexString(settings.cluster().clusterId()),
                 settings.cluster().members().size(),
                 Release.ETCD_VERSION,
                 settings.cluster().fingerprint());
@@ -128,9 +127,5 @@ public final class StoreMain {
     /// Not a constant, because the log would then be set up before the signals are handled.
     private static Logger log() {
         return LoggerFactory.getLogger(StoreMain.class);
-    }
-
-    private static String hex(long id) {
-        return String.format(Locale.ROOT, "%x", id);
     }
 }

@@ -36,7 +36,6 @@ import io.leme.store.server.metrics.StoreMetrics;
 import io.leme.store.storage.UnknownFormatException;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import io.leme.store.storage.rocksdb.RocksLatencyMetrics;
-import io.leme.store.storage.rocksdb.RocksSettings;
 import io.leme.store.telemetry.Metrics;
 import io.leme.store.watch.ThrottledExecutor;
 import io.leme.store.watch.WatchHub;
@@ -97,11 +96,8 @@ public final class StoreServer implements AutoCloseable {
         } catch (UnknownFormatException later) {
             server.close();
             throw new InvalidSettingsException(
-                    List.of(
-                            "--data-dir: %s: %s"
-                                    .formatted(
-                                            settings.member().dataDirectory(),
-                                            later.getMessage())));
+                    "--data-dir: %s: %s"
+                            .formatted(settings.member().dataDirectory(), later.getMessage()));
         } catch (IOException | RuntimeException failure) {
             server.close();
             throw failure;
@@ -170,7 +166,7 @@ public final class StoreServer implements AutoCloseable {
         node.leadership().addListener(new LeaderLog());
         leases.start(proposals, node.leadership(), tasks);
         storeMetrics.consensus(node.leadership(), proposals);
-        storeMetrics.log(node.metrics());
+        node.onSync(storeMetrics.logSyncs());
         storeMetrics.state(state);
         storeMetrics.watches(hub);
         storeMetrics.applied(events.counts());
@@ -197,8 +193,7 @@ public final class StoreServer implements AutoCloseable {
     }
 
     private Applier state(Path directory, RocksLatencyMetrics times) {
-        return new Applier(
-                directory, path -> RocksBackend.open(path, RocksSettings.DEFAULT, times), events);
+        return new Applier(directory, path -> RocksBackend.open(path, times), events);
     }
 
     private WatchHub watches(Applier state, FatalErrorHandler halt) {

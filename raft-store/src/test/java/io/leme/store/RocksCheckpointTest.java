@@ -17,9 +17,9 @@ import io.leme.store.ratis.config.RatisSettings.Address;
 import io.leme.store.ratis.config.RatisSettings.Member;
 import io.leme.store.ratis.config.RatisSettings.Retention;
 import io.leme.store.ratis.config.RatisSettings.Timing;
+import io.leme.store.ratis.config.RatisSettingsFixture;
 import io.leme.store.server.ApplyEventDispatcher;
 import io.leme.store.storage.rocksdb.RocksBackend;
-import io.leme.store.storage.rocksdb.RocksSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -107,20 +107,21 @@ class RocksCheckpointTest {
             Applier state =
                     new Applier(
                             home.resolve("state"),
-                            path -> RocksBackend.open(path, RocksSettings.DEFAULT),
+                            RocksBackend::open,
                             new ApplyEventDispatcher(
                                     new SimpleTokenProvider(Ticker.SYSTEM, Duration.ofMinutes(5))));
             RatisSettings settings =
-                    new RatisSettings(
-                            home.resolve("raft"),
-                            member,
-                            77,
-                            IntStream.range(0, 3)
-                                    .mapToObj(other -> new Member(other, address(other)))
-                                    .toList(),
-                            address(member),
-                            new Timing(100, 2_000),
-                            Optional.empty());
+                    new RatisSettingsFixture(
+                                    home.resolve("raft"),
+                                    member,
+                                    77,
+                                    IntStream.range(0, 3)
+                                            .mapToObj(other -> new Member(other, address(other)))
+                                            .toList(),
+                                    address(member),
+                                    new Timing(100, 2_000),
+                                    Optional.empty())
+                            .settings();
             RatisNode log =
                     RatisNode.open(
                             settings,

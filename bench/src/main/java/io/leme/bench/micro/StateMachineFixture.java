@@ -6,7 +6,6 @@ import io.leme.store.command.Envelope;
 import io.leme.store.command.codec.EnvelopeCodec;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.storage.rocksdb.RocksBackend;
-import io.leme.store.storage.rocksdb.RocksSettings;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -23,11 +22,7 @@ final class StateMachineFixture implements AutoCloseable {
 
     StateMachineFixture() throws IOException {
         directory = Files.createTempDirectory("leme-jmh-");
-        applier =
-                new Applier(
-                        directory,
-                        path -> RocksBackend.open(path, RocksSettings.DEFAULT),
-                        ApplyObserver.NONE);
+        applier = new Applier(directory, RocksBackend::open, ApplyObserver.NONE);
     }
 
     Applier applier() {

@@ -9,7 +9,6 @@ import io.leme.store.command.Result;
 import io.leme.store.command.codec.EnvelopeCodec;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.ReplicatedState;
-import io.leme.store.lease.Lease;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.ReadViewSource;
 import io.leme.store.mvcc.SnapshotPublisher;
@@ -307,12 +306,6 @@ public final class Applier
     /// Users, roles and permissions.
     public AuthState auth() {
         return admission.auth();
-    }
-
-    public List<Lease> leases() {
-        try (ReadView view = open()) {
-            return view.leases();
-        }
     }
 
     /// Whether this process has applied the entry that follows a restore, and it is of `term`.

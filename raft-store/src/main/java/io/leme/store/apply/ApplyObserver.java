@@ -10,39 +10,20 @@ import java.util.List;
 /// they must not block or throw.
 public interface ApplyObserver {
     /// For a state to which no member listens.
-    ApplyObserver NONE =
-            new ApplyObserver() {
-                @Override
-                public void changed(List<RevisionEvents> revisions) {}
-
-                @Override
-                public void applied(Envelope envelope, List<Result> results) {}
-
-                @Override
-                public void leaseGranted(long id, long ttlSeconds) {}
-
-                @Override
-                public void leaseRevoked(long id) {}
-
-                @Override
-                public void compacted(long revision) {}
-
-                @Override
-                public void replaced() {}
-            };
+    ApplyObserver NONE = new ApplyObserver() {};
 
     /// Called before an entry is applied.
     default void applying() {}
 
     /// Called with each new revision once, in order, and before [#applied] of the same entry.
-    void changed(List<RevisionEvents> revisions);
+    default void changed(List<RevisionEvents> revisions) {}
 
     /// Called with one result for each command of the envelope, in order.
-    void applied(Envelope envelope, List<Result> results);
+    default void applied(Envelope envelope, List<Result> results) {}
 
-    void leaseGranted(long id, long ttlSeconds);
+    default void leaseGranted(long id, long ttlSeconds) {}
 
-    void leaseRevoked(long id);
+    default void leaseRevoked(long id) {}
 
     /// A member was added, removed or promoted, or its URLs changed.
     default void membersChanged() {}
@@ -56,11 +37,10 @@ public interface ApplyObserver {
     /// All tokens are invalid.
     default void allLoggedOut() {}
 
-    /// Called before the state is published that is compacted at `revision`.
+    /// Called before the state is published that is compacted at `revision`. Watchers need no call,
+    /// because they notice compactions when they read history.
     default void compacting(long revision) {}
 
-    void compacted(long revision);
-
     /// The whole state was replaced by a snapshot. Everything that was cached from it is invalid.
-    void replaced();
+    default void replaced() {}
 }

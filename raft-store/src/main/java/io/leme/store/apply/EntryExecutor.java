@@ -92,7 +92,7 @@ final class EntryExecutor {
             case Put put -> keys.put(put);
             case DeleteRange delete -> keys.delete(delete);
             case Transaction txn -> keys.txn(txn);
-            case Compact compact -> compact(compact);
+            case Compact compact -> keys.compact(compact);
             case GrantLease grant -> grant(grant);
             case RevokeLease revoke -> revoke(revoke);
             case ExpireLease expire -> expire(expire);
@@ -134,12 +134,6 @@ final class EntryExecutor {
         String token = SimpleTokenProvider.token(login.tokenPrefix(), entry.index());
         notifications.add(observer -> observer.loggedIn(login.user(), token));
         return new Result.LoggedIn(token);
-    }
-
-    private Result compact(Compact compact) {
-        Result result = keys.compact(compact);
-        notifications.add(observer -> observer.compacted(compact.revision()));
-        return result;
     }
 
     private Result grant(GrantLease grant) {

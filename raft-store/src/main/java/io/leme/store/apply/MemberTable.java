@@ -53,7 +53,7 @@ final class MemberTable {
                         current.learner()));
     }
 
-    /// @throws StoreException when the change contradicts the current members
+    /// @throws StoreErrorException when the change contradicts the current members
     static void change(IndexedBatch rows, MemberChange change) {
         MemberRegistry registry = read(rows);
         switch (change) {

@@ -8,6 +8,7 @@ import io.leme.store.error.StoreErrorException;
 import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -31,7 +32,7 @@ public record AuthState(
 
     /// Returns the state after a change.
     ///
-    /// @throws StoreException when the change is refused
+    /// @throws StoreErrorException when the change is refused
     public AuthState after(AuthChange change) {
         return new AuthTransition(this).run(change);
     }
@@ -103,7 +104,7 @@ public record AuthState(
         List<KeyInterval> allowed =
                 user.roles().stream()
                         .map(roles::get)
-                        .filter(java.util.Objects::nonNull)
+                        .filter(Objects::nonNull)
                         .flatMap(role -> role.permissions().stream())
                         .filter(permission -> permission.kind().allows(kind))
                         .map(Permission::range)

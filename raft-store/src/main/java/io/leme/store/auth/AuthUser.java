@@ -1,5 +1,6 @@
 package io.leme.store.auth;
 
+import java.util.Collections;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
@@ -8,7 +9,7 @@ import java.util.TreeSet;
 /// @param hash the bcrypt hash of the password; empty for a user without one
 public record AuthUser(String name, String hash, NavigableSet<String> roles) {
     public AuthUser {
-        roles = java.util.Collections.unmodifiableNavigableSet(new TreeSet<>(roles));
+        roles = Collections.unmodifiableNavigableSet(new TreeSet<>(roles));
     }
 
     boolean isRoot() {

@@ -30,7 +30,7 @@ public final class JwtTokenProvider implements TokenProvider {
 
     /// Issues a token for a user whose password was verified at `authRevision`.
     ///
-    /// @throws StoreException INVALID_AUTH_MANAGEMENT if this member can only verify tokens
+    /// @throws StoreErrorException INVALID_AUTH_MANAGEMENT if this member can only verify tokens
     public String issue(String user, long authRevision) {
         Key key = keys.signing().orElseThrow(JwtTokenProvider::cannotSign);
         String claims =

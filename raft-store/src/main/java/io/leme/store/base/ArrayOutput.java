@@ -17,15 +17,6 @@ public final class ArrayOutput implements ByteOutput {
         array = new byte[capacity];
     }
 
-    public int length() {
-        return length;
-    }
-
-    /// Discards the content and keeps the array.
-    public void clear() {
-        length = 0;
-    }
-
     /// Returns the content in an array of exactly its size. That is the internal array when it is
     /// full, so nothing may be written after this call.
     public byte[] toArray() {

@@ -6,7 +6,6 @@ import io.leme.store.offline.DataDirectoryBuilder;
 import io.leme.store.ratis.RatisNode;
 import io.leme.store.server.RatisSettingsFactory;
 import io.leme.store.storage.rocksdb.RocksBackend;
-import io.leme.store.storage.rocksdb.RocksSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +35,7 @@ public final class DataDirectoryOptions {
         StoreSettings settings = settings();
         return new DataDirectoryBuilder(
                 settings,
-                path -> RocksBackend.open(path, RocksSettings.DEFAULT),
+                RocksBackend::open,
                 log -> RatisNode.createEmpty(RatisSettingsFactory.of(settings, log)));
     }
 

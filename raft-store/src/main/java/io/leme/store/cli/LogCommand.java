@@ -11,7 +11,6 @@ import io.leme.store.storage.files.LogDirectory;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -46,8 +45,7 @@ public final class LogCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (first < 0 || last < first) {
-            throw new InvalidSettingsException(
-                    List.of("--first-index must be from 0 to --last-index"));
+            throw new InvalidSettingsException("--first-index must be from 0 to --last-index");
         }
         try {
             print(LogReader.open(LogDirectory.in(directory)));

@@ -115,7 +115,7 @@ public final class LogSetup {
         appender.start();
         if (!appender.isStarted()) {
             throw new InvalidSettingsException(
-                    List.of("--log-outputs: cannot write to " + appender.getName()));
+                    "--log-outputs: cannot write to " + appender.getName());
         }
     }
 

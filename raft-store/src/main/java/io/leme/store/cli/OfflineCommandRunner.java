@@ -23,21 +23,15 @@ public final class OfflineCommandRunner {
         CommandLine line = new CommandLine(command);
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.setExecutionExceptionHandler((failure, failed, parsed) -> {
+            int status =
+                    switch (failure) {
+                        case InvalidSettingsException _ -> WRONG_OPTIONS;
+                        case IOException _, UnknownFormatException _, StorageException _ -> FAILED;
+                        default -> throw failure;
+                    };
             String name = failed.getCommandSpec().qualifiedName();
-            switch (failure) {
-                case InvalidSettingsException wrong -> {
-                    System.err.println(name + ": " + wrong.getMessage());
-                    return WRONG_OPTIONS;
-                }
-                case IOException unusable ->
-                        System.err.println(name + ": " + unusable.getMessage());
-                case UnknownFormatException foreign ->
-                        System.err.println(name + ": " + foreign.getMessage());
-                case StorageException broken ->
-                        System.err.println(name + ": " + broken.getMessage());
-                default -> throw failure;
-            }
-            return FAILED;
+            System.err.println(name + ": " + failure.getMessage());
+            return status;
         });
         return line.execute(arguments);
     }

@@ -6,6 +6,14 @@ public record Alarm(long member, Kind kind) {
     /// others.
     public enum Kind {
         NO_SPACE,
-        CORRUPT
+        CORRUPT;
+
+        /// The name in etcd's API, metrics and messages.
+        public String etcdName() {
+            return switch (this) {
+                case NO_SPACE -> "NOSPACE";
+                case CORRUPT -> "CORRUPT";
+            };
+        }
     }
 }

@@ -7,9 +7,4 @@ import io.leme.store.base.Bytes;
 /// @param version number of puts since the key was created, from 1
 /// @param lease the attached lease; 0 for none
 public record VersionedKeyValue(
-        Bytes key, Bytes value, long createRevision, long modRevision, long version, long lease) {
-
-    public VersionedKeyValue withoutValue() {
-        return new VersionedKeyValue(key, Bytes.EMPTY, createRevision, modRevision, version, lease);
-    }
-}
+        Bytes key, Bytes value, long createRevision, long modRevision, long version, long lease) {}

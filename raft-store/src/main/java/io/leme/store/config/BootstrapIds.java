@@ -1,11 +1,10 @@
 package io.leme.store.config;
 
+import io.leme.store.base.Digests;
 import io.leme.store.config.ClusterSettings.MemberAddress;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -42,10 +41,6 @@ final class BootstrapIds {
     }
 
     private static long firstBytesOfSha1(byte[] input) {
-        try {
-            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-1").digest(input)).getLong();
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("every Java has SHA-1", missing);
-        }
+        return ByteBuffer.wrap(Digests.sha1().digest(input)).getLong();
     }
 }

@@ -31,7 +31,7 @@ public sealed interface DiscoverySettings {
     /// For `https` endpoints. Without an authority, those of the system are trusted.
     record Tls(Optional<Path> authority, Optional<KeyFiles> own, boolean verifiesServer) {}
 
-    /// A user of the discovery service.
+    /// A user of another store, such as the discovery service.
     record Login(String user, String password) {
         @Override
         public String toString() {

@@ -8,6 +8,10 @@ public final class InvalidSettingsException extends RuntimeException {
 
     private final transient List<String> problems;
 
+    public InvalidSettingsException(String problem) {
+        this(List.of(problem));
+    }
+
     public InvalidSettingsException(List<String> problems) {
         super(describe(problems), null, false, false);
         this.problems = List.copyOf(problems);

@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
@@ -38,33 +37,30 @@ public final class MemberDirectory implements AutoCloseable {
 
     private final Path path;
     private final FileChannel channel;
-    private final boolean fresh;
 
-    private MemberDirectory(Path path, FileChannel channel, boolean fresh) {
+    private MemberDirectory(Path path, FileChannel channel) {
         this.path = path;
         this.channel = channel;
-        this.fresh = fresh;
     }
 
     /// Creates or opens the directory of the settings, and locks it.
     ///
-    /// @throws ConfigException when it belongs to another member or is in use
+    /// @throws InvalidSettingsException when it belongs to another member or is in use
     public static MemberDirectory claim(StoreSettings settings) {
         Path path = settings.member().dataDirectory().toAbsolutePath().normalize();
         try {
             DurableFiles.createDirectories(path);
             FileChannel channel = lock(path);
-            boolean fresh = !Files.exists(path.resolve(MARK));
-            if (fresh) {
-                writeMark(path, settings);
+            if (!Files.exists(path.resolve(MARK))) {
+                mark(path, settings);
             } else {
                 checkMark(path, settings);
             }
-            return new MemberDirectory(path, channel, fresh);
+            return new MemberDirectory(path, channel);
         } catch (StorageException failure) {
-            throw problem("--data-dir: cannot use " + path + ": " + failure.getCause());
+            throw problem("cannot use " + path + ": " + failure.getCause());
         } catch (IOException failure) {
-            throw problem("--data-dir: cannot use " + path + ": " + failure);
+            throw problem("cannot use " + path + ": " + failure);
         }
     }
 
@@ -92,11 +88,6 @@ public final class MemberDirectory implements AutoCloseable {
 
     public Path path() {
         return path;
-    }
-
-    /// True when this start has created the marker.
-    public boolean isFresh() {
-        return fresh;
     }
 
     @Override
@@ -127,25 +118,21 @@ public final class MemberDirectory implements AutoCloseable {
         }
         if (lock == null) {
             channel.close();
-            throw problem("--data-dir: " + path + " is in use by another process");
+            throw problem(path + " is in use by another process");
         }
         return channel;
     }
 
-    /// Writes the marker into a directory that is created offline.
+    /// Writes the marker, also into a directory that is created offline.
     public static void mark(Path path, StoreSettings settings) throws IOException {
-        writeMark(path, settings);
-    }
-
-    private static void writeMark(Path path, StoreSettings settings) throws IOException {
         Properties mark = new Properties();
-        mark.setProperty("member-id", hex(settings.member().id()));
-        mark.setProperty("cluster-id", hex(settings.cluster().clusterId()));
+        mark.setProperty("member-id", Long.toHexString(settings.member().id()));
+        mark.setProperty("cluster-id", Long.toHexString(settings.cluster().clusterId()));
         mark.setProperty("name", settings.member().name());
         if (!settings.added()) {
             for (MemberAddress founder : settings.cluster().members()) {
                 String urls = founder.peerUrls().stream().map(URI::toString).collect(joining(" "));
-                mark.setProperty(FOUNDER + hex(founder.id()), urls);
+                mark.setProperty(FOUNDER + Long.toHexString(founder.id()), urls);
             }
         }
         Path temporary = path.resolve(MARK + ".new");
@@ -169,12 +156,8 @@ public final class MemberDirectory implements AutoCloseable {
                 || founders(mark).stream()
                         .anyMatch(each -> each.id() != id && each.peerUrls().equals(own))) {
             throw problem(
-                    "--data-dir: "
-                            + path
-                            + " holds data of member "
-                            + name
-                            + ", but --name is "
-                            + settings.member().name());
+                    "%s holds data of member %s, but --name is %s"
+                            .formatted(path, name, settings.member().name()));
         }
         LOG.info("member {} goes on under the name {}", name, settings.member().name());
     }
@@ -185,7 +168,7 @@ public final class MemberDirectory implements AutoCloseable {
             properties.load(reader);
             return properties;
         } catch (IOException failure) {
-            throw problem("--data-dir: cannot read " + mark + ": " + failure);
+            throw problem("cannot read " + mark + ": " + failure);
         }
     }
 
@@ -207,11 +190,7 @@ public final class MemberDirectory implements AutoCloseable {
         return Long.parseUnsignedLong(hex, 16);
     }
 
-    private static String hex(long id) {
-        return String.format(Locale.ROOT, "%x", id);
-    }
-
-    private static InvalidSettingsException problem(String text) {
-        return new InvalidSettingsException(List.of(text));
+    private static InvalidSettingsException problem(String what) {
+        return new InvalidSettingsException("--data-dir: " + what);
     }
 }

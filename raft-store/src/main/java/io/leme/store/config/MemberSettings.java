@@ -30,7 +30,6 @@ public record MemberSettings(
         Authentication authentication,
         Maintenance maintenance,
         Reconfiguration reconfiguration) {
-
     MemberSettings withId(long other) {
         return with(other, urls);
     }
@@ -114,10 +113,7 @@ public record MemberSettings(
             Optional<PortTlsSettings> client,
             Optional<PortTlsSettings> peer,
             Optional<String> writerIdentity,
-            boolean certificatesNameUsers) {
-        public static final Security NONE =
-                new Security(Optional.empty(), Optional.empty(), Optional.empty(), false);
-    }
+            boolean certificatesNameUsers) {}
 
     /// How much of the log is kept: the number of entries between two flushes of the state, and the
     /// number of entries that remain after the last one.

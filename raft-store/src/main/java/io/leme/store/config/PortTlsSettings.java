@@ -4,7 +4,6 @@ import io.leme.store.tls.ClientCertificateRules;
 import io.leme.store.tls.ReloadingKeyManager;
 import io.leme.store.tls.RestrictedTrustManager;
 import io.leme.store.tls.SelfSignedCertificate;
-import io.leme.store.tls.SplitKeyManager;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -24,7 +23,6 @@ public record PortTlsSettings(
         ClientCertificateRules clientRules,
         Parameters parameters,
         Optional<KeyFiles> outgoing) {
-
     /// Whose certificates are accepted.
     public sealed interface Trust {
         /// Whether every client needs a certificate.
@@ -70,8 +68,7 @@ public record PortTlsSettings(
             return incoming;
         }
         KeyFiles files = outgoing.get();
-        return new SplitKeyManager(
-                incoming, new ReloadingKeyManager(files.certificate(), files.privateKey()));
+        return incoming.withClientPair(files.certificate(), files.privateKey());
     }
 
     /// Decides which certificates of clients and servers are accepted.
@@ -99,8 +96,13 @@ public record PortTlsSettings(
     /// A certificate and its private key, which may be in one file.
     public record KeyFiles(Path certificate, Path privateKey) {
         /// Empty unless both are present.
-        static Optional<KeyFiles> of(Optional<Path> certificate, Optional<Path> privateKey) {
+        public static Optional<KeyFiles> of(Optional<Path> certificate, Optional<Path> privateKey) {
             return certificate.flatMap(first -> privateKey.map(key -> new KeyFiles(first, key)));
+        }
+
+        /// @throws IOException when the files have no usable pair
+        public X509ExtendedKeyManager keyManager() throws IOException {
+            return new ReloadingKeyManager(certificate, privateKey);
         }
     }
 
@@ -109,9 +111,6 @@ public record PortTlsSettings(
     /// @param protocols the preferred one first
     /// @param cipherSuites those of TLS 1.2; empty for Java's defaults
     public record Parameters(List<String> protocols, List<String> cipherSuites) {
-        public static final Parameters USUAL =
-                new Parameters(List.of("TLSv1.3", "TLSv1.2"), List.of());
-
         public Parameters {
             protocols = List.copyOf(protocols);
             cipherSuites = List.copyOf(cipherSuites);

@@ -1,5 +1,7 @@
 package io.leme.store.config;
 
+import java.util.Locale;
+
 /// The versions that this program reports.
 public final class Release {
     /// The etcd release whose API is implemented. Clients parse it to determine the features of the
@@ -31,7 +33,7 @@ public final class Release {
                         ETCD_VERSION,
                         lemeVersion(),
                         Runtime.version(),
-                        System.getProperty("os.name").toLowerCase(java.util.Locale.ROOT),
+                        System.getProperty("os.name").toLowerCase(Locale.ROOT),
                         arch);
     }
 

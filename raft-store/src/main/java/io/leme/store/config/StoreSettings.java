@@ -86,7 +86,7 @@ public record StoreSettings(
 
     /// Parses a command line and an environment.
     ///
-    /// @throws ConfigException with all problems
+    /// @throws InvalidSettingsException with all problems
     public static Request parse(List<String> arguments, Map<String, String> environment) {
         return SettingsReader.read(arguments, environment);
     }

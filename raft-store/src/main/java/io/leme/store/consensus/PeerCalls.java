@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 /// Calls between members, over the peer port. Payloads are at most 8 MiB.
 public interface PeerCalls {
     /// Fails with [io.leme.store.error.StoreErrorException]: an error of the UNAVAILABLE family
-    /// when the peer cannot be reached or has no handler, otherwise the StoreException of the
+    /// when the peer cannot be reached or has no handler, otherwise the StoreErrorException of the
     /// handler.
     CompletableFuture<byte[]> call(long member, byte kind, byte[] payload, Duration deadline);
 

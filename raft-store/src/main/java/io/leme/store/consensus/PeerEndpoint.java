@@ -5,9 +5,7 @@ public record PeerEndpoint(String host, int port, boolean secure) {
     /// As a URL.
     @Override
     public String toString() {
-        return (secure ? "https://" : "http://")
-                + (host.contains(":") ? "[" + host + "]" : host)
-                + ":"
-                + port;
+        String name = host.contains(":") ? "[" + host + "]" : host;
+        return (secure ? "https://" : "http://") + name + ":" + port;
     }
 }

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 public interface ReadIndex {
     /// Completes when this member has applied everything that was committed at the time of the
     /// call. A quorum has confirmed that after the call. Fails with
-    /// [io.leme.store.error.StoreErrorException]: TIMEOUT, LEADER_CHANGED, NO_LEADER, STOPPED.
+    /// [io.leme.store.error.StoreErrorException]: TIMEOUT, NO_LEADER, STOPPED.
     CompletableFuture<Void> await();
 
     /// As [#await], once for many `callers`.

@@ -4,7 +4,6 @@ import static io.leme.store.error.ErrorCategory.BAD_REQUEST;
 import static io.leme.store.error.ErrorCategory.BROKEN;
 import static io.leme.store.error.ErrorCategory.NOT_NOW;
 import static io.leme.store.error.ErrorCategory.UNKNOWN_OUTCOME;
-import static io.leme.store.error.GrpcCode.CANCELED;
 import static io.leme.store.error.GrpcCode.DATA_LOSS;
 import static io.leme.store.error.GrpcCode.FAILED_PRECONDITION;
 import static io.leme.store.error.GrpcCode.INVALID_ARGUMENT;
@@ -15,6 +14,8 @@ import static io.leme.store.error.GrpcCode.RESOURCE_EXHAUSTED;
 import static io.leme.store.error.GrpcCode.UNAUTHENTICATED;
 import static io.leme.store.error.GrpcCode.UNAVAILABLE;
 import static io.leme.store.error.GrpcCode.UNKNOWN;
+
+import java.util.concurrent.CompletableFuture;
 
 /// The errors of etcd's v3 API that this store returns, with their codes and exact texts (etcd:
 /// `api/v3rpc/rpctypes`). The texts are part of the API, because clients compare them.
@@ -98,7 +99,6 @@ public enum StoreError {
     DOWNGRADE_TARGET(INVALID_ARGUMENT, BAD_REQUEST, "invalid downgrade target version"),
     UNKNOWN_METHOD(UNKNOWN, BAD_REQUEST, "unknown method"),
     NO_LEADER(UNAVAILABLE, NOT_NOW, "no leader"),
-    LEADER_CHANGED(UNAVAILABLE, NOT_NOW, "leader changed"),
     STOPPED(UNAVAILABLE, NOT_NOW, "server stopped"),
     TIMEOUT(UNAVAILABLE, UNKNOWN_OUTCOME, "request timed out"),
     TIMEOUT_LEADER_FAILED(
@@ -108,7 +108,6 @@ public enum StoreError {
     TIMEOUT_CONNECTION_LOST(
             UNAVAILABLE, UNKNOWN_OUTCOME, "request timed out, possibly due to connection lost"),
     UNHEALTHY(UNAVAILABLE, NOT_NOW, "unhealthy cluster"),
-    WATCH_CANCELED(CANCELED, BAD_REQUEST, "watch canceled"),
     CORRUPT(DATA_LOSS, BROKEN, "corrupt cluster");
 
     private static final String PREFIX = "etcdserver: ";
@@ -140,5 +139,10 @@ public enum StoreError {
     /// The complete text as it is sent, with the prefix.
     public String text() {
         return text;
+    }
+
+    /// A future that has failed with this error.
+    public <T> CompletableFuture<T> failedFuture() {
+        return CompletableFuture.failedFuture(new StoreErrorException(this));
     }
 }

@@ -191,8 +191,7 @@ public final class LeaseClock {
         }
         if (leadingTerm.isEmpty() && lease.expiryProposed) {
             // The next leader may commit the expiry, so only that one can tell.
-            return new Renewal.Expired(
-                    CompletableFuture.failedFuture(new StoreErrorException(StoreError.NOT_LEADER)));
+            return new Renewal.Expired(StoreError.NOT_LEADER.failedFuture());
         }
         if (leadingTerm.isPresent() && hasExpired(lease)) {
             return new Renewal.Expired(

@@ -27,14 +27,7 @@ public final class LeaseReader {
         return rows.get(Table.LEASES, leaseKey(id)) != null;
     }
 
-    /// All leases, sorted by id as unsigned numbers.
-    public List<Lease> all() {
-        List<Lease> leases = new ArrayList<>();
-        forEach(leases::add);
-        return leases;
-    }
-
-    /// Visits the leases in the same order.
+    /// Visits all leases, sorted by id as unsigned numbers.
     public void forEach(Consumer<Lease> visitor) {
         try (Cursor cursor = rows.cursor(Table.LEASES, Bytes.EMPTY, null)) {
             while (cursor.next()) {

@@ -9,7 +9,6 @@ import io.leme.store.command.Transaction;
 import io.leme.store.command.TxnOperation;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
-import io.leme.store.lease.Lease;
 import io.leme.store.lease.LeaseReader;
 import io.leme.store.mvcc.hash.HashKvCalculator;
 import io.leme.store.mvcc.hash.StateHash;
@@ -65,7 +64,7 @@ final class KeySpaceSnapshot {
 
     /// @param mayWait whether the read may wait for the disk; if not, only single keys at the
     ///   latest revision can be read
-    /// @throws StoreException when the revision is compacted or in the future
+    /// @throws StoreErrorException when the revision is compacted or in the future
     RangeQuery range(Range range, boolean mayWait) {
         revisions().requireReadable(range.revision());
         KeyReader reader = mayWait ? keys : new KeyReader(snapshot.inMemory(), histogram);
@@ -105,10 +104,6 @@ final class KeySpaceSnapshot {
         }
         return new HistoryScan(snapshot, keys, withPrevious, position.compactRevision())
                 .run(Math.max(0, from), last, maxRevisions);
-    }
-
-    List<Lease> leases() {
-        return new LeaseReader(snapshot).all();
     }
 
     List<Bytes> leaseKeys(long lease) {

@@ -6,7 +6,6 @@ import io.leme.store.command.Result;
 import io.leme.store.command.Transaction;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
-import io.leme.store.lease.Lease;
 import io.leme.store.mvcc.hash.StateHash;
 import io.leme.store.mvcc.revision.KeySink;
 import io.leme.store.mvcc.revision.StatePosition;
@@ -88,11 +87,6 @@ final class OpenReadView implements ReadView {
     public History history(
             Predicate<Bytes> keys, long from, long to, int maxRevisions, boolean withPrevious) {
         return read(snapshot -> snapshot.history(keys, from, to, maxRevisions, withPrevious));
-    }
-
-    @Override
-    public List<Lease> leases() {
-        return read(KeySpaceSnapshot::leases);
     }
 
     @Override

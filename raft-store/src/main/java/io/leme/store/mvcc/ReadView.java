@@ -4,7 +4,6 @@ import io.leme.store.base.Bytes;
 import io.leme.store.command.Range;
 import io.leme.store.command.Result;
 import io.leme.store.command.Transaction;
-import io.leme.store.lease.Lease;
 import io.leme.store.mvcc.hash.StateHash;
 import io.leme.store.mvcc.revision.KeySink;
 import io.leme.store.mvcc.revision.RevisionEvents;
@@ -70,9 +69,6 @@ public interface ReadView extends AutoCloseable {
     /// @param scannedTo the last revision that was scanned completely; the next call starts above
     ///   it
     record History(List<RevisionEvents> revisions, long scannedTo) {}
-
-    /// All leases, sorted by id as unsigned numbers.
-    List<Lease> leases();
 
     /// The keys attached to a lease, in key order.
     List<Bytes> leaseKeys(long lease);

@@ -1,17 +1,16 @@
 package io.leme.store.offline;
 
+import io.leme.store.base.Digests;
 import io.leme.store.storage.files.TarReader;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /// A snapshot file, as written by `leme snapshot save` and `etcdctl snapshot save`.
 public record SnapshotFile(Path path) {
@@ -31,7 +30,7 @@ public record SnapshotFile(Path path) {
             throw new BadSnapshotException(
                     path + " has no checksum at its end: it is no snapshot, or was cut short");
         }
-        MessageDigest digest = sha256();
+        MessageDigest digest = Digests.sha256();
         try (InputStream file = new BufferedInputStream(Files.newInputStream(path))) {
             byte[] buffer = new byte[64 * 1024];
             for (long left = contentSize; left > 0; ) {
@@ -68,20 +67,11 @@ public record SnapshotFile(Path path) {
     /// and be empty.
     public void unpack(Path directory) throws IOException {
         verify();
-        try (FileChannel file = FileChannel.open(path);
-                InputStream content = new BufferedInputStream(Channels.newInputStream(file))) {
+        try (InputStream content = new BufferedInputStream(Files.newInputStream(path))) {
             new TarReader(content).unpack(directory);
         } catch (IOException unreadable) {
             throw new BadSnapshotException(
                     path + " cannot be unpacked: " + unreadable.getMessage(), unreadable);
-        }
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("every Java has SHA-256", missing);
         }
     }
 }

@@ -5,7 +5,6 @@ import io.leme.store.consensus.FatalErrorHandler;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.LogSpace;
 import io.leme.store.consensus.ReplicatedState;
-import io.leme.store.consensus.Voter;
 import io.leme.store.consensus.groupcommit.EntryPacing;
 import io.leme.store.ratis.append.EntryRoute;
 import io.leme.store.ratis.append.EnvelopeBatcher;
@@ -60,27 +59,28 @@ final class NodeAssembly {
     /// Periodic checks run this often within an election timeout.
     private static final int TICKS_PER_ELECTION_TIMEOUT = 10;
 
+    final RatisServer server;
+    final PeerChannels channels;
+    final RatisLeadership leadership;
+    final RatisLog log;
+    final RatisReadIndex readIndex;
+    final RatisMembership membership;
+    final RatisVoter voter;
+
     private final RatisSettings settings;
     private final RaftThreads threads;
     private final RaftClock clock;
     private final ElectionTimeout timeout;
     private final PeerService service;
-    private final PeerChannels channels;
     private final LeadershipConfirmation confirmation;
     private final FollowerObserver observer;
     private final AppliedIndex applied;
     private final StartupReplay replay;
     private final StateMachineBridge bridge;
-    private final RatisServer server;
     private final LeadershipHandover handover;
-    private final RatisLeadership leadership;
     private final NetworkDelay network;
-    private final RatisLog log;
-    private final RatisReadIndex readIndex;
     private final QuorumWatchdog quorum;
     private final PeerActivity activity;
-    private final RatisMembership membership;
-    private final RatisVoter voter;
     private final EntrySizeLimits entrySizes;
 
     NodeAssembly(
@@ -138,36 +138,12 @@ final class NodeAssembly {
         quorum = new QuorumWatchdog(server.division(), observer, handover, clock, timeout);
     }
 
-    RatisServer server() {
-        return server;
-    }
-
     LogSpace space() {
         return bridge;
     }
 
-    RatisLeadership leadership() {
-        return leadership;
-    }
-
-    RatisLog log() {
-        return log;
-    }
-
-    RatisReadIndex readIndex() {
-        return readIndex;
-    }
-
-    PeerChannels channels() {
-        return channels;
-    }
-
     RatisPeerCalls peerCalls() {
         return new RatisPeerCalls(service, channels);
-    }
-
-    RatisMembership membership() {
-        return membership;
     }
 
     StallDetector newStallDetector() {
@@ -176,10 +152,6 @@ final class NodeAssembly {
 
     CompletableFuture<Void> replayed() {
         return replay.done();
-    }
-
-    Voter voter() {
-        return voter;
     }
 
     private RatisReadIndex newReadIndex(Ticker ticker) {

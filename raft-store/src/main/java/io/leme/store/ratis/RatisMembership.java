@@ -103,7 +103,7 @@ final class RatisMembership implements Membership {
                         return null;
                     });
         } catch (IOException stopped) {
-            return CompletableFuture.failedFuture(new StoreErrorException(StoreError.STOPPED));
+            return StoreError.STOPPED.failedFuture();
         }
     }
 

@@ -3,7 +3,6 @@ package io.leme.store.ratis;
 import io.leme.store.consensus.EntryLog;
 import io.leme.store.consensus.FatalErrorHandler;
 import io.leme.store.consensus.Leadership;
-import io.leme.store.consensus.LogMetrics;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.LogSpace;
 import io.leme.store.consensus.Membership;
@@ -22,8 +21,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
 /// The replicated log of one member, running. It drives a [ReplicatedState], which is opened before
@@ -31,15 +30,13 @@ import org.jspecify.annotations.Nullable;
 public final class RatisNode implements AutoCloseable {
     private final NodeAssembly assembly;
     private final PeerCalls peerCalls;
-    private final Membership membership;
-    private final LogMetrics metrics;
+    private final SyncTimes syncs;
     private @Nullable StallDetector stalls;
 
     private RatisNode(NodeAssembly assembly) {
         this.assembly = assembly;
         peerCalls = assembly.peerCalls();
-        membership = assembly.membership();
-        metrics = RatisMetrics.ofThisProcess().syncs(division().getMemberId().toString());
+        syncs = RatisMetrics.ofThisProcess().syncs(division().getMemberId().toString());
     }
 
     /// Opens the log and joins the cluster. Returns before a leader is known.
@@ -47,13 +44,6 @@ public final class RatisNode implements AutoCloseable {
     /// @param state open, and driven by nobody else
     /// @param halt called when this member can no longer be trusted
     /// @throws UnusableLogException when the directory is another member's or the log is damaged
-    public static RatisNode open(
-            RatisSettings settings, ReplicatedState state, FatalErrorHandler halt)
-            throws IOException {
-        return open(settings, state, halt, Retention.DEFAULT);
-    }
-
-    /// As above, with another length of the log.
     public static RatisNode open(
             RatisSettings settings,
             ReplicatedState state,
@@ -95,15 +85,15 @@ public final class RatisNode implements AutoCloseable {
     }
 
     public EntryLog entryLog() {
-        return assembly.log();
+        return assembly.log;
     }
 
     public ReadIndex readIndex() {
-        return assembly.readIndex();
+        return assembly.readIndex;
     }
 
     public Leadership leadership() {
-        return assembly.leadership();
+        return assembly.leadership;
     }
 
     public PeerCalls peerCalls() {
@@ -111,28 +101,30 @@ public final class RatisNode implements AutoCloseable {
     }
 
     public Membership membership() {
-        return membership;
+        return assembly.membership;
     }
 
     public Voter voter() {
-        return assembly.voter();
+        return assembly.voter;
     }
 
     public LogSpace space() {
         return assembly.space();
     }
 
-    public LogMetrics metrics() {
-        return metrics;
+    /// Calls `recorder` with the nanoseconds of each sync of the log to disk, on the thread that
+    /// writes the log: it must be quick.
+    public void onSync(LongConsumer recorder) {
+        syncs.onSync(recorder);
     }
 
     public PeerStats peerStats() {
-        return assembly.channels().traffic();
+        return assembly.channels.traffic();
     }
 
     /// What has had work since the last call and has not advanced; empty if nothing hangs.
     public synchronized Optional<String> stall() {
-        if (assembly.server().isClosing()) {
+        if (assembly.server.isClosing()) {
             return Optional.empty();
         }
         if (stalls == null) {
@@ -143,28 +135,17 @@ public final class RatisNode implements AutoCloseable {
 
     /// The addresses of the peer port, with the ports that were chosen for port 0.
     public List<Address> peerListeners() {
-        return assembly.server().listeners();
+        return assembly.server.listeners();
     }
 
     /// Ratis' part of this member.
     RaftServer.Division division() {
-        return assembly.server().division();
+        return assembly.server.division();
     }
 
     /// Whether this member commits entries by itself in the present term, as a follower.
     boolean commitsAsFollower() {
-        return assembly.server().followerCommit().isUsedIn(leadership().term());
-    }
-
-    /// Index of the first entry in the log.
-    long firstLogIndex() {
-        return division().getRaftLog().getStartIndex();
-    }
-
-    /// Whether a leader has told this member that it has joined: unless it is a learner, it stands
-    /// for election when there is no leader.
-    boolean hasJoined() {
-        return division().getInfo().getLifeCycleState() == LifeCycle.State.RUNNING;
+        return assembly.server.followerCommit().isUsedIn(leadership().term());
     }
 
     /// Transfers the leadership and stops. Entries and reads in flight fail; the state may be

@@ -1,32 +1,18 @@
 package io.leme.store.ratis;
 
-import io.leme.store.consensus.LogMetrics;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongConsumer;
 import org.apache.ratis.metrics.Timekeeper;
 import org.jspecify.annotations.Nullable;
 
-/// Measures the syncs of one member's log to disk.
-final class SyncTimes implements LogMetrics, Timekeeper {
-    private final LongAdder count = new LongAdder();
-    private final LongAdder nanos = new LongAdder();
+/// Measures the syncs of one member's log to disk. No write is acknowledged before one of these on
+/// a quorum of members.
+final class SyncTimes implements Timekeeper {
     private final List<LongConsumer> recorders = new CopyOnWriteArrayList<>();
     private volatile @Nullable Runnable replacement;
 
-    @Override
-    public long syncs() {
-        return count.sum();
-    }
-
-    @Override
-    public long syncNanos() {
-        return nanos.sum();
-    }
-
-    @Override
-    public void onSync(LongConsumer recorder) {
+    void onSync(LongConsumer recorder) {
         recorders.add(recorder);
     }
 
@@ -47,8 +33,6 @@ final class SyncTimes implements LogMetrics, Timekeeper {
         long startedNanos = System.nanoTime();
         return () -> {
             long nanosTaken = System.nanoTime() - startedNanos;
-            count.increment();
-            nanos.add(nanosTaken);
             recorders.forEach(recorder -> recorder.accept(nanosTaken));
             return nanosTaken;
         };

@@ -91,9 +91,8 @@ final class ListenerGroup implements AutoCloseable {
             } catch (IOException failure) {
                 Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
                 throw new InvalidSettingsException(
-                        List.of(
-                                "%s: cannot listen on %s: %s"
-                                        .formatted(flag, socket.urls(), cause.getMessage())));
+                        "%s: cannot listen on %s: %s"
+                                .formatted(flag, socket.urls(), cause.getMessage()));
             }
         }
         return urls.stream().map(url -> Objects.requireNonNull(bound.get(url))).toList();

@@ -48,9 +48,7 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
             new DefaultChannelGroup("http", GlobalEventExecutor.INSTANCE);
 
     /// The connections that a socket takes: without TLS, with TLS, or both.
-    record Schemes(boolean plaintext, Optional<SslContext> tls) {
-        static final Schemes PLAINTEXT = new Schemes(true, Optional.empty());
-    }
+    record Schemes(boolean plaintext, Optional<SslContext> tls) {}
 
     PortNegotiator(
             Schemes schemes,

@@ -42,9 +42,7 @@ final class ServerTls {
             return builder.build();
         } catch (IOException | IllegalArgumentException unusable) {
             throw new InvalidSettingsException(
-                    List.of(
-                            "--cert-file, --key-file or --trusted-ca-file: "
-                                    + unusable.getMessage()));
+                    "--cert-file, --key-file or --trusted-ca-file: " + unusable.getMessage());
         }
     }
 

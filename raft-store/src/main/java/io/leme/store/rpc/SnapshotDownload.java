@@ -6,9 +6,11 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
+import io.leme.store.config.DiscoverySettings.Login;
+import io.leme.store.config.PortTlsSettings.KeyFiles;
 import io.leme.store.config.SocketUrl;
+import io.leme.store.rpc.call.CallerCredentials;
 import io.leme.store.rpc.service.SnapshotFormatHeader;
-import io.leme.store.tls.ReloadingKeyManager;
 import io.leme.store.tls.RestrictedTrustManager;
 import io.leme.wire.rpc.AuthGrpc;
 import io.leme.wire.rpc.AuthenticateRequest;
@@ -49,14 +51,8 @@ public final class SnapshotDownload {
     public record Member(
             URI endpoint,
             Optional<Path> authority,
-            Optional<Certificate> certificate,
-            Optional<Account> account) {}
-
-    /// A client certificate and its key.
-    public record Certificate(Path certificate, Path privateKey) {}
-
-    /// A name and its password.
-    public record Account(String name, String password) {}
+            Optional<KeyFiles> certificate,
+            Optional<Login> account) {}
 
     public SnapshotDownload(Member member) {
         this.member = member;
@@ -104,13 +100,13 @@ public final class SnapshotDownload {
         Metadata metadata = new Metadata();
         member.account.ifPresent(account ->
                 metadata.put(
-                        Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER),
+                        CallerCredentials.TOKEN,
                         AuthGrpc.newBlockingStub(channel)
                                 .withDeadlineAfter(LOGIN_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                                 .authenticate(
                                         AuthenticateRequest.newBuilder()
-                                                .setName(account.name)
-                                                .setPassword(account.password)
+                                                .setName(account.user())
+                                                .setPassword(account.password())
                                                 .build())
                                 .getToken()));
         return metadata;
@@ -135,8 +131,7 @@ public final class SnapshotDownload {
             SslContextBuilder tls = GrpcSslContexts.forClient();
             tls.trustManager(RestrictedTrustManager.ofServers(member.authority));
             if (member.certificate.isPresent()) {
-                Certificate own = member.certificate.get();
-                tls.keyManager(new ReloadingKeyManager(own.certificate, own.privateKey));
+                tls.keyManager(member.certificate.get().keyManager());
             }
             return builder.sslContext(tls.build()).build();
         } catch (IllegalArgumentException unusable) {

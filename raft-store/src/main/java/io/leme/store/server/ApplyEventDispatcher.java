@@ -25,8 +25,8 @@ public final class ApplyEventDispatcher implements ApplyObserver {
     private volatile @Nullable LeaseClock leases;
     private volatile @Nullable GroupCommit proposals;
     private volatile @Nullable CompactionHashes hashes;
-    private volatile @Nullable Runnable replaced;
-    private volatile @Nullable Runnable membersChanged;
+    private volatile Runnable replaced = () -> {};
+    private volatile Runnable membersChanged = () -> {};
     private final SimpleTokenProvider tokens;
 
     public ApplyEventDispatcher(SimpleTokenProvider tokens) {
@@ -35,9 +35,9 @@ public final class ApplyEventDispatcher implements ApplyObserver {
 
     /// @param afterReplacement resets the lease clock after the whole state was replaced
     public void join(WatchHub hub, LeaseClock leases, Runnable afterReplacement) {
+        this.replaced = afterReplacement;
         this.hub = hub;
         this.leases = leases;
-        this.replaced = afterReplacement;
     }
 
     /// @param changed called when members changed; must return at once
@@ -102,10 +102,7 @@ public final class ApplyEventDispatcher implements ApplyObserver {
 
     @Override
     public void membersChanged() {
-        Runnable target = membersChanged;
-        if (target != null) {
-            target.run();
-        }
+        membersChanged.run();
     }
 
     @Override
@@ -132,18 +129,12 @@ public final class ApplyEventDispatcher implements ApplyObserver {
     }
 
     @Override
-    public void compacted(long revision) {
-        // Watchers notice compactions when they read history.
-    }
-
-    @Override
     public void replaced() {
         // The entries that were skipped may have deleted users or changed their passwords.
         tokens.revokeAll();
         WatchHub target = hub;
-        Runnable refresh = replaced;
-        if (target != null && refresh != null) {
-            refresh.run();
+        if (target != null) {
+            replaced.run();
             target.replaced();
         }
         membersChanged();

@@ -40,14 +40,17 @@ public final class ClusterBootstrap {
     /// join. Members that don't run refuse at once.
     private static final Duration FIRST_START_TIMEOUT = Duration.ofSeconds(10);
 
+    private static final String NO_ANSWER =
+            "cannot fetch cluster info from peer urls: no member answers";
+
     private final StoreSettings settings;
 
     private ClusterBootstrap(StoreSettings settings) {
         this.settings = settings;
     }
 
-    /// @throws ConfigException when no member answers or none knows this one, or when this one
-    ///   starts without data although others know it
+    /// @throws InvalidSettingsException when no member answers or none knows this one, or when this
+    ///   one starts without data although others know it
     public static StoreSettings resolve(StoreSettings settings) {
         EtcdDirectoryImport.run(settings);
         ForcedNewCluster.run(settings);
@@ -76,29 +79,27 @@ public final class ClusterBootstrap {
                         .filter(cluster -> cluster.clusterId() == settings.cluster().clusterId())
                         .toList();
         if (answers.stream().anyMatch(cluster -> cluster.started().contains(id))) {
-            throw problem(
-                    "member "
-                            + Long.toHexString(id)
-                            + " has already been bootstrapped, and its data is gone: remove it from"
-                            + " the cluster, add it again, and start it with"
-                            + " --initial-cluster-state existing");
+            throw new InvalidSettingsException(
+                    """
+                    member %x has already been bootstrapped, and its data is gone: remove it from \
+                    the cluster, add it again, and start it with --initial-cluster-state existing\
+                    """
+                            .formatted(id));
         }
         if (answers.stream().anyMatch(cluster -> !cluster.peerUrls().containsKey(id))) {
-            throw problem(
-                    "member "
-                            + Long.toHexString(id)
-                            + " was removed from the cluster: add it again, and start it with"
-                            + " --initial-cluster-state existing");
+            throw new InvalidSettingsException(
+                    """
+                    member %x was removed from the cluster: add it again, and start it with \
+                    --initial-cluster-state existing\
+                    """
+                            .formatted(id));
         }
     }
 
     private StoreSettings join() {
         ClusterDescription known =
                 describeCluster(FIRST_START_TIMEOUT)
-                        .orElseThrow(() ->
-                                problem(
-                                        "cannot fetch cluster info from peer urls: no member"
-                                                + " answers"));
+                        .orElseThrow(() -> new InvalidSettingsException(NO_ANSWER));
         long id = ownId(known);
         return isFounder(id, known.clusterId())
                 ? settings
@@ -131,14 +132,10 @@ public final class ClusterBootstrap {
         return id == settings.member().id() && clusterId == settings.cluster().clusterId();
     }
 
+    /// Asks the other members, one after the other, until one answers.
     private Optional<ClusterDescription> describeCluster(Duration timeout) {
-        return descriptions(timeout).findFirst();
-    }
-
-    /// Asks the other members, one after the other, until the caller has enough answers.
-    private Stream<ClusterDescription> descriptions(Duration timeout) {
         Optional<PeerTls> tls = tls();
-        return othersUrls().flatMap(url -> describeCluster(url, tls, timeout).stream());
+        return othersUrls().flatMap(url -> describeCluster(url, tls, timeout).stream()).findFirst();
     }
 
     /// Asks all other members at once: founders that start together may all be slow to answer.
@@ -207,7 +204,8 @@ public final class ClusterBootstrap {
                 return member.id();
             }
         }
-        throw problem("the cluster knows no member with the peer URLs " + own + ": add it first");
+        throw new InvalidSettingsException(
+                "the cluster knows no member with the peer URLs " + own + ": add it first");
     }
 
     private List<MemberAddress> addresses(ClusterDescription known) {
@@ -222,9 +220,5 @@ public final class ClusterBootstrap {
 
     private MemberAddress self(long id) {
         return new MemberAddress(id, settings.member().name(), settings.member().urls().peer());
-    }
-
-    private static InvalidSettingsException problem(String text) {
-        return new InvalidSettingsException(List.of(text));
     }
 }

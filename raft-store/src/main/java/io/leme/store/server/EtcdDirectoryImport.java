@@ -11,16 +11,13 @@ import io.leme.store.offline.SnapshotFile;
 import io.leme.store.offline.etcd.EtcdSnapshot;
 import io.leme.store.offline.etcd.RestoredEtcdLog;
 import io.leme.store.ratis.RatisNode;
-import io.leme.store.storage.BackendFactory;
 import io.leme.store.storage.StorageException;
 import io.leme.store.storage.rocksdb.RocksBackend;
-import io.leme.store.storage.rocksdb.RocksSettings;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -58,9 +55,8 @@ public final class EtcdDirectoryImport {
             new EtcdDirectoryImport(settings).run();
         } catch (IOException | StorageException failure) {
             throw new InvalidSettingsException(
-                    List.of(
-                            "--data-dir: cannot import the data of etcd in %s: %s"
-                                    .formatted(settings.member().dataDirectory(), failure)));
+                    "--data-dir: cannot import the data of etcd in %s: %s"
+                            .formatted(settings.member().dataDirectory(), failure));
         }
     }
 
@@ -76,7 +72,7 @@ public final class EtcdDirectoryImport {
         }
         Optional<Owner> restored = RestoredEtcdLog.read(log);
         if (restored.isEmpty() || !Files.exists(database)) {
-            throw new InvalidSettingsException(List.of(refusal()));
+            throw new InvalidSettingsException(refusal());
         }
         try (Closeable lock = MemberDirectory.lockOnly(root)) {
             if (MemberDirectory.owner(root).isEmpty()) {
@@ -96,16 +92,16 @@ public final class EtcdDirectoryImport {
         LOG.info("importing {}, which was restored from a snapshot", database);
         StoreSettings member =
                 settings.asFounder(owner.memberId(), owner.clusterId(), owner.founders());
-        BackendFactory backends = path -> RocksBackend.open(path, RocksSettings.DEFAULT);
         StateHash imported =
                 new DataDirectoryBuilder(
                                 member,
-                                backends,
+                                RocksBackend::open,
                                 raft ->
                                         RatisNode.createEmpty(
                                                 RatisSettingsFactory.of(member, raft)))
                         .buildInPlace(
-                                new EtcdSnapshot(new SnapshotFile(database), false, backends),
+                                new EtcdSnapshot(
+                                        new SnapshotFile(database), false, RocksBackend::open),
                                 StateRestore.DEFAULT);
         LOG.info("imported revision {}; {} may be deleted", imported.revision(), etcdFiles);
     }

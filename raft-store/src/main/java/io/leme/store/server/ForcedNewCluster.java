@@ -19,7 +19,6 @@ import io.leme.store.storage.UnknownFormatException;
 import io.leme.store.storage.files.DurableFiles;
 import io.leme.store.storage.files.StateDirectory;
 import io.leme.store.storage.rocksdb.RocksBackend;
-import io.leme.store.storage.rocksdb.RocksSettings;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.URI;
@@ -63,9 +62,8 @@ public final class ForcedNewCluster {
             new ForcedNewCluster(settings).run();
         } catch (IOException | StorageException | UnknownFormatException failure) {
             throw new InvalidSettingsException(
-                    List.of(
-                            "--force-new-cluster: cannot change %s: %s"
-                                    .formatted(settings.member().dataDirectory(), failure)));
+                    "--force-new-cluster: cannot change %s: %s"
+                            .formatted(settings.member().dataDirectory(), failure));
         }
     }
 
@@ -113,14 +111,14 @@ public final class ForcedNewCluster {
         Path state = root.resolve("state");
         LogPosition entry;
         List<URI> urls;
-        try (var applier = new Applier(state, ForcedNewCluster::open, ApplyObserver.NONE)) {
+        try (var applier = new Applier(state, RocksBackend::open, ApplyObserver.NONE)) {
             log.inspect(applier);
             create(pending);
             entry = log.replay(applier);
             urls = peerUrls(applier.members().member(id));
         }
         MemberRegistry members;
-        try (Backend backend = open(new StateDirectory(state).current())) {
+        try (Backend backend = RocksBackend.open(new StateDirectory(state).current())) {
             List<String> texts = urls.stream().map(URI::toString).toList();
             var self = new MemberRecord(id, settings.member().name(), texts, List.of());
             members = new SoleMemberReset(self, founders(owner)).run(backend, entry);
@@ -158,9 +156,5 @@ public final class ForcedNewCluster {
         Files.write(marker, new byte[0]);
         DurableFiles.sync(marker);
         DurableFiles.sync(root);
-    }
-
-    private static Backend open(Path state) {
-        return RocksBackend.open(state, RocksSettings.DEFAULT);
     }
 }

@@ -8,7 +8,6 @@ import io.leme.store.config.InvalidSettingsException;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Optional;
 
 /// Creates the provider of signed tokens from the settings of the member.
@@ -41,6 +40,6 @@ final class JwtTokenProviderFactory {
     }
 
     private static InvalidSettingsException problem(String what) {
-        return new InvalidSettingsException(List.of("--auth-token: " + what));
+        return new InvalidSettingsException("--auth-token: " + what);
     }
 }

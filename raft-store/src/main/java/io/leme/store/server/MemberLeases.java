@@ -5,6 +5,7 @@ import io.leme.store.base.Ticker;
 import io.leme.store.command.ExpireLease;
 import io.leme.store.consensus.Leadership;
 import io.leme.store.consensus.Proposer;
+import io.leme.store.error.StoreError;
 import io.leme.store.lease.LeaseClock;
 import io.leme.store.lease.LeaseReader;
 import io.leme.store.lease.PauseGrace;
@@ -19,9 +20,11 @@ public final class MemberLeases implements Leadership.Listener {
     private static final Duration NEXT_BATCH = Duration.ofMillis(20);
 
     private final Applier state;
-    private final DeferredProposer proposer = new DeferredProposer();
     private final PauseGrace grace = new PauseGrace(Ticker.SYSTEM);
     private final LeaseClock clock;
+
+    /// Refuses everything until the log is open.
+    private volatile Proposer proposer = _ -> StoreError.NO_LEADER.failedFuture();
 
     /// Whether the next batch of expiries is scheduled. Used by the timer thread alone.
     private boolean expiring;
@@ -51,7 +54,7 @@ public final class MemberLeases implements Leadership.Listener {
 
     /// Expires leases from now on, whenever this member leads.
     public void start(Proposer log, Leadership leadership, PeriodicTasks tasks) {
-        proposer.join(log);
+        proposer = log;
         leadership.addListener(this);
         tasks.schedule(
                 EXPIRY_CHECK,

@@ -99,11 +99,11 @@ public final class RatisSettingsFactory {
             URI url = member.peerUrls().getFirst();
             if (members.size() > 1 && new SocketUrl(url).unixPath().isPresent()) {
                 throw new InvalidSettingsException(
-                        List.of(
-                                "--initial-cluster: "
-                                        + url
-                                        + ": only a cluster of one member can have a Unix"
-                                        + " socket as its peer URL"));
+                        """
+                        --initial-cluster: %s: only a cluster of one member can have a Unix socket \
+                        as its peer URL\
+                        """
+                                .formatted(url));
             }
         }
     }
@@ -160,9 +160,8 @@ public final class RatisSettingsFactory {
                     settings.parameters().cipherSuites());
         } catch (IOException unusable) {
             throw new InvalidSettingsException(
-                    List.of(
-                            "--peer-cert-file, --peer-key-file or --peer-trusted-ca-file: "
-                                    + unusable.getMessage()));
+                    "--peer-cert-file, --peer-key-file or --peer-trusted-ca-file: "
+                            + unusable.getMessage());
         }
     }
 }

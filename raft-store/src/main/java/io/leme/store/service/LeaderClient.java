@@ -3,7 +3,6 @@ package io.leme.store.service;
 import io.leme.store.consensus.Leadership;
 import io.leme.store.consensus.PeerCalls;
 import io.leme.store.error.StoreError;
-import io.leme.store.error.StoreErrorException;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +15,7 @@ record LeaderClient(Leadership leadership, PeerCalls peers, Duration deadline) {
     CompletableFuture<byte[]> ask(byte kind, byte[] payload) {
         OptionalLong leader = leadership.leader();
         return leader.isEmpty() || leader.getAsLong() == leadership.self()
-                ? CompletableFuture.failedFuture(new StoreErrorException(StoreError.NO_LEADER))
+                ? StoreError.NO_LEADER.failedFuture()
                 : peers.call(leader.getAsLong(), kind, payload, deadline);
     }
 }

@@ -10,7 +10,6 @@ import io.leme.store.consensus.PeerCalls;
 import io.leme.store.consensus.Proposer;
 import io.leme.store.consensus.ReadIndex;
 import io.leme.store.error.StoreError;
-import io.leme.store.error.StoreErrorException;
 import io.leme.store.lease.LeaseClock;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.ReadViewSource;
@@ -103,13 +102,13 @@ public final class LeaseOperations {
     /// when the grant is applied, because members may have different limits.
     public CompletableFuture<Result> grant(long id, long ttlSeconds) {
         if (ttlSeconds > LONGEST_TTL_SECONDS) {
-            return failed(StoreError.LEASE_TTL_TOO_LARGE);
+            return StoreError.LEASE_TTL_TOO_LARGE.failedFuture();
         }
 
         if (pendingGrants.incrementAndGet() + clock.size() > settings.maxLeases) {
             pendingGrants.decrementAndGet();
             refusedGrants.increment();
-            return failed(StoreError.TOO_MANY_LEASES);
+            return StoreError.TOO_MANY_LEASES.failedFuture();
         }
 
         long chosen = id;
@@ -128,7 +127,7 @@ public final class LeaseOperations {
     /// Renews a lease. Returns its TTL in seconds, or 0 when it does not exist. Allowed for root,
     /// and for users who may write all keys of the lease, as in etcd.
     ///
-    /// @throws StoreException when the caller is not authenticated
+    /// @throws StoreErrorException when the caller is not authenticated
     public CompletableFuture<Long> keepAlive(long id, Caller caller) {
         caller.requireUser();
         if (caller.isRoot()) {
@@ -214,9 +213,5 @@ public final class LeaseOperations {
     private static LeaseState state(byte[] payload) {
         ByteBuffer buffer = ByteBuffer.wrap(payload);
         return new LeaseState(buffer.getLong(), buffer.getLong(), List.of());
-    }
-
-    private static <A> CompletableFuture<A> failed(StoreError error) {
-        return CompletableFuture.failedFuture(new StoreErrorException(error));
     }
 }

@@ -75,7 +75,7 @@ public final class UsersAndRoles {
             return change(change.apply(hash));
         }
         if (password.getBytes(StandardCharsets.UTF_8).length > Passwords.MAX_PASSWORD_BYTES) {
-            return failed(StoreError.PASSWORD_TOO_LONG);
+            return StoreError.PASSWORD_TOO_LONG.failedFuture();
         }
         Proposer bound = proposers.get();
         return readIndex
@@ -105,7 +105,7 @@ public final class UsersAndRoles {
                 .submit(() -> checkedAt(name, password))
                 .thenCompose(revision ->
                         proposers.get().propose(new Login(name, revision, tokenPrefix())))
-                .thenApply(UsersAndRoles::token)
+                .thenApply(result -> ((Result.LoggedIn) result).token())
                 .exceptionallyCompose(failure ->
                         attempts > 1 && isOld(failure)
                                 ? authenticate(name, password, attempts - 1)
@@ -181,20 +181,9 @@ public final class UsersAndRoles {
         return letters.toString();
     }
 
-    private static String token(Result result) {
-        return switch (result) {
-            case Result.LoggedIn loggedIn -> loggedIn.token();
-            default -> throw new IllegalStateException("not an answer to a login: " + result);
-        };
-    }
-
     private static boolean isOld(Throwable failure) {
         Throwable cause = failure.getCause() == null ? failure : failure.getCause();
         return cause instanceof StoreErrorException refused
                 && refused.error() == StoreError.AUTH_OLD_REVISION;
-    }
-
-    private static <A> CompletableFuture<A> failed(StoreError error) {
-        return CompletableFuture.failedFuture(new StoreErrorException(error));
     }
 }

@@ -1,7 +1,9 @@
 package io.leme.store.telemetry;
 
 import io.leme.store.base.Histogram;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// A metric whose series are determined at each scrape: one for each peer, alarm or check that
@@ -19,13 +21,14 @@ sealed interface MetricFamily {
     }
 
     /// @param type Prometheus' type: `counter` or `gauge`
-    record Values(
-            String name, String help, String type, Supplier<? extends Map<Labels, Double>> series)
+    record Values(String name, String help, String type, Consumer<Map<Labels, Number>> series)
             implements MetricFamily {
         @Override
         public void writeTo(StringBuilder page) {
             head(page, name, help, type);
-            series.get().forEach((labels, value) -> line(page, name, labels, value));
+            Map<Labels, Number> values = new LinkedHashMap<>();
+            series.accept(values);
+            values.forEach((labels, value) -> line(page, name, labels, value.doubleValue()));
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -47,7 +48,7 @@ public final class Metrics {
     /// etcd's gauges have it, so those are written without the registry.
     public void gauge(String name, String help, DoubleSupplier value) {
         if (name.endsWith("_total")) {
-            values(name, help, "gauge", () -> Map.of(Labels.NONE, value.getAsDouble()));
+            gauges(name, help, series -> series.put(Labels.NONE, value.getAsDouble()));
             return;
         }
         Gauge.builder(name, value::getAsDouble).description(help).register(registry);
@@ -64,13 +65,17 @@ public final class Metrics {
     /// As [#counter], but with the complete name, because some of etcd's counters do not end in
     /// `_total`.
     public void plainCounter(String name, String help, LongSupplier value) {
-        values(name, help, "counter", () -> Map.of(Labels.NONE, (double) value.getAsLong()));
+        counters(name, help, series -> series.put(Labels.NONE, value.getAsLong()));
     }
 
-    /// Values with labels, which are read at each scrape. The name is complete.
-    public void values(
-            String name, String help, String type, Supplier<? extends Map<Labels, Double>> series) {
-        families.add(new MetricFamily.Values(name, help, type, series));
+    /// Gauges with labels. At each scrape `series` puts their values into an empty map.
+    public void gauges(String name, String help, Consumer<Map<Labels, Number>> series) {
+        families.add(new MetricFamily.Values(name, help, "gauge", series));
+    }
+
+    /// As [#gauges], for counters. The name is complete.
+    public void counters(String name, String help, Consumer<Map<Labels, Number>> series) {
+        families.add(new MetricFamily.Values(name, help, "counter", series));
     }
 
     /// A histogram. The name is complete.

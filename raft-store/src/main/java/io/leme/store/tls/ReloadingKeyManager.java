@@ -1,183 +1,90 @@
 package io.leme.store.tls;
 
-import io.leme.common.pem.KeyPairCheck;
+import io.leme.store.tls.ReloadingKeyPair.Pair;
 import java.io.IOException;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileTime;
 import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
-import java.util.List;
-import java.util.Locale;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/// The certificate and the private key of a port, in two files. Each handshake checks whether the
-/// files have changed, and loads them if they match each other. Until they do, the old pair stays
-/// in use and each handshake tries again, because what was wrong may not show in the files, such as
-/// their permissions.
-///
-/// Threads: any. A handshake ends with the pair that it began with, which it refers to by its
-/// alias.
+/// Shows certificates that are read again when their files change ([ReloadingKeyPair]).
 public final class ReloadingKeyManager extends X509ExtendedKeyManager {
-    private static final Logger LOG = LoggerFactory.getLogger(ReloadingKeyManager.class);
+    private final ReloadingKeyPair server;
+    private final ReloadingKeyPair client;
 
-    private final Path certificateFile;
-    private final Path keyFile;
-    private volatile Pair current;
-    private volatile Pair previous;
-
-    /// Why the files were refused last, so that it is logged once.
-    private String problem = "";
-
-    private record State(Stamp certificate, Stamp key) {}
-
-    /// What tells that a file has changed.
+    /// Shows the same certificate as a server and as a client.
     ///
-    /// @param identity differs for a file that was moved here with its old time
-    private record Stamp(FileTime modified, long size, @Nullable Object identity) {
-        static Stamp of(Path file) throws IOException {
-            var attributes = Files.readAttributes(file, BasicFileAttributes.class);
-            return new Stamp(
-                    attributes.lastModifiedTime(), attributes.size(), attributes.fileKey());
-        }
-    }
-
-    private record Pair(
-            String alias, State state, List<X509Certificate> chain, PrivateKey privateKey) {}
-
     /// @throws IOException when the files have no usable pair
     public ReloadingKeyManager(Path certificateFile, Path keyFile) throws IOException {
-        this.certificateFile = certificateFile;
-        this.keyFile = keyFile;
-        this.current = read(state(), 0);
-        this.previous = current;
+        this.server = new ReloadingKeyPair("", certificateFile, keyFile);
+        this.client = server;
     }
 
-    private State state() throws IOException {
-        return new State(Stamp.of(certificateFile), Stamp.of(keyFile));
+    private ReloadingKeyManager(ReloadingKeyPair server, ReloadingKeyPair client) {
+        this.server = server;
+        this.client = client;
     }
 
-    private Pair read(State state, long number) throws IOException {
-        List<X509Certificate> chain = new PemFile(certificateFile).certificates();
-        PrivateKey key = new PemFile(keyFile).privateKey();
-        if (!keyFamily(chain.getFirst().getPublicKey().getAlgorithm())
-                        .equals(keyFamily(key.getAlgorithm()))
-                || !KeyPairCheck.isPair(chain.getFirst(), key)) {
-            throw new UnusablePemException(keyFile + " is not the key of " + certificateFile);
-        }
-        return new Pair(Long.toString(number), state, chain, key);
-    }
-
-    private Pair refreshed() {
-        try {
-            State now = state();
-            if (!now.equals(current.state)) {
-                refresh(now);
-            }
-        } catch (IOException gone) {
-            LOG.debug("the files of a certificate are being replaced: {}", gone.toString());
-        }
-        return current;
-    }
-
-    private synchronized void refresh(State now) {
-        if (now.equals(current.state)) {
-            return;
-        }
-        try {
-            Pair next = read(now, Long.parseLong(current.alias) + 1);
-            previous = current;
-            current = next;
-            problem = "";
-            LOG.info("took the new certificate in {}", certificateFile);
-        } catch (IOException unusable) {
-            if (!problem.equals(unusable.getMessage())) {
-                problem = String.valueOf(unusable.getMessage());
-                LOG.warn("kept the old certificate: {}", problem);
-            }
-        }
-    }
-
-    private @Nullable String alias(String... keyTypes) {
-        Pair pair = refreshed();
-        String own = keyFamily(pair.privateKey.getAlgorithm());
-        for (String wanted : keyTypes) {
-            if (keyFamily(wanted).equals(own)) {
-                return pair.alias;
-            }
-        }
-        return null;
-    }
-
-    /// Java requests key types under several names: `EC`, `EC_EC`, `Ed25519`, `EdDSA`.
-    private static String keyFamily(String keyType) {
-        String name = keyType.toUpperCase(Locale.ROOT);
-        if (name.startsWith("ED")) {
-            return "ED";
-        }
-        return name.startsWith("EC") ? "EC" : name;
-    }
-
-    private @Nullable Pair pair(String alias) {
-        Pair latest = current;
-        if (latest.alias.equals(alias)) {
-            return latest;
-        }
-        Pair before = previous;
-        return before.alias.equals(alias) ? before : null;
+    /// Shows another certificate as a client (etcd: `--peer-client-cert-file`).
+    public ReloadingKeyManager withClientPair(Path certificateFile, Path keyFile)
+            throws IOException {
+        return new ReloadingKeyManager(
+                server, new ReloadingKeyPair("client-", certificateFile, keyFile));
     }
 
     @Override
     public @Nullable String chooseEngineServerAlias(
             String keyType, Principal @Nullable [] issuers, SSLEngine engine) {
-        return alias(keyType);
+        return server.alias(keyType);
     }
 
     @Override
     public @Nullable String chooseEngineClientAlias(
             String[] keyTypes, Principal @Nullable [] issuers, SSLEngine engine) {
-        return alias(keyTypes);
+        return client.alias(keyTypes);
     }
 
     @Override
     public @Nullable String chooseServerAlias(
             String keyType, Principal @Nullable [] issuers, Socket socket) {
-        return alias(keyType);
+        return server.alias(keyType);
     }
 
     @Override
     public @Nullable String chooseClientAlias(
             String[] keyTypes, Principal @Nullable [] issuers, Socket socket) {
-        return alias(keyTypes);
+        return client.alias(keyTypes);
     }
 
     @Override
     public String[] getServerAliases(String keyType, Principal @Nullable [] issuers) {
-        String alias = alias(keyType);
-        return alias == null ? new String[0] : new String[] {alias};
+        return Stream.ofNullable(server.alias(keyType)).toArray(String[]::new);
     }
 
     @Override
     public String[] getClientAliases(String keyType, Principal @Nullable [] issuers) {
-        return getServerAliases(keyType, issuers);
+        return Stream.ofNullable(client.alias(keyType)).toArray(String[]::new);
     }
 
     @Override
     public X509Certificate @Nullable [] getCertificateChain(String alias) {
         Pair pair = pair(alias);
-        return pair == null ? null : pair.chain.toArray(new X509Certificate[0]);
+        return pair == null ? null : pair.chain().toArray(new X509Certificate[0]);
     }
 
     @Override
     public @Nullable PrivateKey getPrivateKey(String alias) {
         Pair pair = pair(alias);
-        return pair == null ? null : pair.privateKey;
+        return pair == null ? null : pair.privateKey();
+    }
+
+    private @Nullable Pair pair(String alias) {
+        Pair ofServer = server.pair(alias);
+        return ofServer != null ? ofServer : client.pair(alias);
     }
 }

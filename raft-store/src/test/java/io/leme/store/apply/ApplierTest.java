@@ -68,7 +68,7 @@ final class ApplierTest {
             state.apply(new GrantLease(5, 60), put("a", "1", 5), new Compact(2));
 
             assertThat(state.observer().calls)
-                    .containsExactly("changed", "granted 5 60", "compacted 2", "applied");
+                    .containsExactly("changed", "granted 5 60", "applied");
         }
     }
 

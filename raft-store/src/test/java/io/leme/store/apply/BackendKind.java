@@ -4,7 +4,6 @@ import io.leme.store.storage.BackendFactory;
 import io.leme.store.storage.HeapBackend;
 import io.leme.store.storage.memtable.MemTableBackend;
 import io.leme.store.storage.rocksdb.RocksBackend;
-import io.leme.store.storage.rocksdb.RocksSettings;
 
 /// The backends that everything has to work on.
 public enum BackendKind {
@@ -17,13 +16,9 @@ public enum BackendKind {
     public BackendFactory factory() {
         return switch (this) {
             case HEAP -> HeapBackend::open;
-            case ROCKSDB -> directory -> RocksBackend.open(directory, RocksSettings.DEFAULT);
+            case ROCKSDB -> RocksBackend::open;
             case MEMTABLE ->
-                    directory ->
-                            new MemTableBackend(
-                                    RocksBackend.open(directory, RocksSettings.DEFAULT),
-                                    200,
-                                    () -> {});
+                    directory -> new MemTableBackend(RocksBackend.open(directory), 200, () -> {});
         };
     }
 }

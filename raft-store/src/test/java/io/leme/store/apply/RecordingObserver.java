@@ -35,11 +35,6 @@ final class RecordingObserver implements ApplyObserver {
     }
 
     @Override
-    public void compacted(long revision) {
-        calls.add("compacted " + revision);
-    }
-
-    @Override
     public void replaced() {
         calls.add("replaced");
     }

@@ -9,6 +9,8 @@ import io.leme.store.command.Range;
 import io.leme.store.command.Result;
 import io.leme.store.command.codec.EnvelopeCodec;
 import io.leme.store.consensus.LogPosition;
+import io.leme.store.lease.Lease;
+import io.leme.store.lease.LeaseReader;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.revision.RevisionEvents;
 import io.leme.store.storage.BackendFactory;
@@ -111,5 +113,13 @@ public final class StateUnderTest implements AutoCloseable {
     @Override
     public void close() {
         applier.close();
+    }
+
+    public List<Lease> leases() {
+        List<Lease> leases = new ArrayList<>();
+        try (ReadView view = applier().open()) {
+            new LeaseReader(view.rows()).forEach(leases::add);
+        }
+        return leases;
     }
 }

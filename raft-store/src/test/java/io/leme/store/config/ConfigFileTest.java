@@ -75,7 +75,7 @@ class ConfigFileTest {
         assertThat(settings.cluster().heartbeatInterval()).isEqualTo(Duration.ofMillis(200));
         Parameters parameters =
                 new Parameters(
-                        Parameters.USUAL.protocols(),
+                        SettingsFixture.USUAL_TLS.protocols(),
                         List.of("TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256"));
         assertThat(member.security().client())
                 .contains(

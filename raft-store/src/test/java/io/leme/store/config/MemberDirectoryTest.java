@@ -17,13 +17,14 @@ class MemberDirectoryTest {
     @TempDir Path directory;
 
     @Test
-    void aDirectoryIsFreshOnce() {
-        try (MemberDirectory first = MemberDirectory.claim(settings())) {
-            assertThat(first.isFresh()).isTrue();
-        }
-        try (MemberDirectory second = MemberDirectory.claim(settings())) {
-            assertThat(second.isFresh()).isFalse();
-        }
+    void theFirstClaimMarksADirectoryForLaterOnes() {
+        assertThat(MemberDirectory.owner(directory)).isEmpty();
+
+        MemberDirectory.claim(settings()).close();
+        MemberDirectory.claim(settings()).close();
+
+        assertThat(MemberDirectory.owner(directory).orElseThrow().memberId())
+                .isEqualTo(settings().member().id());
     }
 
     @Test

@@ -84,7 +84,7 @@ class StoreManifestTest {
 
         StoreSettings settings = start("leme-store-0");
 
-        assertThat(settings.member().security()).isEqualTo(Security.NONE);
+        assertThat(settings.member().security()).isEqualTo(SettingsFixture.NO_SECURITY);
         assertThat(settings.member().urls().listenPeers())
                 .extracting(URI::getScheme)
                 .containsExactly("http");

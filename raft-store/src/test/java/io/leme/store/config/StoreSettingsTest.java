@@ -42,7 +42,7 @@ class StoreSettingsTest {
                 .containsExactly(URI.create("http://localhost:2380"));
         assertThat(settings.member().watchProgressInterval()).isEqualTo(Duration.ofMinutes(10));
         assertThat(settings.member().telemetry().logLevel()).isEqualTo(LogLevel.INFO);
-        assertThat(settings.member().security()).isEqualTo(MemberSettings.Security.NONE);
+        assertThat(settings.member().security()).isEqualTo(SettingsFixture.NO_SECURITY);
         assertThat(settings.cluster().token()).isEqualTo("etcd-cluster");
         assertThat(settings.cluster().heartbeatInterval()).isEqualTo(Duration.ofMillis(100));
         assertThat(settings.cluster().electionTimeout()).isEqualTo(Duration.ofSeconds(1));
@@ -333,7 +333,7 @@ class StoreSettingsTest {
                         file,
                         new PortTlsSettings.Trust.Authority(file),
                         ClientCertificateRules.NONE,
-                        PortTlsSettings.Parameters.USUAL,
+                        SettingsFixture.USUAL_TLS,
                         Optional.empty());
         assertThat(security.client()).contains(expected);
         assertThat(security.peer()).contains(expected);

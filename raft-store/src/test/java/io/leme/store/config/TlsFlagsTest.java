@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.leme.store.TestCertificates;
 import io.leme.store.TestCertificates.Identity;
 import io.leme.store.config.PortTlsSettings.Parameters;
-import io.leme.store.tls.CertificateNames;
+import io.leme.store.rpc.call.CommonName;
 import io.leme.store.tls.PemFile;
 import io.leme.store.tls.ReloadingKeyManager;
 import io.leme.store.tls.SelfSignedCertificate;
@@ -99,7 +99,7 @@ class TlsFlagsTest {
 
         trusting("--peer-cert-allowed-cn=last").checkClientTrusted(chain(both), EXCHANGE);
         assertRefused(trusting("--peer-cert-allowed-cn=first"), both);
-        assertThat(CertificateNames.commonName(chain(both)[0])).contains("last");
+        assertThat(CommonName.of(chain(both)[0])).contains("last");
     }
 
     @Test
@@ -132,7 +132,7 @@ class TlsFlagsTest {
 
     private static String shownBy(ReloadingKeyManager keys) {
         X509Certificate[] chain = keys.getCertificateChain(keys.getServerAliases("EC", null)[0]);
-        return CertificateNames.commonName(requireNonNull(chain)[0]).orElseThrow();
+        return CommonName.of(requireNonNull(chain)[0]).orElseThrow();
     }
 
     @Test

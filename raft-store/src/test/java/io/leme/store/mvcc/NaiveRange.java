@@ -1,5 +1,6 @@
 package io.leme.store.mvcc;
 
+import io.leme.store.base.Bytes;
 import io.leme.store.command.Range;
 import io.leme.store.command.Range.RevisionBounds;
 import io.leme.store.command.Range.SortOrder;
@@ -42,7 +43,7 @@ final class NaiveRange {
         List<VersionedKeyValue> kvs =
                 found.stream()
                         .limit(range.limit() > 0 ? range.limit() : Long.MAX_VALUE)
-                        .map(kv -> range.keysOnly() ? kv.withoutValue() : kv)
+                        .map(kv -> range.keysOnly() ? withoutValue(kv) : kv)
                         .toList();
         return new Result.Ranged(revision, kvs, visible.size(), more);
     }
@@ -65,5 +66,15 @@ final class NaiveRange {
             case ASCEND -> ascending;
             case DESCEND -> ascending.reversed();
         };
+    }
+
+    private static VersionedKeyValue withoutValue(VersionedKeyValue kv) {
+        return new VersionedKeyValue(
+                kv.key(),
+                Bytes.EMPTY,
+                kv.createRevision(),
+                kv.modRevision(),
+                kv.version(),
+                kv.lease());
     }
 }

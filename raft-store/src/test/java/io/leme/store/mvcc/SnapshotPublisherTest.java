@@ -61,7 +61,7 @@ final class SnapshotPublisherTest {
                     backend.snapshot(), StatePosition.FRESH.at(7, 1), KeyCounter.of(backend));
 
             assertThat(old.appliedIndex()).isEqualTo(-1);
-            assertThat(old.leases()).isEmpty();
+            assertThat(old.leaseKeys(1)).isEmpty();
             old.close();
             old.close();
             publisher.close();

@@ -40,7 +40,7 @@ class CheckpointTest {
         get(cluster.leader().submit("before"));
         cluster.stop(away);
         write(MORE_THAN_KEPT);
-        eventually("the log is purged", () -> leader().firstLogIndex() > 100);
+        eventually("the log is purged", () -> firstLogIndex(leader()) > 100);
     }
 
     @AfterEach
@@ -55,7 +55,7 @@ class CheckpointTest {
         eventually("it catches up", this::equalsTheLeader);
         write(10);
         eventually("it follows the log", this::equalsTheLeader);
-        assertThat(cluster.node(away).log().firstLogIndex()).isGreaterThan(100);
+        assertThat(firstLogIndex(cluster.node(away).log())).isGreaterThan(100);
         assertThat(cluster.node(away).halts()).isEmpty();
         eventually("both sides count it", () -> copies(true) > 0 && copies(false) > 0);
     }
@@ -127,9 +127,9 @@ class CheckpointTest {
         eventually("that one is back", () -> equal(next, away));
         cluster.stop(away);
         lead(former);
-        long earlier = cluster.node(next).log().firstLogIndex();
+        long earlier = firstLogIndex(cluster.node(next).log());
         write(MORE_THAN_KEPT);
-        eventually("the leader's log begins later", () -> leader().firstLogIndex() > earlier + 100);
+        eventually("the leader's log begins later", () -> firstLogIndex(leader()) > earlier + 100);
 
         cluster.isolate(away);
         cluster.start(away);
@@ -142,7 +142,7 @@ class CheckpointTest {
         cluster.heal(away);
 
         eventually("it follows the log", this::equalsTheLeader);
-        assertThat(leader().firstLogIndex()).isEqualTo(earlier);
+        assertThat(firstLogIndex(leader())).isEqualTo(earlier);
         assertThat(cluster.node(away).halts()).isEmpty();
     }
 
@@ -186,5 +186,9 @@ class CheckpointTest {
                                             .submit("line " + i + " " + "x".repeat(100))))
                     .isEqualTo(new Outcome.Committed());
         }
+    }
+
+    private static long firstLogIndex(RatisNode node) {
+        return node.division().getRaftLog().getStartIndex();
     }
 }

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -141,7 +142,8 @@ public final class Cluster implements AutoCloseable {
                 member,
                 ID,
                 seen,
-                new PeerListeners(List.of(new Address("127.0.0.1", ports[member])), false),
+                new PeerListeners(
+                        List.of(new Address("127.0.0.1", ports[member])), false, Set.of()),
                 TIMING,
                 tls,
                 joining,

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.store.ratis.config.PeerIds;
-import io.leme.store.ratis.config.RatisSettings;
 import io.leme.store.ratis.config.RatisSettings.Address;
 import io.leme.store.ratis.config.RatisSettings.Member;
 import io.leme.store.ratis.config.RatisSettings.Timing;
+import io.leme.store.ratis.config.RatisSettingsFixture;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,14 +37,15 @@ class DirectorySyncTest {
     void member(@TempDir Path directory) {
         var address = new Address("127.0.0.1", 0);
         var settings =
-                new RatisSettings(
-                        directory,
-                        ID,
-                        ID,
-                        List.of(new Member(ID, address)),
-                        address,
-                        Timing.DEFAULT,
-                        Optional.empty());
+                new RatisSettingsFixture(
+                                directory,
+                                ID,
+                                ID,
+                                List.of(new Member(ID, address)),
+                                address,
+                                new Timing(100, 1000),
+                                Optional.empty())
+                        .settings();
         var member = RaftGroupMemberId.valueOf(PeerIds.peer(ID), PeerIds.group(ID));
         var supervisor = new Supervisor("test", (reason, cause) -> halts.add(reason));
         sync = new DirectorySync(settings, supervisor);

@@ -21,7 +21,7 @@ class HungDiskTest {
         try (Cluster cluster = Cluster.start(directory, 3)) {
             Cluster.Node old = cluster.leader();
             get(old.submit("before"));
-            old.log().metrics().onSync(nanos -> mended.join());
+            old.log().onSync(nanos -> mended.join());
             try {
                 var _ = old.submit("on the way");
                 Cluster.Node next = cluster.leaderAmong(cluster.others(old.member()));

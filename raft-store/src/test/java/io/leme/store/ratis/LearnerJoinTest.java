@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.apache.ratis.util.LifeCycle;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,11 +33,11 @@ class LearnerJoinTest {
             get(first.log().leadership().transferTo(next, PATIENT));
             Node later = cluster.leaderAmong(List.of(next));
             submit(cluster, later, "to a learner");
-            assertThat(cluster.node(3).log().hasJoined()).isFalse();
+            assertThat(hasJoined(cluster.node(3))).isFalse();
 
             promote(cluster, later);
 
-            eventually("it is told", () -> cluster.node(3).log().hasJoined());
+            eventually("it is told", () -> hasJoined(cluster.node(3)));
             submit(cluster, later, "to a voter");
             assertThat(cluster.node(3).halts()).isEmpty();
         }
@@ -48,7 +49,7 @@ class LearnerJoinTest {
         try (Cluster cluster = aClusterWithALearner()) {
             cluster.stop(3);
             cluster.start(3);
-            assertThat(cluster.node(3).log().hasJoined()).isTrue();
+            assertThat(hasJoined(cluster.node(3))).isTrue();
             eventually("its timer has ended", () -> timersOf(3) == 0);
 
             promote(cluster, cluster.leader());
@@ -116,5 +117,11 @@ class LearnerJoinTest {
                 .map(Thread::getName)
                 .filter(thread -> thread.startsWith(name) && thread.endsWith("-FollowerState"))
                 .count();
+    }
+
+    /// Whether a leader has told the member that it has joined: unless it is a learner, it stands
+    /// for election when there is no leader.
+    private static boolean hasJoined(Node node) {
+        return node.log().division().getInfo().getLifeCycleState() == LifeCycle.State.RUNNING;
     }
 }

@@ -9,6 +9,7 @@ import io.leme.store.ratis.config.RatisSettings;
 import io.leme.store.ratis.config.RatisSettings.Member;
 import io.leme.store.ratis.config.RatisSettings.PeerTls;
 import io.leme.store.ratis.config.RatisSettings.Retention;
+import io.leme.store.ratis.config.RatisSettingsFixture;
 import io.leme.store.ratis.peer.PeerChannels;
 import io.leme.store.ratis.peer.PeerTraffic;
 import io.leme.store.ratis.transport.PeerEventLoop;
@@ -66,19 +67,23 @@ class PeerTlsTest {
     private static boolean reaches(Cluster cluster, Optional<PeerTls> tls) throws IOException {
         RatisSettings here = cluster.settings(1);
         RatisSettings stranger =
-                new RatisSettings(
-                        here.directory(),
-                        9,
-                        here.cluster(),
-                        List.of(
-                                new Member(
-                                        9, new RatisSettings.Address("127.0.0.1", cluster.port(1))),
-                                new Member(
-                                        1,
-                                        new RatisSettings.Address("127.0.0.1", cluster.port(1)))),
-                        new RatisSettings.Address("127.0.0.1", cluster.port(1)),
-                        here.timing(),
-                        tls);
+                new RatisSettingsFixture(
+                                here.directory(),
+                                9,
+                                here.cluster(),
+                                List.of(
+                                        new Member(
+                                                9,
+                                                new RatisSettings.Address(
+                                                        "127.0.0.1", cluster.port(1))),
+                                        new Member(
+                                                1,
+                                                new RatisSettings.Address(
+                                                        "127.0.0.1", cluster.port(1)))),
+                                new RatisSettings.Address("127.0.0.1", cluster.port(1)),
+                                here.timing(),
+                                tls)
+                        .settings();
         try (var loop = new PeerEventLoop(Duration.ZERO);
                 var channels = new PeerChannels(stranger, loop, new PeerTraffic())) {
             get(channels.call(1, RatisLog.FORWARD, new byte[1], Duration.ofMinutes(1)));

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.store.consensus.EntryLog.Outcome;
 import io.leme.store.consensus.Leadership;
-import io.leme.store.consensus.LogMetrics;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,7 +14,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.LongAdder;
 import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.apache.ratis.util.AutoCloseableLock;
 import org.junit.jupiter.api.Tag;
@@ -64,19 +62,17 @@ class ReplicationTest {
     void nothingIsAnsweredBeforeASyncOfTheLog() {
         try (Cluster cluster = Cluster.start(directory, 1)) {
             Cluster.Node only = cluster.leader();
-            LogMetrics metrics = only.log().metrics();
-            LongAdder recorded = new LongAdder();
-            metrics.onSync(recorded::add);
-            long syncs = metrics.syncs();
-            long nanos = metrics.syncNanos();
+            List<Long> syncNanos = new CopyOnWriteArrayList<>();
+            only.log().onSync(syncNanos::add);
 
+            int syncs = 0;
             for (int i = 0; i < 5; i++) {
                 get(only.submit("line " + i));
-                assertThat(metrics.syncs()).isGreaterThan(syncs);
-                syncs = metrics.syncs();
+                assertThat(syncNanos).hasSizeGreaterThan(syncs);
+                syncs = syncNanos.size();
             }
 
-            assertThat(recorded.sum()).isPositive().isEqualTo(metrics.syncNanos() - nanos);
+            assertThat(List.copyOf(syncNanos)).anyMatch(nanos -> nanos > 0);
         }
     }
 

@@ -42,13 +42,12 @@ class SlowDiskTest {
             RatisNode follower = cluster.node(1).log();
             RaftLogBase log = (RaftLogBase) follower.division().getRaftLog();
             AtomicBoolean stuck = new AtomicBoolean();
-            follower.metrics()
-                    .onSync(nanos -> {
-                        LockSupport.parkNanos(SYNC.toNanos());
-                        if (!stuck.get() && !isFree(log)) {
-                            stuck.set(true);
-                        }
-                    });
+            follower.onSync(nanos -> {
+                LockSupport.parkNanos(SYNC.toNanos());
+                if (!stuck.get() && !isFree(log)) {
+                    stuck.set(true);
+                }
+            });
 
             assertThat(leader.appendInARow(last, ENTRIES, MESSAGES))
                     .allSatisfy(result -> assertThat(get(result)).isEqualTo(AppendResult.SUCCESS));

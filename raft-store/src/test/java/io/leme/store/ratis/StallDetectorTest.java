@@ -64,7 +64,7 @@ class StallDetectorTest {
                 awaitStall(node, "the apply thread");
             }
             CompletableFuture<Void> mended = new CompletableFuture<>();
-            node.log().metrics().onSync(_ -> mended.join());
+            node.log().onSync(_ -> mended.join());
             try {
                 var _ = node.submit("third");
                 awaitStall(node, "the writing of the log");

@@ -22,6 +22,7 @@ import io.netty.channel.local.LocalIoHandler;
 import io.netty.channel.local.LocalServerChannel;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// A server of gRPC behind [PortNegotiator], whose connections run on the caller's thread.
@@ -45,7 +46,7 @@ final class EmbeddedGrpcPort {
                                                 name -> metrics.calls("unary", "KV", name))));
         var negotiator =
                 new PortNegotiator(
-                        PortNegotiator.Schemes.PLAINTEXT,
+                        new PortNegotiator.Schemes(true, Optional.empty()),
                         EmptyServices.endpoints(),
                         traffic,
                         new UnaryMethods(fast ? List.of(service) : List.of(), List.of(), traffic),

@@ -23,6 +23,7 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /// The services behind the JSON gateway, which answer each request at once with an empty response.
@@ -36,7 +37,7 @@ public final class EmptyServices extends io.grpc.Channel {
                 () -> "",
                 new BoundedExecutor(Runnable::run),
                 Optional.of(new JsonGateway(new EmptyServices(), () -> false)),
-                HttpAccessRules.OPEN);
+                new HttpAccessRules(true, Set.of(), Set.of()));
     }
 
     private static MemberHealth stoppingMember() {

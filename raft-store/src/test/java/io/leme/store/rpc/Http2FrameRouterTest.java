@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -50,7 +51,7 @@ class Http2FrameRouterTest {
                         () -> "",
                         null,
                         Optional.of(new JsonGateway(services.channel(), () -> false)),
-                        HttpAccessRules.OPEN);
+                        new HttpAccessRules(true, Set.of(), Set.of()));
         CallTraffic traffic = new CallTraffic(new Metrics(), Map.of());
         var limits = new InboundMemory.Limits(new BytePool(64 << 20), 2 << 20, Duration.ofHours(1));
         UnaryMethods none = new UnaryMethods(List.of(), List.of(), traffic);
@@ -59,7 +60,7 @@ class Http2FrameRouterTest {
                         .directExecutor()
                         .protocolNegotiator(
                                 new PortNegotiator(
-                                        PortNegotiator.Schemes.PLAINTEXT,
+                                        new PortNegotiator.Schemes(true, Optional.empty()),
                                         face,
                                         traffic,
                                         none,

@@ -38,6 +38,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
@@ -64,7 +65,7 @@ class RequestAdmissionTest {
                         () -> "",
                         null,
                         Optional.of(new JsonGateway(services.channel(), () -> false)),
-                        HttpAccessRules.OPEN);
+                        new HttpAccessRules(true, Set.of(), Set.of()));
         var traffic = new CallTraffic(new Metrics(), Map.of());
         var limits = new InboundMemory.Limits(pool, 4 * MEBIBYTE, patience);
         var none = new UnaryMethods(List.of(), List.of(), traffic);
@@ -75,7 +76,7 @@ class RequestAdmissionTest {
                         .addService(new SlowPuts())
                         .protocolNegotiator(
                                 new PortNegotiator(
-                                        PortNegotiator.Schemes.PLAINTEXT,
+                                        new PortNegotiator.Schemes(true, Optional.empty()),
                                         endpoints,
                                         traffic,
                                         none,

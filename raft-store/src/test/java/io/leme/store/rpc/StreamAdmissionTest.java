@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,7 +53,7 @@ class StreamAdmissionTest {
                         () -> "",
                         null,
                         Optional.empty(),
-                        HttpAccessRules.OPEN);
+                        new HttpAccessRules(true, Set.of(), Set.of()));
         var traffic = new CallTraffic(new Metrics(), Map.of());
         var none = new UnaryMethods(List.of(), List.of(), traffic);
         Server server =
@@ -63,7 +64,7 @@ class StreamAdmissionTest {
                         .maxInboundMetadataSize(ConnectionLimit.MAX_HEADER_BYTES)
                         .protocolNegotiator(
                                 new PortNegotiator(
-                                        PortNegotiator.Schemes.PLAINTEXT,
+                                        new PortNegotiator.Schemes(true, Optional.empty()),
                                         endpoints,
                                         traffic,
                                         none,

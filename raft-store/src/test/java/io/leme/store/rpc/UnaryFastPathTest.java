@@ -37,6 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -72,14 +73,19 @@ class UnaryFastPathTest {
         UnaryMethods methods = new UnaryMethods(List.of(puts), List.of(lateStart), traffic);
         MemberHealth health = new MemberHealth(null, null, null, null, null);
         HttpEndpoints face =
-                new HttpEndpoints(health, () -> "", null, Optional.empty(), HttpAccessRules.OPEN);
+                new HttpEndpoints(
+                        health,
+                        () -> "",
+                        null,
+                        Optional.empty(),
+                        new HttpAccessRules(true, Set.of(), Set.of()));
         server =
                 NettyServerBuilder.forPort(0)
                         .directExecutor()
                         .addService(puts)
                         .protocolNegotiator(
                                 new PortNegotiator(
-                                        PortNegotiator.Schemes.PLAINTEXT,
+                                        new PortNegotiator.Schemes(true, Optional.empty()),
                                         face,
                                         traffic,
                                         methods,

@@ -67,7 +67,7 @@ final class Interpreter implements AutoCloseable {
     }
 
     private void leases(Answers answers) {
-        for (Lease lease : state.applier().leases()) {
+        for (Lease lease : state.leases()) {
             answers.line(lease.id() + " ttl=" + lease.ttlSeconds());
         }
     }

@@ -7,7 +7,6 @@ import io.leme.store.command.Transaction;
 import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
-import io.leme.store.lease.Lease;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.ReadViewSource;
 import io.leme.store.mvcc.hash.StateHash;
@@ -126,11 +125,6 @@ final class ScriptedStore implements ReadViewSource {
         @Override
         public Result.TxnDone readOnly(Transaction txn) {
             throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public List<Lease> leases() {
-            return List.of();
         }
 
         @Override

@@ -102,7 +102,7 @@ public final class GroupCommit implements Proposer, Leadership.Listener, AutoClo
         int bytes = EnvelopeCodec.encodedSize(command);
         int maxBytes = Math.min(limits.maxRequestBytes(), log.maxEntryBytes() - ENVELOPE_OVERHEAD);
         if (bytes > maxBytes) {
-            return refused(StoreError.REQUEST_TOO_LARGE);
+            return StoreError.REQUEST_TOO_LARGE.failedFuture();
         }
 
         Proposal proposal =
@@ -111,10 +111,10 @@ public final class GroupCommit implements Proposer, Leadership.Listener, AutoClo
         lock.lock();
         try {
             if (closed) {
-                return refused(StoreError.STOPPED);
+                return StoreError.STOPPED.failedFuture();
             }
             if (!queue.offer(proposal)) {
-                return refused(StoreError.TOO_MANY_REQUESTS);
+                return StoreError.TOO_MANY_REQUESTS.failedFuture();
             }
         } finally {
             lock.unlock();
@@ -379,9 +379,5 @@ public final class GroupCommit implements Proposer, Leadership.Listener, AutoClo
         if (proposal.completeExceptionally(new StoreErrorException(error))) {
             failed.increment();
         }
-    }
-
-    private static CompletableFuture<Result> refused(StoreError error) {
-        return CompletableFuture.failedFuture(new StoreErrorException(error));
     }
 }

@@ -76,10 +76,6 @@ final class CompactionSweep {
     }
 
     /// @param maxRows the maximum number of events that one step scans
-    CompactionSweep(Backend backend, int maxRows) {
-        this(backend, maxRows, new CompactionStats());
-    }
-
     CompactionSweep(Backend backend, int maxRows, CompactionStats stats) {
         this.stats = stats;
         this.backend = backend;

@@ -1,6 +1,7 @@
 package io.leme.store.mvcc.hash;
 
 import io.leme.store.base.Bytes;
+import io.leme.store.base.Digests;
 import io.leme.store.mvcc.revision.EventRow;
 import io.leme.store.mvcc.revision.PastKey;
 import io.leme.store.mvcc.revision.PastRow;
@@ -11,7 +12,6 @@ import io.leme.store.storage.Reader;
 import io.leme.store.storage.Table;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.function.BiFunction;
 
 /// Computes a [StateHash] over all visible rows, in order. Rows below the compact revision are
@@ -21,7 +21,7 @@ import java.util.function.BiFunction;
 public final class StateHashCalculator {
     private final Reader rows;
     private final StatePosition position;
-    private final MessageDigest digest = sha256();
+    private final MessageDigest digest = Digests.sha256();
     private final ByteBuffer number = ByteBuffer.allocate(Long.BYTES);
 
     public StateHashCalculator(Reader rows, StatePosition position) {
@@ -108,13 +108,5 @@ public final class StateHashCalculator {
 
     private void number(long value) {
         digest.update(number.clear().putLong(value).flip());
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
     }
 }

@@ -53,7 +53,7 @@ public final class MemoryLimit {
         return bytes <= maxBytes;
     }
 
-    /// @throws StoreException when the sum exceeds the limit
+    /// @throws StoreErrorException when the sum exceeds the limit
     public void require(long moreBytes) {
         if (!tryAdd(moreBytes)) {
             throw new StoreErrorException(StoreError.TOO_MUCH_AT_ONCE);

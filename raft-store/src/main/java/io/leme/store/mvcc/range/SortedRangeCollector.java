@@ -27,7 +27,7 @@ final class SortedRangeCollector implements KeySink {
 
     /// Must be called in key order.
     ///
-    /// @throws StoreException when the range is sorted by value and the values are too large
+    /// @throws StoreErrorException when the range is sorted by value and the values are too large
     ///   together
     @Override
     public void take(Bytes key, ByteBuffer value, long create, long mod, long version, long lease) {

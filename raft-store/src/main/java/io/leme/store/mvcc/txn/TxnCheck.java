@@ -25,7 +25,7 @@ public final class TxnCheck {
         this.revisions = revisions;
     }
 
-    /// @throws StoreException when the transaction must not run
+    /// @throws StoreErrorException when the transaction must not run
     void check(TxnPath path) {
         checkOperations(path);
         new TxnMemoryCheck(keys, revisions.current(), new MemoryLimit()).check(path);

@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -49,16 +48,15 @@ final class AuthBucketReader {
 
     private static NavigableMap<String, AuthUser> users(Bucket root) throws IOException {
         NavigableMap<String, AuthUser> users = new TreeMap<>();
-        Optional<Bucket> bucket = root.bucket(EtcdDatabase.USERS);
-        if (bucket.isPresent()) {
-            bucket.get()
-                    .forEach((key, row) -> {
-                        var fields = ProtobufFields.of(row);
-                        var roles = new TreeSet<>(fields.strings(ROLES));
-                        String name = fields.string(NAME);
-                        users.put(name, new AuthUser(name, hash(fields), roles));
-                    });
-        }
+        EtcdDatabase.forEach(
+                root,
+                EtcdDatabase.USERS,
+                (key, row) -> {
+                    var fields = ProtobufFields.of(row);
+                    var roles = new TreeSet<>(fields.strings(ROLES));
+                    String name = fields.string(NAME);
+                    users.put(name, new AuthUser(name, hash(fields), roles));
+                });
         return users;
     }
 
@@ -74,20 +72,18 @@ final class AuthBucketReader {
 
     private static NavigableMap<String, AuthRole> roles(Bucket root) throws IOException {
         NavigableMap<String, AuthRole> roles = new TreeMap<>();
-        Optional<Bucket> bucket = root.bucket(EtcdDatabase.ROLES);
-        if (bucket.isPresent()) {
-            bucket.get()
-                    .forEach((key, row) -> {
-                        var fields = ProtobufFields.of(row);
-                        List<Permission> permissions = new ArrayList<>();
-                        for (ByteString each : fields.all(PERMISSIONS)) {
-                            permissions.add(
-                                    permission(io.leme.wire.auth.Permission.parseFrom(each)));
-                        }
-                        String name = fields.string(NAME);
-                        roles.put(name, new AuthRole(name, permissions));
-                    });
-        }
+        EtcdDatabase.forEach(
+                root,
+                EtcdDatabase.ROLES,
+                (key, row) -> {
+                    var fields = ProtobufFields.of(row);
+                    List<Permission> permissions = new ArrayList<>();
+                    for (ByteString each : fields.all(PERMISSIONS)) {
+                        permissions.add(permission(io.leme.wire.auth.Permission.parseFrom(each)));
+                    }
+                    String name = fields.string(NAME);
+                    roles.put(name, new AuthRole(name, permissions));
+                });
         return roles;
     }
 

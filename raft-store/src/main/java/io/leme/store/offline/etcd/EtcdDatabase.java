@@ -40,10 +40,15 @@ final class EtcdDatabase {
     /// The rows of a small bucket; none if it is missing.
     static Map<Bytes, Bytes> rows(Bucket root, String name) throws IOException {
         Map<Bytes, Bytes> rows = new HashMap<>();
+        forEach(root, name, rows::put);
+        return rows;
+    }
+
+    /// Visits the rows of a bucket, which may be missing.
+    static void forEach(Bucket root, String name, Bucket.Visitor visitor) throws IOException {
         Optional<Bucket> bucket = root.bucket(name);
         if (bucket.isPresent()) {
-            bucket.get().forEach(rows::put);
+            bucket.get().forEach(visitor);
         }
-        return rows;
     }
 }

@@ -1,6 +1,7 @@
 package io.leme.store.offline.etcd;
 
 import io.leme.store.base.Bytes;
+import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.mvcc.txn.KeyImporter;
 import io.leme.store.offline.BadSnapshotException;
@@ -94,8 +95,8 @@ final class KeyBucketImporter {
         }
     }
 
-    private static io.leme.store.command.VersionedKeyValue convert(KeyValue keyValue) {
-        return new io.leme.store.command.VersionedKeyValue(
+    private static VersionedKeyValue convert(KeyValue keyValue) {
+        return new VersionedKeyValue(
                 AuthBucketReader.bytes(keyValue.getKey()),
                 AuthBucketReader.bytes(keyValue.getValue()),
                 keyValue.getCreateRevision(),

@@ -1,11 +1,11 @@
 package io.leme.store.ratis.checkpoint;
 
 import io.leme.store.consensus.LogPosition;
+import io.leme.store.error.GrpcCode;
 import io.leme.store.ratis.log.Directories;
 import io.leme.store.ratis.transport.PeerStream;
 import io.leme.store.ratis.transport.StreamException;
 import io.leme.store.ratis.transport.StreamListener;
-import io.leme.store.ratis.transport.StreamStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -64,8 +64,7 @@ final class CheckpointReceiver implements StreamListener {
     public void onCompleted() {
         LogPosition at = position;
         if (!complete || at == null) {
-            onFailure(
-                    new StreamException(StreamStatus.UNKNOWN, "the checkpoint stream ended early"));
+            onFailure(new StreamException(GrpcCode.UNKNOWN, "the checkpoint stream ended early"));
             return;
         }
         // What follows uses the disk too.

@@ -4,12 +4,12 @@ import io.leme.store.base.Ticker;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.PeerCounters;
 import io.leme.store.consensus.ReplicatedState;
+import io.leme.store.error.GrpcCode;
 import io.leme.store.ratis.log.Directories;
 import io.leme.store.ratis.peer.PeerService;
 import io.leme.store.ratis.transport.OutboundMessage;
 import io.leme.store.ratis.transport.PeerStream;
 import io.leme.store.ratis.transport.StreamException;
-import io.leme.store.ratis.transport.StreamStatus;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -47,11 +47,10 @@ public final class CheckpointSender implements PeerService.CheckpointSource {
     @Override
     public void stream(byte[] payload, PeerStream receiver) {
         if (payload.length != Long.BYTES) {
-            throw new StreamException(StreamStatus.INVALID_ARGUMENT, "no index of the log");
+            throw new StreamException(GrpcCode.INVALID_ARGUMENT, "no index of the log");
         }
         if (!permits.tryAcquire()) {
-            throw new StreamException(
-                    StreamStatus.RESOURCE_EXHAUSTED, "too many checkpoint transfers");
+            throw new StreamException(GrpcCode.RESOURCE_EXHAUSTED, "too many checkpoint transfers");
         }
         PeerCounters.Transfers transfers =
                 receiver.counters().orElseGet(PeerCounters::new).sentSnapshots();
@@ -80,7 +79,7 @@ public final class CheckpointSender implements PeerService.CheckpointSource {
             if (position.index() < atLeast) {
                 receiver.fail(
                         new StreamException(
-                                StreamStatus.UNAVAILABLE, "applied only to " + position.index()));
+                                GrpcCode.UNAVAILABLE, "applied only to " + position.index()));
                 return false;
             }
             LOG.info("sending a checkpoint at {} to a member that needs it", position.index());
@@ -94,7 +93,7 @@ public final class CheckpointSender implements PeerService.CheckpointSource {
             return true;
         } catch (IOException | RuntimeException e) {
             LOG.warn("sending a checkpoint failed: {}", e.toString());
-            receiver.fail(new StreamException(StreamStatus.UNAVAILABLE, e));
+            receiver.fail(new StreamException(GrpcCode.UNAVAILABLE, e));
             return false;
         } finally {
             deleteQuietly(directory);

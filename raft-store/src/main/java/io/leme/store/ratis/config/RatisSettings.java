@@ -39,42 +39,6 @@ public record RatisSettings(
     /// Size of the largest entry. A smaller value would make existing logs unreadable.
     public static final int MAX_ENTRY_BYTES = 128 << 20;
 
-    /// Settings of a member of a new cluster.
-    public RatisSettings(
-            Path directory,
-            long self,
-            long cluster,
-            List<Member> members,
-            Address listen,
-            Timing timing,
-            Optional<PeerTls> tls) {
-        this(directory, self, cluster, members, listen, timing, tls, false, true);
-    }
-
-    /// Settings of a member that listens on one address.
-    public RatisSettings(
-            Path directory,
-            long self,
-            long cluster,
-            List<Member> members,
-            Address listen,
-            Timing timing,
-            Optional<PeerTls> tls,
-            boolean joining,
-            boolean fsync) {
-        this(
-                directory,
-                self,
-                cluster,
-                members,
-                new PeerListeners(List.of(listen), false),
-                timing,
-                tls,
-                joining,
-                fsync,
-                USUAL_ENTRY_BYTES);
-    }
-
     public RatisSettings {
         members = List.copyOf(members);
         Set<Long> ids = new HashSet<>();
@@ -105,11 +69,6 @@ public record RatisSettings(
         public PeerListeners {
             addresses = List.copyOf(addresses);
             plaintext = Set.copyOf(plaintext);
-        }
-
-        /// Sockets that all have TLS if there are certificates.
-        public PeerListeners(List<Address> addresses, boolean reusePort) {
-            this(addresses, reusePort, Set.of());
         }
     }
 
@@ -157,9 +116,6 @@ public record RatisSettings(
     /// etcd's `--heartbeat-interval` and `--election-timeout`. A follower starts an election after
     /// one to one and a half election timeouts of silence.
     public record Timing(int heartbeatMillis, int electionMillis) {
-        /// etcd's own values.
-        public static final Timing DEFAULT = new Timing(100, 1000);
-
         public Timing {
             if (heartbeatMillis < 1 || electionMillis < 5 * heartbeatMillis) {
                 throw new IllegalArgumentException(

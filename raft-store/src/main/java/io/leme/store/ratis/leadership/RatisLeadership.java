@@ -2,7 +2,6 @@ package io.leme.store.ratis.leadership;
 
 import io.leme.store.consensus.Leadership;
 import io.leme.store.error.StoreError;
-import io.leme.store.error.StoreErrorException;
 import io.leme.store.ratis.config.PeerIds;
 import java.time.Duration;
 import java.util.List;
@@ -109,7 +108,7 @@ public final class RatisLeadership implements Leadership {
     public CompletableFuture<Void> transferTo(long member, Duration timeout) {
         // One that has just been elected gives the leadership away when it is ready, as in etcd.
         if (!division.getInfo().isLeader() || isSteppingDown()) {
-            return CompletableFuture.failedFuture(new StoreErrorException(StoreError.NOT_LEADER));
+            return StoreError.NOT_LEADER.failedFuture();
         }
         if (member == self) {
             return CompletableFuture.completedFuture(null);

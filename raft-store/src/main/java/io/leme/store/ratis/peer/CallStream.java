@@ -1,10 +1,10 @@
 package io.leme.store.ratis.peer;
 
+import io.leme.store.error.GrpcCode;
 import io.leme.store.ratis.transport.OutboundMessage;
 import io.leme.store.ratis.transport.PeerStream;
 import io.leme.store.ratis.transport.StreamException;
 import io.leme.store.ratis.transport.StreamListener;
-import io.leme.store.ratis.transport.StreamStatus;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Optional;
@@ -73,7 +73,7 @@ final class CallStream implements StreamListener {
             if (nowNanos - call.untilNanos >= 0) {
                 fail(
                         number,
-                        new StreamException(StreamStatus.DEADLINE_EXCEEDED, "no answer in time"),
+                        new StreamException(GrpcCode.DEADLINE_EXCEEDED, "no answer in time"),
                         true);
             }
         });
@@ -81,7 +81,7 @@ final class CallStream implements StreamListener {
 
     /// Fails all calls at once, because this member stops.
     void close() {
-        var stopped = new StreamException(StreamStatus.CANCELLED, "this member has stopped");
+        var stopped = new StreamException(GrpcCode.CANCELLED, "this member has stopped");
         stream.fail(stopped);
         pending.keySet().forEach(number -> fail(number, stopped, true));
     }
@@ -98,10 +98,7 @@ final class CallStream implements StreamListener {
         ByteBuffer reply = ByteBuffer.wrap(numbered);
         long number = reply.getLong();
         if (!reply.hasRemaining()) {
-            fail(
-                    number,
-                    new StreamException(StreamStatus.UNKNOWN, "the call has failed there"),
-                    true);
+            fail(number, new StreamException(GrpcCode.UNKNOWN, "the call has failed there"), true);
             return;
         }
         PendingCall call = pending.remove(number);
@@ -112,7 +109,7 @@ final class CallStream implements StreamListener {
 
     @Override
     public void onCompleted() {
-        onFailure(new StreamException(StreamStatus.UNKNOWN, "no answer"));
+        onFailure(new StreamException(GrpcCode.UNKNOWN, "no answer"));
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.leme.store.consensus.Leadership;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.PeerCounters;
 import io.leme.store.consensus.PeerEndpoint;
+import io.leme.store.error.GrpcCode;
 import io.leme.store.ratis.config.RatisSettings;
 import io.leme.store.ratis.config.RatisSettings.Address;
 import io.leme.store.ratis.config.RatisSettings.Member;
@@ -17,7 +18,6 @@ import io.leme.store.ratis.transport.PeerStream;
 import io.leme.store.ratis.transport.PeerTlsHandlers;
 import io.leme.store.ratis.transport.StreamException;
 import io.leme.store.ratis.transport.StreamListener;
-import io.leme.store.ratis.transport.StreamStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -107,7 +107,7 @@ public final class PeerChannels implements AutoCloseable, Leadership.Listener {
                     loop,
                     listener,
                     new StreamException(
-                            StreamStatus.UNAVAILABLE, "no member " + Long.toHexString(member)));
+                            GrpcCode.UNAVAILABLE, "no member " + Long.toHexString(member)));
         }
         PeerStream stream = links.computeIfAbsent(member, this::newLink).open(method, listener);
         stream.countFor(traffic.of(member));

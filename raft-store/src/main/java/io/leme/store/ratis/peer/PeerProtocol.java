@@ -1,9 +1,9 @@
 package io.leme.store.ratis.peer;
 
 import io.leme.store.consensus.LogPosition;
+import io.leme.store.error.GrpcCode;
 import io.leme.store.ratis.transport.OutboundMessage;
 import io.leme.store.ratis.transport.StreamException;
-import io.leme.store.ratis.transport.StreamStatus;
 import java.nio.ByteBuffer;
 
 /// The methods of our own gRPC service on the peer port. Messages are plain bytes. A request is the
@@ -64,15 +64,13 @@ public final class PeerProtocol {
     static Request parse(ByteBuffer frame, long cluster) {
         if (frame.remaining() < HEADER_BYTES) {
             throw new StreamException(
-                    StreamStatus.INVALID_ARGUMENT,
-                    "a peer request of " + frame.remaining() + " bytes");
+                    GrpcCode.INVALID_ARGUMENT, "a peer request of " + frame.remaining() + " bytes");
         }
         long theirs = frame.getLong();
         byte kind = frame.get();
         if (theirs != cluster && !(theirs == 0 && kind == DESCRIBE)) {
             throw new StreamException(
-                    StreamStatus.PERMISSION_DENIED,
-                    "a member of cluster " + Long.toHexString(theirs));
+                    GrpcCode.PERMISSION_DENIED, "a member of cluster " + Long.toHexString(theirs));
         }
         return new Request(kind, frame);
     }

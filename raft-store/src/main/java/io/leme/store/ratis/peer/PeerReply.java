@@ -22,7 +22,7 @@ public final class PeerReply {
     }
 
     /// @return the payload
-    /// @throws StoreException the failure of the handler
+    /// @throws StoreErrorException the failure of the handler
     public static byte[] unwrap(byte[] reply) {
         if (reply.length == 0) {
             throw new IllegalArgumentException("an empty answer from a peer");

@@ -2,12 +2,12 @@ package io.leme.store.ratis.peer;
 
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.PeerCalls;
+import io.leme.store.error.GrpcCode;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.ratis.transport.OutboundMessage;
 import io.leme.store.ratis.transport.PeerStream;
 import io.leme.store.ratis.transport.StreamException;
 import io.leme.store.ratis.transport.StreamListener;
-import io.leme.store.ratis.transport.StreamStatus;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -24,7 +24,7 @@ public final class PeerService {
     private final Map<Byte, PeerCalls.Handler> handlers = new ConcurrentHashMap<>();
     private volatile CheckpointSource checkpoints =
             (_, _) -> {
-                throw new StreamException(StreamStatus.UNAVAILABLE, "not started");
+                throw new StreamException(GrpcCode.UNAVAILABLE, "not started");
             };
     private volatile Consumer<LogPosition> commitListener = committed -> {};
     private volatile Consumer<LogPosition> flushListener = flushed -> {};
@@ -68,7 +68,7 @@ public final class PeerService {
                             request -> checkpoints.stream(parse(request).payload(), stream));
             default ->
                     throw new StreamException(
-                            StreamStatus.UNIMPLEMENTED, "not a method of the peer port");
+                            GrpcCode.UNIMPLEMENTED, "not a method of the peer port");
         };
     }
 
@@ -96,7 +96,7 @@ public final class PeerService {
         if (handler == null) {
             return CompletableFuture.failedFuture(
                     new StreamException(
-                            StreamStatus.UNIMPLEMENTED, "no handler for kind " + request.kind()));
+                            GrpcCode.UNIMPLEMENTED, "no handler for kind " + request.kind()));
         }
         return handle(handler, request.payload())
                 .handle((payload, failure) ->
@@ -118,7 +118,7 @@ public final class PeerService {
             return PeerReply.refused(refusal.error());
         }
         LOG.warn("peer call of kind {} failed", kind, failure);
-        throw new StreamException(StreamStatus.INTERNAL, "the call has failed");
+        throw new StreamException(GrpcCode.INTERNAL, "the call has failed");
     }
 
     /// Receives the commit notices, or the flush notices, of one member.

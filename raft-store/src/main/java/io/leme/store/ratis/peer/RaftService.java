@@ -1,5 +1,6 @@
 package io.leme.store.ratis.peer;
 
+import io.leme.store.error.GrpcCode;
 import io.leme.store.ratis.replication.AppendSerializer;
 import io.leme.store.ratis.replication.RaftCallFilter;
 import io.leme.store.ratis.transport.OutboundMessage;
@@ -7,7 +8,6 @@ import io.leme.store.ratis.transport.PeerStream;
 import io.leme.store.ratis.transport.RatisMessages;
 import io.leme.store.ratis.transport.StreamException;
 import io.leme.store.ratis.transport.StreamListener;
-import io.leme.store.ratis.transport.StreamStatus;
 import java.io.IOException;
 import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
@@ -134,7 +134,7 @@ final class RaftService {
                                         stream.send(OutboundMessage.of(handler.apply(request)));
                                         stream.complete();
                                     } catch (IOException failed) {
-                                        throw new StreamException(StreamStatus.INTERNAL, failed);
+                                        throw new StreamException(GrpcCode.INTERNAL, failed);
                                     }
                                 }));
     }

@@ -2,7 +2,6 @@ package io.leme.store.ratis.peer;
 
 import io.leme.store.consensus.PeerCalls;
 import io.leme.store.error.StoreError;
-import io.leme.store.error.StoreErrorException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
@@ -23,9 +22,8 @@ public final class RatisPeerCalls implements PeerCalls {
             long member, byte kind, byte[] payload, Duration deadline) {
         checkKind(kind);
         return channels.call(member, kind, payload, deadline)
-                .exceptionallyCompose(unreachable ->
-                        CompletableFuture.failedFuture(
-                                new StoreErrorException(StoreError.TIMEOUT_CONNECTION_LOST)))
+                .exceptionallyCompose(
+                        unreachable -> StoreError.TIMEOUT_CONNECTION_LOST.failedFuture())
                 .thenApply(PeerReply::unwrap);
     }
 

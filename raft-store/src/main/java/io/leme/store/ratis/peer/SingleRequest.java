@@ -1,10 +1,10 @@
 package io.leme.store.ratis.peer;
 
 import io.leme.store.consensus.PeerCounters;
+import io.leme.store.error.GrpcCode;
 import io.leme.store.ratis.transport.PeerStream;
 import io.leme.store.ratis.transport.StreamException;
 import io.leme.store.ratis.transport.StreamListener;
-import io.leme.store.ratis.transport.StreamStatus;
 import java.util.function.Consumer;
 
 /// The serving side of a call with one request. Its handler ends the stream.
@@ -21,7 +21,7 @@ final class SingleRequest implements StreamListener {
     @Override
     public void onMessage(byte[] request) {
         if (requested) {
-            throw new StreamException(StreamStatus.INVALID_ARGUMENT, "a second request");
+            throw new StreamException(GrpcCode.INVALID_ARGUMENT, "a second request");
         }
         requested = true;
         handler.accept(request);
@@ -30,7 +30,7 @@ final class SingleRequest implements StreamListener {
     @Override
     public void onCompleted() {
         if (!requested) {
-            stream.fail(new StreamException(StreamStatus.INVALID_ARGUMENT, "no request"));
+            stream.fail(new StreamException(GrpcCode.INVALID_ARGUMENT, "no request"));
         }
     }
 

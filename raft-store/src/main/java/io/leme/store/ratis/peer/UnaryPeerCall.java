@@ -1,11 +1,11 @@
 package io.leme.store.ratis.peer;
 
+import io.leme.store.error.GrpcCode;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.ratis.transport.OutboundMessage;
 import io.leme.store.ratis.transport.PeerStream;
 import io.leme.store.ratis.transport.StreamException;
 import io.leme.store.ratis.transport.StreamListener;
-import io.leme.store.ratis.transport.StreamStatus;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -33,9 +33,7 @@ final class UnaryPeerCall implements StreamListener {
                     if (failure instanceof StreamException ended) {
                         throw new PeerUnreachableException(ended, stream.wasOpened());
                     }
-                    var late =
-                            new StreamException(
-                                    StreamStatus.DEADLINE_EXCEEDED, "no answer in time");
+                    var late = new StreamException(GrpcCode.DEADLINE_EXCEEDED, "no answer in time");
                     stream.fail(late);
                     throw new PeerUnreachableException(late, true);
                 });
@@ -63,7 +61,7 @@ final class UnaryPeerCall implements StreamListener {
 
     @Override
     public void onCompleted() {
-        onFailure(new StreamException(StreamStatus.UNKNOWN, "no answer"));
+        onFailure(new StreamException(GrpcCode.UNKNOWN, "no answer"));
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.leme.store.ratis.read;
 import io.leme.store.base.Ticker;
 import io.leme.store.consensus.groupcommit.BatchDelay;
 import io.leme.store.error.StoreError;
-import io.leme.store.error.StoreErrorException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -72,7 +71,7 @@ final class ReadIndexBatcher {
         PendingReads.Group joined;
         synchronized (this) {
             if (closed) {
-                return CompletableFuture.failedFuture(new StoreErrorException(StoreError.STOPPED));
+                return StoreError.STOPPED.failedFuture();
             }
             joined = pending.join(callers);
         }

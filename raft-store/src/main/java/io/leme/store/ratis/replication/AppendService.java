@@ -1,12 +1,12 @@
 package io.leme.store.ratis.replication;
 
 import io.leme.store.consensus.PeerCounters;
+import io.leme.store.error.GrpcCode;
 import io.leme.store.ratis.transport.OutboundMessage;
 import io.leme.store.ratis.transport.PeerStream;
 import io.leme.store.ratis.transport.RatisMessages;
 import io.leme.store.ratis.transport.StreamException;
 import io.leme.store.ratis.transport.StreamListener;
-import io.leme.store.ratis.transport.StreamStatus;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;
@@ -108,8 +108,8 @@ public final class AppendService {
         @Override
         public void onFailure(StreamException failure) {
             open.remove(this);
-            if (failure.status() != StreamStatus.UNAVAILABLE
-                    && failure.status() != StreamStatus.CANCELLED) {
+            if (failure.status() != GrpcCode.UNAVAILABLE
+                    && failure.status() != GrpcCode.CANCELLED) {
                 return;
             }
             stream.counters().ifPresent(PeerCounters::receivingFailed);

@@ -2,11 +2,11 @@ package io.leme.store.ratis.replication;
 
 import io.leme.store.base.Ticker;
 import io.leme.store.consensus.PeerCounters;
+import io.leme.store.error.GrpcCode;
 import io.leme.store.ratis.config.PeerIds;
 import io.leme.store.ratis.log.Generations;
 import io.leme.store.ratis.transport.PeerStream;
 import io.leme.store.ratis.transport.StreamException;
-import io.leme.store.ratis.transport.StreamStatus;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -77,7 +77,7 @@ public final class RaftCallFilter {
         }
         if (!header.getReplyId().equals(self) || !header.getRaftGroupId().getId().equals(group)) {
             onMismatch.run();
-            throw new StreamException(StreamStatus.PERMISSION_DENIED, "this is " + identity);
+            throw new StreamException(GrpcCode.PERMISSION_DENIED, "this is " + identity);
         }
         if (Generations.isEarlier(term, ownTerm.getAsLong())) {
             throw removed();
@@ -87,7 +87,7 @@ public final class RaftCallFilter {
 
     private static StreamException removed() {
         return new StreamException(
-                StreamStatus.PERMISSION_DENIED,
+                GrpcCode.PERMISSION_DENIED,
                 "the member has been permanently removed from the cluster");
     }
 

@@ -2,6 +2,7 @@ package io.leme.store.ratis.transport;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.leme.store.error.GrpcCode;
 import io.leme.store.ratis.config.RatisSettings.Address;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
@@ -47,7 +48,7 @@ final class GrpcHeaders {
                 .add(HttpHeaderNames.CONTENT_TYPE, CONTENT_TYPE);
     }
 
-    static Http2Headers withStatus(Http2Headers trailers, StreamStatus status, String description) {
+    static Http2Headers withStatus(Http2Headers trailers, GrpcCode status, String description) {
         String text =
                 description.substring(
                         0, Math.min(description.length(), MAX_DESCRIPTION_CHARACTERS));
@@ -57,8 +58,8 @@ final class GrpcHeaders {
 
     /// Empty if the call has succeeded.
     static Optional<StreamException> failure(Http2Headers trailers) {
-        StreamStatus status = StreamStatus.of(trailers.getInt(STATUS, -1));
-        return status == StreamStatus.OK
+        GrpcCode status = GrpcCode.of(trailers.getInt(STATUS, -1));
+        return status == GrpcCode.OK
                 ? Optional.empty()
                 : Optional.of(new StreamException(status, description(trailers)));
     }

@@ -1,5 +1,6 @@
 package io.leme.store.ratis.transport;
 
+import io.leme.store.error.GrpcCode;
 import io.leme.store.ratis.config.RatisSettings;
 import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
@@ -63,11 +64,11 @@ final class MessageReader {
         length = prefix.clear().getInt(1);
         filled = 0;
         if (prefix.get(0) != 0) {
-            throw new StreamException(StreamStatus.UNIMPLEMENTED, "a compressed message");
+            throw new StreamException(GrpcCode.UNIMPLEMENTED, "a compressed message");
         }
         if (length < 0 || length > MAX_MESSAGE_BYTES) {
             throw new StreamException(
-                    StreamStatus.RESOURCE_EXHAUSTED,
+                    GrpcCode.RESOURCE_EXHAUSTED,
                     "a message of " + Integer.toUnsignedString(length) + " bytes");
         }
         return EMPTY;

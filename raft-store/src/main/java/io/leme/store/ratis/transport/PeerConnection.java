@@ -1,5 +1,6 @@
 package io.leme.store.ratis.transport;
 
+import io.leme.store.error.GrpcCode;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -112,7 +113,7 @@ final class PeerConnection extends Http2EventAdapter {
         Http2Stream opened = state.stream(id);
         if (opened == null) {
             retire();
-            stream.ended(new StreamException(StreamStatus.UNAVAILABLE, "no more streams"));
+            stream.ended(new StreamException(GrpcCode.UNAVAILABLE, "no more streams"));
             return;
         }
         attach(stream, opened);
@@ -271,7 +272,7 @@ final class PeerConnection extends Http2EventAdapter {
         if (stream != null) {
             stream.ended(
                     context.channel().isActive()
-                            ? new StreamException(StreamStatus.CANCELLED, "the stream was reset")
+                            ? new StreamException(GrpcCode.CANCELLED, "the stream was reset")
                             : lost());
         }
         closeIfUnused();
@@ -285,8 +286,8 @@ final class PeerConnection extends Http2EventAdapter {
     private StreamException lost() {
         Throwable cause = failure;
         return cause == null
-                ? new StreamException(StreamStatus.UNAVAILABLE, "the connection was closed")
-                : new StreamException(StreamStatus.UNAVAILABLE, cause);
+                ? new StreamException(GrpcCode.UNAVAILABLE, "the connection was closed")
+                : new StreamException(GrpcCode.UNAVAILABLE, cause);
     }
 
     private final class Failures extends ChannelInboundHandlerAdapter {

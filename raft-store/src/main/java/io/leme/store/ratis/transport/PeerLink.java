@@ -1,5 +1,6 @@
 package io.leme.store.ratis.transport;
 
+import io.leme.store.error.GrpcCode;
 import io.leme.store.ratis.config.RatisSettings.Address;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
@@ -86,7 +87,7 @@ public final class PeerLink {
 
     private void open(PeerStream stream, String method) {
         if (closed) {
-            stream.ended(new StreamException(StreamStatus.UNAVAILABLE, "the member has moved"));
+            stream.ended(new StreamException(GrpcCode.UNAVAILABLE, "the member has moved"));
         } else if (connection != null && !connection.isRetired()) {
             connection.open(stream, GrpcHeaders.request(method, address, tls.isPresent(), self));
         } else if (lastFailure != null && System.nanoTime() - nextAttemptNanos < 0) {
@@ -187,10 +188,10 @@ public final class PeerLink {
     private static StreamException unavailable(Throwable failure) {
         return failure instanceof StreamException known
                 ? known
-                : new StreamException(StreamStatus.UNAVAILABLE, failure);
+                : new StreamException(GrpcCode.UNAVAILABLE, failure);
     }
 
     private static StreamException stopped() {
-        return new StreamException(StreamStatus.UNAVAILABLE, "this member has stopped");
+        return new StreamException(GrpcCode.UNAVAILABLE, "this member has stopped");
     }
 }

@@ -1,6 +1,7 @@
 package io.leme.store.ratis.transport;
 
 import io.leme.store.consensus.PeerCounters;
+import io.leme.store.error.GrpcCode;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;
 import java.util.Optional;
@@ -67,7 +68,7 @@ public final class PeerStream {
         try {
             open.write(message, () -> sent(size));
         } catch (OutOfMemoryError noBuffer) {
-            failNow(new StreamException(StreamStatus.RESOURCE_EXHAUSTED, noBuffer));
+            failNow(new StreamException(GrpcCode.RESOURCE_EXHAUSTED, noBuffer));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.leme.store.ratis.transport;
 
+import io.leme.store.error.GrpcCode;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.apache.ratis.thirdparty.com.google.protobuf.Parser;
@@ -24,7 +25,7 @@ public final class RatisMessages {
         try {
             return parser.parseFrom(input);
         } catch (InvalidProtocolBufferException malformed) {
-            throw new StreamException(StreamStatus.INVALID_ARGUMENT, malformed);
+            throw new StreamException(GrpcCode.INVALID_ARGUMENT, malformed);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.leme.store.ratis.transport;
 
+import io.leme.store.error.GrpcCode;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -57,8 +58,7 @@ final class StreamInput {
             ended = true;
             failure =
                     cause == null && reader.isInsideMessage()
-                            ? new StreamException(
-                                    StreamStatus.INTERNAL, "the last message is cut off")
+                            ? new StreamException(GrpcCode.INTERNAL, "the last message is cut off")
                             : cause;
             reader.clear();
             deliver();

@@ -1,5 +1,6 @@
 package io.leme.store.ratis.transport;
 
+import io.leme.store.error.GrpcCode;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -69,7 +70,7 @@ final class StreamOutput {
 
     void complete() {
         if (serving) {
-            writeTrailers(StreamStatus.OK, "");
+            writeTrailers(GrpcCode.OK, "");
         } else if (isWritable()) {
             ended = true;
             var _ =
@@ -118,7 +119,7 @@ final class StreamOutput {
         return !ended && stream.state().localSideOpen();
     }
 
-    private void writeTrailers(StreamStatus status, String description) {
+    private void writeTrailers(GrpcCode status, String description) {
         if (isWritable()) {
             ended = true;
             Http2Headers trailers =

@@ -11,7 +11,7 @@ import java.util.Optional;
 /// left out, except for calls in which the client may send more than one message: authentication
 /// may be turned on while such a call is open.
 public record CallerCredentials(Optional<String> token, Optional<String> commonName) {
-    static final Metadata.Key<String> TOKEN =
+    public static final Metadata.Key<String> TOKEN =
             Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
     public static final Metadata.Key<String> AUTHORIZATION =
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);

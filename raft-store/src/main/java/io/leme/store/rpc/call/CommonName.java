@@ -2,10 +2,11 @@ package io.leme.store.rpc.call;
 
 import io.grpc.Grpc;
 import io.grpc.ServerCall;
-import io.leme.store.tls.CertificateNames;
+import io.leme.common.x509.ParsedCertificate;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.ssl.SslHandler;
 import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -31,9 +32,19 @@ public final class CommonName {
         try {
             Certificate[] chain = session.getPeerCertificates();
             return chain.length > 0 && chain[0] instanceof X509Certificate certificate
-                    ? CertificateNames.commonName(certificate)
+                    ? of(certificate)
                     : Optional.empty();
         } catch (SSLPeerUnverifiedException noCertificate) {
+            return Optional.empty();
+        }
+    }
+
+    /// The last one of several, as in etcd.
+    public static Optional<String> of(X509Certificate certificate) {
+        try {
+            return Optional.of(ParsedCertificate.subjectOf(certificate).commonName())
+                    .filter(name -> !name.isEmpty());
+        } catch (CertificateException malformed) {
             return Optional.empty();
         }
     }

@@ -1,6 +1,5 @@
 package io.leme.store.rpc.call;
 
-import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
@@ -10,6 +9,7 @@ import io.leme.store.error.StoreError;
 import io.leme.store.service.cluster.Members;
 import io.leme.wire.rpc.RangeRequest;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// Limits a learner to the calls that etcd's learners serve: status, serializable reads, snapshots
 /// and health checks. All others are refused.
@@ -39,33 +39,17 @@ public final class LearnerInterceptor implements ServerInterceptor {
             return next.startCall(call, metadata);
         }
         if (method.equals(RANGE)) {
-            return serializableOnly(call, next.startCall(call, metadata));
+            return new RefusingListener<>(
+                    call,
+                    next.startCall(call, metadata),
+                    LearnerInterceptor::isSerializable,
+                    REFUSED);
         }
         call.close(REFUSED, new Metadata());
         return new ServerCall.Listener<>() {};
     }
 
-    private static <ReqT, RespT> ServerCall.Listener<ReqT> serializableOnly(
-            ServerCall<ReqT, RespT> call, ServerCall.Listener<ReqT> listener) {
-        return new SimpleForwardingServerCallListener<>(listener) {
-            private boolean refused;
-
-            @Override
-            public void onMessage(ReqT request) {
-                if (request instanceof RangeRequest range && range.getSerializable()) {
-                    super.onMessage(request);
-                } else {
-                    refused = true;
-                    call.close(REFUSED, new Metadata());
-                }
-            }
-
-            @Override
-            public void onHalfClose() {
-                if (!refused) {
-                    super.onHalfClose();
-                }
-            }
-        };
+    private static boolean isSerializable(@Nullable Object request) {
+        return request instanceof RangeRequest range && range.getSerializable();
     }
 }

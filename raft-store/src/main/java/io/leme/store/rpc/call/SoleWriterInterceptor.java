@@ -1,6 +1,5 @@
 package io.leme.store.rpc.call;
 
-import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
@@ -64,38 +63,17 @@ public final class SoleWriterInterceptor implements ServerInterceptor {
             return next.startCall(call, metadata);
         }
         if (MIXED_METHODS.contains(method)) {
-            return readsOnly(call, next.startCall(call, metadata));
+            return new RefusingListener<>(
+                    call, next.startCall(call, metadata), request -> !isWrite(request), REFUSED);
         }
         call.close(REFUSED, new Metadata());
         return new ServerCall.Listener<>() {};
     }
 
-    private static <ReqT, RespT> ServerCall.Listener<ReqT> readsOnly(
-            ServerCall<ReqT, RespT> call, ServerCall.Listener<ReqT> listener) {
-        return new SimpleForwardingServerCallListener<>(listener) {
-            private boolean refused;
-
-            @Override
-            public void onMessage(@Nullable ReqT request) {
-                if (request != null && isWrite(request)) {
-                    refused = true;
-                    call.close(REFUSED, new Metadata());
-                } else {
-                    super.onMessage(request);
-                }
-            }
-
-            @Override
-            public void onHalfClose() {
-                if (!refused) {
-                    super.onHalfClose();
-                }
-            }
-        };
-    }
-
-    private static boolean isWrite(Object request) {
+    private static boolean isWrite(@Nullable Object request) {
         return switch (request) {
+            // Malformed, and answered as such.
+            case null -> false;
             case TxnRequest txn -> isWrite(txn);
             case AlarmRequest alarm -> alarm.getAction() != AlarmRequest.AlarmAction.GET;
             default -> true;

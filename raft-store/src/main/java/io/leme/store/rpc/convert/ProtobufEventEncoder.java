@@ -1,19 +1,16 @@
 package io.leme.store.rpc.convert;
 
+import static io.leme.wire.rpc.WatchResponse.EVENTS_FIELD_NUMBER;
+
 import com.google.protobuf.CodedOutputStream;
-import com.google.protobuf.WireFormat;
 import io.leme.store.mvcc.revision.Event;
 import io.leme.store.watch.event.EventEncoder;
-import io.leme.wire.rpc.WatchResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /// Encodes events as they are in a WatchResponse, each with its field tag, so that responses are
 /// concatenated from encoded events.
 public final class ProtobufEventEncoder implements EventEncoder {
-    private static final int TAG =
-            WireFormat.FieldType.MESSAGE.getWireType() | WatchResponse.EVENTS_FIELD_NUMBER << 3;
-
     @Override
     public byte[] encode(Event event, boolean withPrevious) {
         io.leme.wire.kv.Event.Builder message =
@@ -31,16 +28,10 @@ public final class ProtobufEventEncoder implements EventEncoder {
     }
 
     private static byte[] field(io.leme.wire.kv.Event message) {
-        int size = message.getSerializedSize();
-        int head =
-                CodedOutputStream.computeUInt32SizeNoTag(TAG)
-                        + CodedOutputStream.computeUInt32SizeNoTag(size);
-        byte[] bytes = new byte[head + size];
+        byte[] bytes = new byte[CodedOutputStream.computeMessageSize(EVENTS_FIELD_NUMBER, message)];
         try {
             CodedOutputStream output = CodedOutputStream.newInstance(bytes);
-            output.writeUInt32NoTag(TAG);
-            output.writeUInt32NoTag(size);
-            message.writeTo(output);
+            output.writeMessage(EVENTS_FIELD_NUMBER, message);
             output.checkNoSpaceLeft();
         } catch (IOException impossible) {
             throw new UncheckedIOException("an array of the right size has room", impossible);

@@ -5,6 +5,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.leme.store.base.Bytes;
 import io.leme.store.command.Result;
 import io.leme.store.command.VersionedKeyValue;
+import io.leme.wire.auth.Permission;
 import io.leme.wire.rpc.CompactionResponse;
 import io.leme.wire.rpc.DeleteRangeResponse;
 import io.leme.wire.rpc.PutResponse;
@@ -38,38 +39,37 @@ public final class ResponseConverter {
     }
 
     public PutResponse put(Result result) {
-        return switch (result) {
-            case Result.PutDone put -> put(put, headers.at(put.revision()));
-            default -> throw unexpected(result);
-        };
+        var put = (Result.PutDone) result;
+        return put(put, headers.at(put.revision()));
     }
 
     public DeleteRangeResponse delete(Result result) {
-        return switch (result) {
-            case Result.Deleted deleted -> delete(deleted, headers.at(deleted.revision()));
-            default -> throw unexpected(result);
-        };
+        var deleted = (Result.Deleted) result;
+        return delete(deleted, headers.at(deleted.revision()));
     }
 
     public TxnResponse txn(Result result) {
-        return switch (result) {
-            case Result.TxnDone done -> txn(done, headers.at(done.revision()));
-            default -> throw unexpected(result);
-        };
+        var done = (Result.TxnDone) result;
+        return txn(done, headers.at(done.revision()));
     }
 
     public CompactionResponse compact(Result result) {
-        return switch (result) {
-            case Result.Compacted compacted ->
-                    CompactionResponse.newBuilder()
-                            .setHeader(headers.at(compacted.revision()))
-                            .build();
-            default -> throw unexpected(result);
-        };
+        long revision = ((Result.Compacted) result).revision();
+        return CompactionResponse.newBuilder().setHeader(headers.at(revision)).build();
     }
 
-    public static IllegalStateException unexpected(Result result) {
-        return new IllegalStateException("not an answer to this request: " + result);
+    public static Permission permission(io.leme.store.command.Permission permission) {
+        Permission.Type type =
+                switch (permission.kind()) {
+                    case READ -> Permission.Type.READ;
+                    case WRITE -> Permission.Type.WRITE;
+                    case READ_WRITE -> Permission.Type.READWRITE;
+                };
+        return Permission.newBuilder()
+                .setPermType(type)
+                .setKey(byteString(permission.range().from()))
+                .setRangeEnd(byteString(permission.range().end()))
+                .build();
     }
 
     private static RangeResponse range(Result.Ranged ranged, ResponseHeader header) {
@@ -116,7 +116,7 @@ public final class ResponseConverter {
                             delete(deleted, revisionHeader(deleted.revision())));
             case Result.TxnDone done ->
                     response.setResponseTxn(txn(done, ResponseHeader.getDefaultInstance()));
-            default -> throw unexpected(result);
+            default -> throw new IllegalStateException("not a result of an operation: " + result);
         }
         return response.build();
     }

@@ -13,10 +13,10 @@ import io.grpc.stub.MetadataUtils;
 import io.leme.store.config.DiscoverySettings;
 import io.leme.store.config.DiscoverySettings.Login;
 import io.leme.store.config.InvalidSettingsException;
-import io.leme.store.config.PortTlsSettings.KeyFiles;
 import io.leme.store.config.SocketUrl;
-import io.leme.store.tls.ReloadingKeyManager;
+import io.leme.store.rpc.call.CallerCredentials;
 import io.leme.store.tls.RestrictedTrustManager;
+import io.leme.wire.kv.KeyValue;
 import io.leme.wire.rpc.AuthGrpc;
 import io.leme.wire.rpc.AuthenticateRequest;
 import io.leme.wire.rpc.KVGrpc;
@@ -36,8 +36,6 @@ import org.jspecify.annotations.Nullable;
 /// Calls throw [InvalidSettingsException] when the service refuses the user, and [IOException] when
 /// they may succeed later. Threads: one.
 public final class DiscoveryClient implements AutoCloseable {
-    private static final Metadata.Key<String> TOKEN =
-            Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
     private static final Set<Status.Code> REFUSALS =
             Set.of(Status.Code.INVALID_ARGUMENT, Status.Code.PERMISSION_DENIED);
 
@@ -46,8 +44,6 @@ public final class DiscoveryClient implements AutoCloseable {
     private int endpoint;
     private @Nullable ManagedChannel channel;
     private Metadata headers = new Metadata();
-
-    public record StoredValue(String key, String value, long createRevision) {}
 
     /// @throws IOException when the files for TLS cannot be used
     public DiscoveryClient(DiscoverySettings.V3 settings) throws IOException {
@@ -62,25 +58,18 @@ public final class DiscoveryClient implements AutoCloseable {
                         ? RestrictedTrustManager.ofServers(tls.authority())
                         : RestrictedTrustManager.ofEverybody());
         if (tls.own().isPresent()) {
-            KeyFiles own = tls.own().get();
-            builder.keyManager(new ReloadingKeyManager(own.certificate(), own.privateKey()));
+            builder.keyManager(tls.own().get().keyManager());
         }
         return builder.build();
     }
 
     /// @param prefix ends with a character of ASCII
-    public List<StoredValue> withPrefix(String prefix) throws IOException {
+    public List<KeyValue> withPrefix(String prefix) throws IOException {
         int last = prefix.length() - 1;
         String end = prefix.substring(0, last) + (char) (prefix.charAt(last) + 1);
         RangeRequest request =
                 RangeRequest.newBuilder().setKey(bytes(prefix)).setRangeEnd(bytes(end)).build();
-        return call(keys -> keys.range(request)).getKvsList().stream()
-                .map(found ->
-                        new StoredValue(
-                                found.getKey().toStringUtf8(),
-                                found.getValue().toStringUtf8(),
-                                found.getCreateRevision()))
-                .toList();
+        return call(keys -> keys.range(request)).getKvsList();
     }
 
     public void put(String key, String value) throws IOException {
@@ -101,7 +90,7 @@ public final class DiscoveryClient implements AutoCloseable {
             endpoint = (endpoint + 1) % settings.endpoints().size();
             String what = url.url() + ": " + failure.getMessage();
             if (REFUSALS.contains(failure.getStatus().getCode())) {
-                throw new InvalidSettingsException(List.of("discovery: " + what));
+                throw new InvalidSettingsException("discovery: " + what);
             }
             Throwable cause = failure.getCause();
             throw new IOException(cause == null ? what : what + ": " + cause.getMessage(), failure);
@@ -131,7 +120,7 @@ public final class DiscoveryClient implements AutoCloseable {
                         .build();
         try {
             headers.put(
-                    TOKEN,
+                    CallerCredentials.TOKEN,
                     AuthGrpc.newBlockingStub(opened)
                             .withDeadlineAfter(settings.timeout())
                             .authenticate(request)

@@ -1,7 +1,6 @@
 package io.leme.store.rpc.discovery;
 
 import io.leme.store.config.DiscoverySettings;
-import io.leme.store.rpc.discovery.DiscoveryClient.StoredValue;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -23,8 +22,8 @@ public final class V3Registry implements DiscoveryRegistry {
     @Override
     public Optional<String> size() throws IOException {
         return client.withPrefix(sizeKey).stream()
-                .filter(stored -> stored.key().equals(sizeKey))
-                .map(StoredValue::value)
+                .filter(stored -> stored.getKey().toStringUtf8().equals(sizeKey))
+                .map(stored -> stored.getValue().toStringUtf8())
                 .findFirst();
     }
 
@@ -33,9 +32,9 @@ public final class V3Registry implements DiscoveryRegistry {
         return client.withPrefix(membersPrefix).stream()
                 .map(stored ->
                         new Entry(
-                                stored.key().substring(membersPrefix.length()),
-                                stored.value(),
-                                stored.createRevision()))
+                                stored.getKey().toStringUtf8().substring(membersPrefix.length()),
+                                stored.getValue().toStringUtf8(),
+                                stored.getCreateRevision()))
                 .toList();
     }
 

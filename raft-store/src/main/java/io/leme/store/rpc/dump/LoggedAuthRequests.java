@@ -1,10 +1,10 @@
 package io.leme.store.rpc.dump;
 
-import static io.leme.store.rpc.dump.LoggedKvRequests.bytes;
+import static io.leme.store.rpc.convert.ResponseConverter.byteString;
 
 import io.leme.store.command.AuthChange;
+import io.leme.store.rpc.convert.ResponseConverter;
 import io.leme.store.rpc.dump.LoggedRequest.Etcd;
-import io.leme.wire.auth.Permission;
 import io.leme.wire.rpc.AuthDisableRequest;
 import io.leme.wire.rpc.AuthEnableRequest;
 import io.leme.wire.rpc.AuthRoleAddRequest;
@@ -60,27 +60,17 @@ final class LoggedAuthRequests {
     }
 
     private static AuthRoleGrantPermissionRequest grant(AuthChange.GrantPermission grant) {
-        Permission.Type type =
-                switch (grant.permission().kind()) {
-                    case READ -> Permission.Type.READ;
-                    case WRITE -> Permission.Type.WRITE;
-                    case READ_WRITE -> Permission.Type.READWRITE;
-                };
         return AuthRoleGrantPermissionRequest.newBuilder()
                 .setName(grant.role())
-                .setPerm(
-                        Permission.newBuilder()
-                                .setPermType(type)
-                                .setKey(bytes(grant.permission().range().from()))
-                                .setRangeEnd(bytes(grant.permission().range().end())))
+                .setPerm(ResponseConverter.permission(grant.permission()))
                 .build();
     }
 
     private static AuthRoleRevokePermissionRequest revoke(AuthChange.RevokePermission revoke) {
         return AuthRoleRevokePermissionRequest.newBuilder()
                 .setRole(revoke.role())
-                .setKey(bytes(revoke.range().from()))
-                .setRangeEnd(bytes(revoke.range().end()))
+                .setKey(byteString(revoke.range().from()))
+                .setRangeEnd(byteString(revoke.range().end()))
                 .build();
     }
 }

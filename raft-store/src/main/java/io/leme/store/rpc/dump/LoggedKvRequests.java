@@ -1,6 +1,7 @@
 package io.leme.store.rpc.dump;
 
-import com.google.protobuf.ByteString;
+import static io.leme.store.rpc.convert.ResponseConverter.byteString;
+
 import io.leme.store.base.Bytes;
 import io.leme.store.command.DeleteRange;
 import io.leme.store.command.Put;
@@ -26,14 +27,10 @@ final class LoggedKvRequests {
 
     private LoggedKvRequests() {}
 
-    static ByteString bytes(Bytes bytes) {
-        return ByteString.copyFrom(bytes.toBuffer());
-    }
-
     static PutRequest put(Put put) {
         return PutRequest.newBuilder()
-                .setKey(bytes(put.key()))
-                .setValue(bytes(put.value()))
+                .setKey(byteString(put.key()))
+                .setValue(byteString(put.value()))
                 .setLease(put.lease())
                 .setPrevKv(put.prevKv())
                 .setIgnoreValue(put.ignoreValue())
@@ -43,8 +40,8 @@ final class LoggedKvRequests {
 
     static DeleteRangeRequest delete(DeleteRange delete) {
         return DeleteRangeRequest.newBuilder()
-                .setKey(bytes(delete.range().from()))
-                .setRangeEnd(bytes(delete.range().end()))
+                .setKey(byteString(delete.range().from()))
+                .setRangeEnd(byteString(delete.range().end()))
                 .setPrevKv(delete.prevKv())
                 .build();
     }
@@ -69,8 +66,8 @@ final class LoggedKvRequests {
 
     private static RangeRequest.Builder range(Range range) {
         return RangeRequest.newBuilder()
-                .setKey(bytes(range.range().from()))
-                .setRangeEnd(bytes(range.range().end()))
+                .setKey(byteString(range.range().from()))
+                .setRangeEnd(byteString(range.range().end()))
                 .setLimit(range.limit())
                 .setRevision(range.revision())
                 .setSortOrder(RangeRequest.SortOrder.valueOf(range.order().name()))
@@ -86,8 +83,8 @@ final class LoggedKvRequests {
     private static Compare.Builder compare(TxnCompare compare) {
         Compare.Builder request =
                 Compare.newBuilder()
-                        .setKey(bytes(compare.range().from()))
-                        .setRangeEnd(bytes(compare.range().end()))
+                        .setKey(byteString(compare.range().from()))
+                        .setRangeEnd(byteString(compare.range().end()))
                         .setResultValue(result(compare.relation()));
         return switch (compare.operand()) {
             case Operand.Version(long version) ->
@@ -97,7 +94,7 @@ final class LoggedKvRequests {
             case Operand.ModRevision(long revision) ->
                     request.setTarget(CompareTarget.MOD).setModRevision(revision);
             case Operand.Value(Bytes value) ->
-                    request.setTarget(CompareTarget.VALUE).setValue(bytes(value));
+                    request.setTarget(CompareTarget.VALUE).setValue(byteString(value));
             case Operand.Lease(long lease) ->
                     request.setTarget(CompareTarget.LEASE).setLease(lease);
             case Operand.Unknown _ -> request.setTargetValue(UNKNOWN);

@@ -89,11 +89,7 @@ final class LoggedRequests {
         return AlarmRequest.newBuilder()
                 .setAction(command.raised() ? AlarmAction.ACTIVATE : AlarmAction.DEACTIVATE)
                 .setMemberID(command.alarm().member())
-                .setAlarm(
-                        switch (command.alarm().kind()) {
-                            case NO_SPACE -> AlarmType.NOSPACE;
-                            case CORRUPT -> AlarmType.CORRUPT;
-                        });
+                .setAlarm(AlarmType.valueOf(command.alarm().kind().etcdName()));
     }
 
     private static LoggedRequest member(MemberChange change) {

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 /// @param hosts those that requests without TLS may name, against DNS rebinding (etcd:
 ///   `--host-whitelist`)
 public record HttpAccessRules(boolean servesHttp, Set<String> origins, Set<String> hosts) {
-    public static final HttpAccessRules OPEN = new HttpAccessRules(true, Set.of(), Set.of());
     public static final HttpAccessRules GRPC_ONLY = new HttpAccessRules(false, Set.of(), Set.of());
 
     private static final Pattern HOST_AND_PORT = Pattern.compile("(?:\\[(.*)]|([^:]*)):\\d*");

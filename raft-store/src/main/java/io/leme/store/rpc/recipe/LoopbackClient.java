@@ -20,6 +20,7 @@ import io.leme.wire.rpc.WatchCreateRequest;
 import io.leme.wire.rpc.WatchGrpc;
 import io.leme.wire.rpc.WatchRequest;
 import io.leme.wire.rpc.WatchResponse;
+import org.jspecify.annotations.Nullable;
 
 /// A blocking client of this member's own services, for recipes that take several requests. Calls
 /// are cancelled with the gRPC context in which they are made.
@@ -89,7 +90,7 @@ public final class LoopbackClient {
         }
     }
 
-    private static StatusException ended(@org.jspecify.annotations.Nullable WatchResponse last) {
+    private static StatusException ended(@Nullable WatchResponse last) {
         if (last == null) {
             return Status.UNAVAILABLE.withDescription("etcdserver: watch ended").asException();
         }

@@ -321,25 +321,8 @@ public final class AuthService extends AuthGrpc.AuthImplBase {
         AuthRoleGetResponse.Builder response =
                 AuthRoleGetResponse.newBuilder().setHeader(headers.current());
         role.listedPermissions()
-                .forEach(permission ->
-                        response.addPerm(
-                                Permission.newBuilder()
-                                        .setPermType(type(permission.kind()))
-                                        .setKey(
-                                                ResponseConverter.byteString(
-                                                        permission.range().from()))
-                                        .setRangeEnd(
-                                                ResponseConverter.byteString(
-                                                        permission.range().end()))));
+                .forEach(each -> response.addPerm(ResponseConverter.permission(each)));
         return response.build();
-    }
-
-    private static Permission.Type type(Kind kind) {
-        return switch (kind) {
-            case READ -> Permission.Type.READ;
-            case WRITE -> Permission.Type.WRITE;
-            case READ_WRITE -> Permission.Type.READWRITE;
-        };
     }
 
     /// Refuses unknown permission types. etcd accepts them, and they allow nothing.

@@ -27,6 +27,7 @@ import io.leme.wire.rpc.LeaseStatus;
 import io.leme.wire.rpc.LeaseTimeToLiveRequest;
 import io.leme.wire.rpc.LeaseTimeToLiveResponse;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /// etcd's Lease service.
 public final class LeaseService extends LeaseGrpc.LeaseImplBase {
@@ -81,25 +82,14 @@ public final class LeaseService extends LeaseGrpc.LeaseImplBase {
 
     /// The caller is identified for each request, as in etcd, because a stream may outlive a login.
     private CompletableFuture<Long> renew(long lease) {
-        try {
-            return leases.keepAlive(lease, CallerCredentials.caller(callers));
-        } catch (StoreErrorException refused) {
-            return CompletableFuture.failedFuture(refused);
-        }
+        return asCaller(caller -> leases.keepAlive(lease, caller));
     }
 
     @Override
     public void leaseTimeToLive(
             LeaseTimeToLiveRequest request, StreamObserver<LeaseTimeToLiveResponse> observer) {
-        Caller caller;
-        try {
-            caller = CallerCredentials.caller(callers);
-        } catch (StoreErrorException refused) {
-            observer.onError(Responder.error(refused));
-            return;
-        }
         Responder.send(
-                leases.timeToLive(request.getID(), request.getKeys(), caller),
+                asCaller(caller -> leases.timeToLive(request.getID(), request.getKeys(), caller)),
                 state -> {
                     LeaseTimeToLiveResponse.Builder response =
                             LeaseTimeToLiveResponse.newBuilder()
@@ -117,15 +107,8 @@ public final class LeaseService extends LeaseGrpc.LeaseImplBase {
     @Override
     public void leaseLeases(
             LeaseLeasesRequest request, StreamObserver<LeaseLeasesResponse> observer) {
-        Caller caller;
-        try {
-            caller = CallerCredentials.caller(callers);
-        } catch (StoreErrorException refused) {
-            observer.onError(Responder.error(refused));
-            return;
-        }
         Responder.send(
-                leases.ids(caller),
+                asCaller(leases::ids),
                 ids -> {
                     LeaseLeasesResponse.Builder response =
                             LeaseLeasesResponse.newBuilder().setHeader(headers.current());
@@ -136,24 +119,24 @@ public final class LeaseService extends LeaseGrpc.LeaseImplBase {
     }
 
     private LeaseGrantResponse granted(Result result) {
-        return switch (result) {
-            case Result.LeaseGranted granted ->
-                    LeaseGrantResponse.newBuilder()
-                            .setHeader(headers.at(granted.revision()))
-                            .setID(granted.id())
-                            .setTTL(granted.ttlSeconds())
-                            .build();
-            default -> throw ResponseConverter.unexpected(result);
-        };
+        var granted = (Result.LeaseGranted) result;
+        return LeaseGrantResponse.newBuilder()
+                .setHeader(headers.at(granted.revision()))
+                .setID(granted.id())
+                .setTTL(granted.ttlSeconds())
+                .build();
     }
 
     private LeaseRevokeResponse revoked(Result result) {
-        return switch (result) {
-            case Result.LeaseRevoked revoked ->
-                    LeaseRevokeResponse.newBuilder()
-                            .setHeader(headers.at(revoked.revision()))
-                            .build();
-            default -> throw ResponseConverter.unexpected(result);
-        };
+        long revision = ((Result.LeaseRevoked) result).revision();
+        return LeaseRevokeResponse.newBuilder().setHeader(headers.at(revision)).build();
+    }
+
+    private <T> CompletableFuture<T> asCaller(Function<Caller, CompletableFuture<T>> request) {
+        try {
+            return request.apply(CallerCredentials.caller(callers));
+        } catch (StoreErrorException refused) {
+            return CompletableFuture.failedFuture(refused);
+        }
     }
 }

@@ -129,10 +129,7 @@ public final class MaintenanceService implements BindableService, MaintenanceGrp
     }
 
     private static AlarmType type(Alarm alarm) {
-        return switch (alarm.kind()) {
-            case NO_SPACE -> AlarmType.NOSPACE;
-            case CORRUPT -> AlarmType.CORRUPT;
-        };
+        return AlarmType.valueOf(alarm.kind().etcdName());
     }
 
     @Override

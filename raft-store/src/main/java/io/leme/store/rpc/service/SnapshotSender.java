@@ -6,6 +6,7 @@ import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.StreamObserver;
+import io.leme.store.base.Digests;
 import io.leme.store.config.Release;
 import io.leme.store.rpc.call.BlockingCall;
 import io.leme.store.rpc.call.BlockingSender;
@@ -18,7 +19,6 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Objects;
@@ -70,7 +70,7 @@ final class SnapshotSender implements BlockingCall.Sender, SnapshotArchives.Rece
     @Override
     public void receive(Content content, Runnable whileWaiting) throws IOException {
         LOG.info("sending a snapshot of {} bytes", content.sizeBytes());
-        MessageDigest digest = sha256();
+        MessageDigest digest = Digests.sha256();
         var pieces = new Pieces(content.sizeBytes(), whileWaiting);
         content.writer().writeTo(new DigestOutputStream(pieces, digest));
         pieces.flush();
@@ -84,14 +84,6 @@ final class SnapshotSender implements BlockingCall.Sender, SnapshotArchives.Rece
                 : Status.UNAVAILABLE
                         .withDescription("etcdserver: the snapshot cannot be read: " + failure)
                         .asException();
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("every Java has SHA-256", missing);
-        }
     }
 
     /// The client has disconnected, or stopped reading.

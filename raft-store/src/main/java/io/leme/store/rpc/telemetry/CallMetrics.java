@@ -10,7 +10,6 @@ import io.grpc.ServerInterceptor;
 import io.grpc.ServiceDescriptor;
 import io.grpc.Status;
 import io.leme.store.telemetry.CallCounter;
-import io.leme.store.telemetry.Labels;
 import io.leme.store.telemetry.Metrics;
 import java.util.Collection;
 import java.util.HashMap;
@@ -27,11 +26,10 @@ public final class CallMetrics implements ServerInterceptor {
     public CallMetrics(
             Metrics metrics, Collection<ServiceDescriptor> services, SlowCallLog slowCalls) {
         this.slowCalls = slowCalls;
-        metrics.values(
+        metrics.counters(
                 "etcd_server_client_requests_total",
                 "Calls, by the version that their clients say they have.",
-                "counter",
-                versions::totals);
+                versions::addTo);
         for (ServiceDescriptor service : services) {
             for (MethodDescriptor<?, ?> method : service.getMethods()) {
                 String type = type(method.getType());
@@ -43,17 +41,10 @@ public final class CallMetrics implements ServerInterceptor {
                         new HandledCalls(type, service.getName(), name));
             }
         }
-        metrics.values(
+        metrics.counters(
                 "grpc_server_handled_total",
                 "RPCs completed on the server, by code.",
-                "counter",
-                this::handledSeries);
-    }
-
-    private Map<Labels, Double> handledSeries() {
-        Map<Labels, Double> series = new LinkedHashMap<>();
-        handled.values().forEach(method -> method.addTo(series));
-        return series;
+                series -> handled.values().forEach(method -> method.addTo(series)));
     }
 
     /// Creates the counters of the messages of the same calls.

@@ -2,7 +2,6 @@ package io.leme.store.rpc.telemetry;
 
 import io.grpc.Metadata;
 import io.leme.store.telemetry.Labels;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
@@ -38,18 +37,15 @@ final class ClientVersions {
         known.increment();
     }
 
-    Map<Labels, Double> totals() {
-        Map<Labels, Double> totals = new HashMap<>();
+    void addTo(Map<Labels, Number> totals) {
         addTo(totals, "unary", unary);
         addTo(totals, "stream", streams);
-        return totals;
     }
 
     private static void addTo(
-            Map<Labels, Double> totals, String type, Map<String, LongAdder> counts) {
+            Map<Labels, Number> totals, String type, Map<String, LongAdder> counts) {
         counts.forEach((version, count) ->
                 totals.put(
-                        Labels.of("type", type).and("client_api_version", version),
-                        (double) count.sum()));
+                        Labels.of("type", type).and("client_api_version", version), count.sum()));
     }
 }

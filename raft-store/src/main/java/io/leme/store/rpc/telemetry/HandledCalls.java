@@ -30,7 +30,7 @@ final class HandledCalls {
         Objects.requireNonNull(counts.get(status.getCode())).increment();
     }
 
-    void addTo(Map<Labels, Double> series) {
+    void addTo(Map<Labels, Number> series) {
         counts.forEach((code, count) -> series.put(labels(code), count.doubleValue()));
     }
 

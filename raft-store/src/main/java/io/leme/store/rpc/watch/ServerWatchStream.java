@@ -17,6 +17,7 @@ import io.leme.store.watch.HubWatchStream;
 import io.leme.store.watch.WatchHub;
 import io.leme.store.watch.WatchMessage;
 import io.leme.store.watch.WatchSink;
+import io.leme.store.watch.WatcherSpec;
 import io.leme.store.watch.event.EventSelection;
 import io.leme.wire.rpc.WatchCreateRequest;
 import io.leme.wire.rpc.WatchCreateRequest.FilterType;
@@ -75,7 +76,7 @@ final class ServerWatchStream extends ServerCall.Listener<WatchRequest>
     /// Permission is checked when the watcher is created, and not again: as in etcd, a watcher goes
     /// on when its user loses the permission. The refusal has the format in which Go prints a gRPC
     /// error.
-    private void create(io.leme.store.watch.WatcherSpec request) {
+    private void create(WatcherSpec request) {
         try {
             CallerCredentials.caller(callers).requireRead(request.selection().range());
             stream.create(request);
@@ -144,7 +145,7 @@ final class ServerWatchStream extends ServerCall.Listener<WatchRequest>
     }
 
     /// An empty key means the lowest key.
-    private static io.leme.store.watch.WatcherSpec watchRequest(WatchCreateRequest request) {
+    private static WatcherSpec watchRequest(WatchCreateRequest request) {
         Bytes key =
                 request.getKey().isEmpty() ? LOWEST_KEY : RequestConverter.bytes(request.getKey());
         EventSelection selection =
@@ -153,7 +154,7 @@ final class ServerWatchStream extends ServerCall.Listener<WatchRequest>
                         request.getFiltersList().contains(FilterType.NOPUT),
                         request.getFiltersList().contains(FilterType.NODELETE),
                         request.getPrevKv());
-        return new io.leme.store.watch.WatcherSpec(
+        return new WatcherSpec(
                 request.getWatchId(),
                 selection,
                 request.getStartRevision(),

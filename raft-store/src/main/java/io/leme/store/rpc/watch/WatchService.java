@@ -4,9 +4,10 @@ import io.grpc.BindableService;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
+import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
-import io.grpc.ServiceDescriptor;
 import io.leme.store.rpc.call.OpenStreams;
+import io.leme.store.rpc.call.ServiceDefinitions;
 import io.leme.store.rpc.convert.ResponseHeaderFactory;
 import io.leme.store.rpc.http2.MessageStreamInterceptor;
 import io.leme.store.service.CallerAuthenticator;
@@ -15,6 +16,7 @@ import io.leme.store.watch.WatchMessage;
 import io.leme.wire.rpc.WatchGrpc;
 import io.leme.wire.rpc.WatchRequest;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -60,12 +62,9 @@ public final class WatchService implements BindableService {
                 generated.toBuilder(generated.getRequestMarshaller(), frames)
                         .setSchemaDescriptor(generated.getSchemaDescriptor())
                         .build();
-        ServiceDescriptor service =
-                ServiceDescriptor.newBuilder(WatchGrpc.SERVICE_NAME)
-                        .setSchemaDescriptor(WatchGrpc.getServiceDescriptor().getSchemaDescriptor())
-                        .addMethod(method)
-                        .build();
-        return ServerServiceDefinition.builder(service).addMethod(method, this::open).build();
+        return ServiceDefinitions.of(
+                WatchGrpc.getServiceDescriptor(),
+                List.of(ServerMethodDefinition.create(method, this::open)));
     }
 
     private ServerCall.Listener<WatchRequest> open(

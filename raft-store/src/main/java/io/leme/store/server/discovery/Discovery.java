@@ -8,7 +8,6 @@ import io.leme.store.rpc.discovery.DiscoveryRegistry;
 import io.leme.store.rpc.discovery.V2Registry;
 import io.leme.store.rpc.discovery.V3Registry;
 import java.io.IOException;
-import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -57,6 +56,6 @@ public final class Discovery {
     }
 
     static InvalidSettingsException problem(String what) {
-        return new InvalidSettingsException(List.of("discovery: " + what));
+        return new InvalidSettingsException("discovery: " + what);
     }
 }

@@ -2,7 +2,6 @@ package io.leme.store.server.metrics;
 
 import io.leme.store.base.Histogram;
 import io.leme.store.base.Ticker;
-import io.leme.store.command.Command;
 import io.leme.store.command.Envelope;
 import io.leme.store.command.ExpireLease;
 import io.leme.store.command.Result;
@@ -54,15 +53,10 @@ public final class AppliedCounters {
         times.applied(envelope.commands(), results);
         for (int i = 0; i < results.size(); i++) {
             count(results.get(i));
-            if (results.get(i) instanceof Result.LeaseRevoked) {
-                countEnd(envelope.commands().get(i));
+            if (results.get(i) instanceof Result.LeaseRevoked
+                    && envelope.commands().get(i) instanceof ExpireLease) {
+                leasesExpired.increment();
             }
-        }
-    }
-
-    private void countEnd(Command command) {
-        if (command instanceof ExpireLease) {
-            leasesExpired.increment();
         }
     }
 

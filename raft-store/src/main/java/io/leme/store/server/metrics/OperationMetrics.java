@@ -2,6 +2,7 @@ package io.leme.store.server.metrics;
 
 import io.leme.store.apply.Applier;
 import io.leme.store.base.Histogram;
+import io.leme.store.command.Alarm;
 import io.leme.store.mvcc.compaction.CompactionStats;
 import io.leme.store.rpc.ClientPort;
 import io.leme.store.service.RangeLatencyMetrics;
@@ -16,9 +17,6 @@ import java.util.Map;
 /// Exports the metrics of single operations under etcd's names: applied requests, ranges,
 /// compactions, maintenance, promotions and health checks.
 public final class OperationMetrics {
-    private static final String COUNTER = "counter";
-    private static final String GAUGE = "gauge";
-
     private final Metrics metrics;
 
     public OperationMetrics(Metrics metrics) {
@@ -35,11 +33,10 @@ public final class OperationMetrics {
     }
 
     private void state(Applier state) {
-        metrics.values(
+        metrics.gauges(
                 "etcd_debugging_server_alarms",
                 "Alarms that are raised.",
-                GAUGE,
-                () -> alarms(state));
+                series -> state.alarms().forEach(alarm -> series.put(labels(alarm), 1)));
         metrics.gauge(
                 "etcd_server_snapshot_apply_in_progress_total",
                 "1 while another member's state is put in place of this one's.",
@@ -50,21 +47,9 @@ public final class OperationMetrics {
                 state::openViews);
     }
 
-    private static Map<Labels, Double> alarms(Applier state) {
-        Map<Labels, Double> raised = new HashMap<>();
-        state.alarms()
-                .forEach(alarm -> {
-                    String kind =
-                            switch (alarm.kind()) {
-                                case NO_SPACE -> "NOSPACE";
-                                case CORRUPT -> "CORRUPT";
-                            };
-                    raised.put(
-                            Labels.of("server_id", Long.toHexString(alarm.member()))
-                                    .and("alarm_type", kind),
-                            1.0);
-                });
-        return raised;
+    private static Labels labels(Alarm alarm) {
+        return Labels.of("server_id", Long.toHexString(alarm.member()))
+                .and("alarm_type", alarm.kind().etcdName());
     }
 
     /// The durations of applied requests and of ranges, and the number of slow ones.
@@ -137,48 +122,36 @@ public final class OperationMetrics {
                 "etcd_server_learner_promote_successes",
                 "Learners promoted as was asked of this member.",
                 counts::successes);
-        metrics.values(
+        metrics.counters(
                 "etcd_server_learner_promote_failures",
                 "Promotions asked of this member that failed.",
-                COUNTER,
-                () -> {
-                    Map<Labels, Double> failures = new HashMap<>();
-                    counts.failures()
-                            .forEach((reason, count) ->
-                                    failures.put(
-                                            Labels.of("Reason", reason), (double) count.sum()));
-                    return failures;
-                });
+                series ->
+                        counts.failures()
+                                .forEach((reason, count) ->
+                                        series.put(Labels.of("Reason", reason), count)));
     }
 
     private void checks(HealthCheckCounters checks) {
-        metrics.values(
+        metrics.gauges(
                 "etcd_server_healthcheck",
                 "How each check of health ended the last time. 1 is well.",
-                GAUGE,
-                () -> {
-                    Map<Labels, Double> results = new HashMap<>();
-                    checks.results()
-                            .forEach((check, result) ->
-                                    results.put(labels(check), result.isHealthy() ? 1.0 : 0.0));
-                    return results;
-                });
-        metrics.values(
+                series -> putLastResults(checks, series));
+        metrics.counters(
                 "etcd_server_healthchecks_total",
                 "Checks of health.",
-                COUNTER,
-                () -> {
-                    Map<Labels, Double> totals = new HashMap<>();
-                    checks.results()
-                            .forEach((check, result) -> {
-                                Labels labels = labels(check);
-                                totals.put(
-                                        labels.and("status", "success"),
-                                        (double) result.successes());
-                                totals.put(
-                                        labels.and("status", "error"), (double) result.failures());
-                            });
-                    return totals;
+                series -> putTotals(checks, series));
+    }
+
+    private static void putLastResults(HealthCheckCounters checks, Map<Labels, Number> series) {
+        checks.results()
+                .forEach((check, result) -> series.put(labels(check), result.isHealthy() ? 1 : 0));
+    }
+
+    private static void putTotals(HealthCheckCounters checks, Map<Labels, Number> series) {
+        checks.results()
+                .forEach((check, result) -> {
+                    series.put(labels(check).and("status", "success"), result.successes());
+                    series.put(labels(check).and("status", "error"), result.failures());
                 });
     }
 

@@ -10,13 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.ToDoubleFunction;
 
 /// Exports the network metrics of peers under etcd's names.
 public final class PeerMetrics {
     private static final String PREFIX = "etcd_network_";
-    private static final String COUNTER = "counter";
-    private static final String GAUGE = "gauge";
     private static final String TO = "To";
     private static final String FROM = "From";
 
@@ -43,28 +40,21 @@ public final class PeerMetrics {
     }
 
     private void traffic() {
-        values(
-                "peer_sent_bytes_total",
-                "Bytes sent to peers.",
-                COUNTER,
-                TO,
-                PeerCounters::sentBytes);
-        values(
+        counters("peer_sent_bytes_total", "Bytes sent to peers.", TO, PeerCounters::sentBytes);
+
+        counters(
                 "peer_received_bytes_total",
                 "Bytes received from peers.",
-                COUNTER,
                 FROM,
                 PeerCounters::receivedBytes);
-        values(
+        counters(
                 "peer_sent_failures_total",
                 "Calls without an answer, and messages to one that was silent.",
-                COUNTER,
                 TO,
                 PeerCounters::sentFailures);
-        values(
+        counters(
                 "peer_received_failures_total",
                 "Calls of peers that broke off.",
-                COUNTER,
                 FROM,
                 PeerCounters::receivedFailures);
         histograms(
@@ -75,47 +65,36 @@ public final class PeerMetrics {
     }
 
     private void connections(Supplier<List<Long>> members) {
-        metrics.values(
+        metrics.gauges(
                 PREFIX + "known_peers",
                 "Members, this one too.",
-                GAUGE,
-                () -> {
-                    Map<Labels, Double> known = new HashMap<>();
-                    members.get().forEach(member -> known.put(between(member), 1.0));
-                    return known;
-                });
-        metrics.values(
+                series -> members.get().forEach(member -> series.put(between(member), 1)));
+        metrics.gauges(
                 PREFIX + "active_peers",
                 "Peers that are heard: all followers by the leader, the leader by its followers.",
-                GAUGE,
-                () -> each(this::between, peer -> peer.isActive() ? 1.0 : 0.0));
-        metrics.values(
+                series -> series.putAll(each(this::between, peer -> peer.isActive() ? 1 : 0)));
+        metrics.counters(
                 PREFIX + "disconnected_peers_total",
                 "Times that a peer was no longer heard.",
-                COUNTER,
-                () -> each(this::between, peer -> (double) peer.disconnections()));
+                series -> series.putAll(each(this::between, PeerCounters::disconnections)));
     }
 
     private void snapshots(
             String prefix, String label, Function<PeerCounters, PeerCounters.Transfers> way) {
-        values(
+        counters(
                 prefix + "_success",
                 "Copies of the state that arrived.",
-                COUNTER,
                 label,
                 peer -> way.apply(peer).successes());
-        values(
+        counters(
                 prefix + "_failures",
                 "Copies of the state that did not arrive.",
-                COUNTER,
                 label,
                 peer -> way.apply(peer).failures());
-        values(
-                prefix + "_inflights_total",
+        metrics.gauges(
+                PREFIX + prefix + "_inflights_total",
                 "Copies of the state under way.",
-                GAUGE,
-                label,
-                peer -> way.apply(peer).running());
+                series -> series.putAll(each(label, peer -> way.apply(peer).running())));
         histograms(
                 prefix + "_total_duration_seconds",
                 "Time that copies of the state took.",
@@ -123,28 +102,17 @@ public final class PeerMetrics {
                 peer -> way.apply(peer).seconds());
     }
 
-    private void values(
-            String name,
-            String help,
-            String type,
-            String label,
-            ToDoubleFunction<PeerCounters> of) {
-        metrics.values(
-                PREFIX + name,
-                help,
-                type,
-                () ->
-                        each(
-                                member -> Labels.of(label, Long.toHexString(member)),
-                                of::applyAsDouble));
+    private void counters(String name, String help, String label, Function<PeerCounters, Long> of) {
+        metrics.counters(PREFIX + name, help, series -> series.putAll(each(label, of)));
     }
 
     private void histograms(
             String name, String help, String label, Function<PeerCounters, Histogram> of) {
-        metrics.histograms(
-                PREFIX + name,
-                help,
-                () -> each(member -> Labels.of(label, Long.toHexString(member)), of));
+        metrics.histograms(PREFIX + name, help, () -> each(label, of));
+    }
+
+    private <V> Map<Labels, V> each(String label, Function<PeerCounters, V> of) {
+        return each(member -> Labels.of(label, Long.toHexString(member)), of);
     }
 
     private <V> Map<Labels, V> each(Function<Long, Labels> labels, Function<PeerCounters, V> of) {

@@ -5,7 +5,6 @@ import io.leme.store.base.KeyInterval;
 import io.leme.store.command.Range;
 import io.leme.store.config.Release;
 import io.leme.store.consensus.Leadership;
-import io.leme.store.consensus.LogMetrics;
 import io.leme.store.consensus.groupcommit.GroupCommit;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.ReadViewSource;
@@ -19,7 +18,9 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.DoubleSupplier;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 
 /// Exports the metrics of etcd's server, storage, watches and leases under etcd's names.
 public final class StoreMetrics {
@@ -116,10 +117,9 @@ public final class StoreMetrics {
         return bytes > 0 ? bytes : Double.POSITIVE_INFINITY;
     }
 
-    public void log(LogMetrics log) {
-        log.onSync(
-                metrics.durations(
-                        "etcd_disk_wal_fsync_duration", "Time of syncs of the log to disk."));
+    public LongConsumer logSyncs() {
+        return metrics.durations(
+                "etcd_disk_wal_fsync_duration", "Time of syncs of the log to disk.");
     }
 
     public void state(Applier state) {
@@ -242,8 +242,7 @@ public final class StoreMetrics {
         metrics.gauge(name, help, value);
     }
 
-    private static long read(
-            ReadViewSource views, java.util.function.ToLongFunction<ReadView> reader) {
+    private static long read(ReadViewSource views, ToLongFunction<ReadView> reader) {
         try (ReadView view = views.open()) {
             return reader.applyAsLong(view);
         }

@@ -4,7 +4,6 @@ import io.leme.store.apply.MemberRecord;
 import io.leme.store.consensus.Leadership;
 import io.leme.store.consensus.PeerCalls;
 import io.leme.store.error.StoreError;
-import io.leme.store.error.StoreErrorException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -63,7 +62,7 @@ final class MemberProbe {
             return CompletableFuture.completedFuture(progress.applyAsDouble(id));
         }
         if (leadership.leader().isEmpty()) {
-            return CompletableFuture.failedFuture(new StoreErrorException(StoreError.NO_LEADER));
+            return StoreError.NO_LEADER.failedFuture();
         }
         byte[] payload = ByteBuffer.allocate(Long.BYTES).putLong(id).array();
         return peers.call(leadership.leader().getAsLong(), PROGRESS, payload, TIMEOUT)

@@ -27,7 +27,6 @@ import java.util.function.ToLongFunction;
 ///
 /// A change is a replicated command. Raft's own membership follows it ([RaftMembershipReconciler]).
 public final class Members {
-
     /// A learner that has less of the leader's log cannot be promoted (etcd:
     /// `readyPercentThreshold`).
     private static final double READY_PROGRESS = 0.9;
@@ -153,7 +152,7 @@ public final class Members {
     public CompletableFuture<MemberRecord> add(List<String> peerUrls, boolean asLearner) {
         List<String> urls = peerUrls.stream().map(String::strip).sorted().toList();
         if (!PeerUrlValidator.areValid(urls)) {
-            return failed(StoreError.BAD_MEMBER_URLS);
+            return StoreError.BAD_MEMBER_URLS.failedFuture();
         }
         Proposer bound = proposers.get();
         long id = settings.newId.applyAsLong(urls);
@@ -162,7 +161,7 @@ public final class Members {
                 .thenCompose(passed -> refusalToAdd(asLearner))
                 .thenApply(refusal -> refusal.or(() -> conflict(id, urls, asLearner)))
                 .thenCompose(refusal ->
-                        refusal.<CompletableFuture<Result>>map(Members::failed)
+                        refusal.<CompletableFuture<Result>>map(StoreError::failedFuture)
                                 .orElseGet(() ->
                                         add(bound, new MemberChange.Add(id, urls, asLearner))))
                 .thenApply(done -> new MemberRecord(id, "", urls, List.of(), asLearner));
@@ -215,7 +214,7 @@ public final class Members {
                 .await()
                 .thenCompose(passed -> refusalToRemove(id))
                 .thenCompose(refusal ->
-                        refusal.<CompletableFuture<Result>>map(Members::failed)
+                        refusal.<CompletableFuture<Result>>map(StoreError::failedFuture)
                                 .orElseGet(() -> bound.propose(new MemberChange.Remove(id))));
     }
 
@@ -235,17 +234,17 @@ public final class Members {
     public CompletableFuture<Result> update(long id, List<String> peerUrls) {
         List<String> urls = List.copyOf(peerUrls);
         if (!PeerUrlValidator.areValid(urls)) {
-            return failed(StoreError.BAD_MEMBER_URLS);
+            return StoreError.BAD_MEMBER_URLS.failedFuture();
         }
         Proposer bound = proposers.get();
         return readIndex
                 .await()
                 .thenCompose(passed -> {
                     if (find(id).isEmpty()) {
-                        return failed(StoreError.MEMBER_NOT_FOUND);
+                        return StoreError.MEMBER_NOT_FOUND.failedFuture();
                     }
                     return areTaken(urls, id)
-                            ? failed(StoreError.PEER_URL_EXISTS)
+                            ? StoreError.PEER_URL_EXISTS.failedFuture()
                             : store(bound, id)
                                     .thenCompose(
                                             _ -> bound.propose(new MemberChange.Update(id, urls)));
@@ -268,10 +267,10 @@ public final class Members {
                 .thenCompose(passed -> {
                     Optional<MemberRecord> member = find(id);
                     if (member.isEmpty()) {
-                        return failed(StoreError.MEMBER_NOT_FOUND);
+                        return StoreError.MEMBER_NOT_FOUND.failedFuture();
                     }
                     if (!member.get().learner()) {
-                        return failed(StoreError.NOT_A_LEARNER);
+                        return StoreError.NOT_A_LEARNER.failedFuture();
                     }
                     return probe.progress(id).thenCompose(share -> promote(bound, id, share));
                 });
@@ -279,10 +278,10 @@ public final class Members {
 
     private CompletableFuture<Result> promote(Proposer proposer, long id, double progress) {
         if (progress < READY_PROGRESS) {
-            return failed(StoreError.LEARNER_NOT_READY);
+            return StoreError.LEARNER_NOT_READY.failedFuture();
         }
         return settings.strict && !StrictReconfigCheck.mayPromote(list())
-                ? failed(StoreError.NOT_ENOUGH_STARTED)
+                ? StoreError.NOT_ENOUGH_STARTED.failedFuture()
                 : proposer.propose(new MemberChange.Promote(id));
     }
 
@@ -303,9 +302,5 @@ public final class Members {
 
     private static CompletableFuture<Optional<StoreError>> refused(StoreError refusal) {
         return CompletableFuture.completedFuture(Optional.of(refusal));
-    }
-
-    private static <A> CompletableFuture<A> failed(StoreError error) {
-        return CompletableFuture.failedFuture(new StoreErrorException(error));
     }
 }

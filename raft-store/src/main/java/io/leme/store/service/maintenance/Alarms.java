@@ -34,13 +34,7 @@ public final class Alarms {
     /// Raises or disarms an alarm. The result holds it if it is raised now, or was until now.
     public CompletableFuture<List<Alarm>> change(Alarm alarm, boolean raise) {
         return proposer.propose(new SwitchAlarm(alarm, raise))
-                .thenApply(result ->
-                        switch (result) {
-                            case Result.AlarmSwitched switched ->
-                                    switched.known() ? List.of(alarm) : List.<Alarm>of();
-                            default ->
-                                    throw new IllegalStateException(
-                                            "not about an alarm: " + result);
-                        });
+                .thenApply(Result.AlarmSwitched.class::cast)
+                .thenApply(switched -> switched.known() ? List.of(alarm) : List.of());
     }
 }

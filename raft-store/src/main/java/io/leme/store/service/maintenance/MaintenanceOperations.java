@@ -4,7 +4,6 @@ import io.leme.store.apply.Applier;
 import io.leme.store.command.Alarm;
 import io.leme.store.consensus.Leadership;
 import io.leme.store.error.StoreError;
-import io.leme.store.error.StoreErrorException;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.hash.StateHash;
 import io.leme.store.service.BoundedExecutor;
@@ -109,11 +108,10 @@ public final class MaintenanceOperations {
     /// @param isVoter whether a member may lead
     public CompletableFuture<Void> moveLeader(long target, LongPredicate isVoter) {
         if (leadership.leader().orElse(0) != leadership.self()) {
-            return CompletableFuture.failedFuture(new StoreErrorException(StoreError.NOT_LEADER));
+            return StoreError.NOT_LEADER.failedFuture();
         }
         if (!isVoter.test(target)) {
-            return CompletableFuture.failedFuture(
-                    new StoreErrorException(StoreError.BAD_TRANSFEREE));
+            return StoreError.BAD_TRANSFEREE.failedFuture();
         }
         return leadership.transferTo(target, patience);
     }
@@ -150,11 +148,7 @@ public final class MaintenanceOperations {
 
     /// The text format of Go's protocol buffers, which etcd returns here.
     private static String text(Alarm alarm) {
-        String kind =
-                switch (alarm.kind()) {
-                    case NO_SPACE -> "NOSPACE";
-                    case CORRUPT -> "CORRUPT";
-                };
+        String kind = alarm.kind().etcdName();
         return "memberID:" + Long.toUnsignedString(alarm.member()) + " alarm:" + kind + " ";
     }
 }

@@ -67,11 +67,7 @@ public final class MemberHealth {
     /// etcd's names of the alarms that are raised.
     public List<String> alarms() {
         return memberState.alarms.get().stream()
-                .map(alarm ->
-                        switch (alarm.kind()) {
-                            case NO_SPACE -> "NOSPACE";
-                            case CORRUPT -> "CORRUPT";
-                        })
+                .map(alarm -> alarm.kind().etcdName())
                 .distinct()
                 .toList();
     }

@@ -25,10 +25,6 @@ public final class StateDirectory {
         return root.resolve("current");
     }
 
-    private Path incoming() {
-        return root.resolve("incoming");
-    }
-
     private Path outgoing() {
         return root.resolve("outgoing");
     }
@@ -40,46 +36,46 @@ public final class StateDirectory {
     public boolean recover() {
         DurableFiles.createDirectories(root);
         if (!Files.exists(current())) {
-            if (Files.exists(incoming())) {
-                DurableFiles.move(incoming(), current());
+            if (Files.exists(received())) {
+                DurableFiles.move(received(), current());
             } else if (Files.exists(outgoing())) {
                 DurableFiles.move(outgoing(), current());
             }
         }
         DurableFiles.deleteTree(outgoing());
-        return Files.exists(incoming());
+        return Files.exists(received());
     }
 
     /// Moves in `replacement`, a complete backend on the same file system, and makes it durable.
     /// The current backend may still be open and does not change.
     public void receive(Path replacement) {
-        if (Files.exists(incoming())) {
+        if (Files.exists(received())) {
             drop();
         }
         DurableFiles.syncTree(replacement);
-        DurableFiles.move(replacement, incoming());
+        DurableFiles.move(replacement, received());
     }
 
     /// The directory of the received replacement.
     public Path received() {
-        return incoming();
+        return root.resolve("incoming");
     }
 
     /// Deletes the received replacement.
     public void drop() {
         DurableFiles.deleteTree(outgoing());
-        DurableFiles.move(incoming(), outgoing());
+        DurableFiles.move(received(), outgoing());
         DurableFiles.deleteTree(outgoing());
     }
 
     /// Replaces the current backend, which must be closed, with the received one.
     public void swap() {
-        DurableFiles.syncTree(incoming());
+        DurableFiles.syncTree(received());
         DurableFiles.deleteTree(outgoing());
         if (Files.exists(current())) {
             DurableFiles.move(current(), outgoing());
         }
-        DurableFiles.move(incoming(), current());
+        DurableFiles.move(received(), current());
         DurableFiles.deleteTree(outgoing());
     }
 }

@@ -1,7 +1,6 @@
 package io.leme.store.storage.files;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -40,11 +39,7 @@ public final class TarWriter {
         for (Path file : files) {
             long size = Files.size(file);
             target.write(header(file.getFileName().toString(), size));
-            long copied;
-            try (InputStream content = Files.newInputStream(file)) {
-                copied = content.transferTo(target);
-            }
-            if (copied != size) {
+            if (Files.copy(file, target) != size) {
                 throw new IOException(file + " changed its size while it was read");
             }
             target.write(new byte[(int) (padded(size) - size)]);

@@ -66,16 +66,15 @@ public final class RocksBackend implements Backend {
     }
 
     /// Opens the database in `directory`, and creates both if they do not exist.
-    public static RocksBackend open(Path directory, RocksSettings settings) {
-        return open(directory, settings, RocksLatencyMetrics.NONE);
+    public static RocksBackend open(Path directory) {
+        return open(directory, RocksLatencyMetrics.NONE);
     }
 
     /// Opens the database in the same way, and reports latencies to `latencies`.
-    public static RocksBackend open(
-            Path directory, RocksSettings settings, RocksLatencyMetrics latencies) {
+    public static RocksBackend open(Path directory, RocksLatencyMetrics latencies) {
         DurableFiles.createDirectories(directory);
-        var options =
-                new RocksOptions(settings, CompactionGuard.hasRoomForAnyCompaction(directory));
+        boolean compactsAtOpen = CompactionGuard.hasRoomForAnyCompaction(directory);
+        var options = new RocksOptions(RocksSettings.DEFAULT, compactsAtOpen);
         List<ColumnFamilyHandle> handles = new ArrayList<>();
         try {
             List<Table> tables = ColumnFamilies.tablesIn(directory);

@@ -7,7 +7,7 @@ import io.leme.store.base.NativeBudget;
 /// @param cacheBytes limit of the native memory for blocks, indexes, filters and memtables
 /// @param memtableBytes part of the cache that memtables may use before they are flushed
 /// @param backgroundJobs threads for flushes and compactions together, at least 2
-public record RocksSettings(long cacheBytes, long memtableBytes, int backgroundJobs) {
+record RocksSettings(long cacheBytes, long memtableBytes, int backgroundJobs) {
     private static final long MEBIBYTE = 1 << 20;
 
     /// The cache holds the indexes and filters of about 20 million keys. If they are not in memory,
@@ -17,11 +17,11 @@ public record RocksSettings(long cacheBytes, long memtableBytes, int backgroundJ
     ///
     /// One thread flushes and one compacts. The other two help with compactions only when flushed
     /// files pile up, as they do when compacting a table of gigabytes takes minutes.
-    public static final RocksSettings DEFAULT =
+    static final RocksSettings DEFAULT =
             besideHeapOf(
                     Runtime.getRuntime().maxMemory(), NativeBudget.ofProcess().rocksCacheBytes());
 
-    public RocksSettings {
+    RocksSettings {
         if (memtableBytes < MEBIBYTE || cacheBytes < memtableBytes) {
             throw new IllegalArgumentException(
                     "memtables need at least 1 MiB and fit into the cache");

@@ -157,11 +157,8 @@ public final class RatisInternals {
     }
 
     private static String unexpected(String version) {
-        return "Ratis "
-                + EXPECTED_VERSION
-                + " is expected, but "
-                + version
-                + " is on the class path";
+        return "Ratis %s is expected, but %s is on the class path"
+                .formatted(EXPECTED_VERSION, version);
     }
 
     /// The kinds of tasks of the thread that writes the log, after which their timers are named.

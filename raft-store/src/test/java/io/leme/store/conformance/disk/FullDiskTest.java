@@ -19,7 +19,6 @@ import io.leme.store.conformance.process.Space;
 import io.leme.store.storage.Batch;
 import io.leme.store.storage.Table;
 import io.leme.store.storage.rocksdb.RocksBackend;
-import io.leme.store.storage.rocksdb.RocksSettings;
 import io.leme.store.storage.space.FreeSpace;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -75,8 +74,7 @@ class FullDiskTest {
     @Test
     void aDefragmentationThatDoesNotFitLeavesRoomForTheLog() throws IOException {
         try (SmallDisk disk = SmallDisk.mount(128);
-                RocksBackend state =
-                        RocksBackend.open(disk.root().resolve("state"), RocksSettings.DEFAULT)) {
+                RocksBackend state = RocksBackend.open(disk.root().resolve("state"))) {
             // Two overlapping files of 36 MB each, whose merged copy does not fit beside them.
             writeOverlappingFiles(state, 2, 360);
             long free = FreeSpace.of(disk.root()).freeBytes();
@@ -99,12 +97,12 @@ class FullDiskTest {
             Files.write(disk.root().resolve("other"), new byte[50 << 20]);
             // The twelfth file makes a compaction due, whose output of 36 MB does not fit.
             for (int files : new int[] {11, 1}) {
-                try (RocksBackend state = RocksBackend.open(directory, RocksSettings.DEFAULT)) {
+                try (RocksBackend state = RocksBackend.open(directory)) {
                     writeOverlappingFiles(state, files, 30);
                 }
             }
 
-            try (RocksBackend state = RocksBackend.open(directory, RocksSettings.DEFAULT)) {
+            try (RocksBackend state = RocksBackend.open(directory)) {
                 writeOverlappingFiles(state, 1, 1);
                 // Waits for a compaction that has begun, and would report its failure.
                 assertThatThrownBy(state::compact).hasMessageContaining("database space exceeded");

@@ -7,7 +7,6 @@ import io.leme.store.storage.Batch;
 import io.leme.store.storage.Table;
 import io.leme.store.storage.files.StateDirectory;
 import io.leme.store.storage.rocksdb.RocksBackend;
-import io.leme.store.storage.rocksdb.RocksSettings;
 import java.nio.file.Path;
 
 /// The state of a member that does not run, as files.
@@ -17,7 +16,7 @@ final class StateFiles {
     /// Leaves the state as a version would that lays out its rows in another way.
     static void markAsFormat(Member member, int format) {
         Path state = new StateDirectory(member.settings().directory().resolve("state")).current();
-        try (Backend rows = RocksBackend.open(state, RocksSettings.DEFAULT)) {
+        try (Backend rows = RocksBackend.open(state)) {
             Batch batch = rows.newBatch();
             batch.put(Table.META, Bytes.utf8("format"), Bytes.wrap(new byte[] {(byte) format}));
             rows.write(batch);

@@ -106,18 +106,18 @@ public final class CompactionSweepTest {
     void aSweepGoesOnWhereItStopped(BackendKind kind) {
         try (Backend backend = kind.factory().open(root)) {
             fillAndCompact(backend);
-            assertThat(new CompactionSweep(backend, ONE_ROW).step()).isTrue();
-            assertThat(new CompactionSweep(backend, ONE_ROW).step()).isTrue();
+            assertThat(newSweep(backend, ONE_ROW).step()).isTrue();
+            assertThat(newSweep(backend, ONE_ROW).step()).isTrue();
         }
         try (Backend backend = kind.factory().open(root)) {
             List<String> before = past(backend);
-            new CompactionSweep(backend, ONE_ROW).step();
+            newSweep(backend, ONE_ROW).step();
             assertThat(past(backend)).hasSizeLessThan(before.size());
 
             sweep(backend);
 
             assertThat(past(backend)).isEmpty();
-            assertThat(new CompactionSweep(backend, ONE_ROW).step()).isFalse();
+            assertThat(newSweep(backend, ONE_ROW).step()).isFalse();
         }
     }
 
@@ -133,7 +133,7 @@ public final class CompactionSweepTest {
             }
             change(backend, keys -> keys.compact(new Compact(6)));
 
-            new CompactionSweep(backend, 1000).step();
+            newSweep(backend, 1000).step();
 
             assertThat(wholeRows(backend)).isEqualTo(2);
         }
@@ -146,7 +146,7 @@ public final class CompactionSweepTest {
             fillAndCompact(backend);
 
             int steps = 0;
-            while (new CompactionSweep(backend, ONE_ROW).step()) {
+            while (newSweep(backend, ONE_ROW).step()) {
                 assertThat(steps++).as("steps of the sweep").isLessThan(100);
                 change(backend, keys -> keys.put(put("a", "meanwhile")));
                 change(backend, keys -> keys.put(put("b", "meanwhile")));
@@ -187,7 +187,7 @@ public final class CompactionSweepTest {
             fillAndCompact(backend);
             StateHash before = hash(backend);
             int steps = 0;
-            while (new CompactionSweep(backend, ONE_ROW).step()) {
+            while (newSweep(backend, ONE_ROW).step()) {
                 assertThat(hash(backend)).isEqualTo(before);
                 steps++;
             }
@@ -202,7 +202,7 @@ public final class CompactionSweepTest {
         try (Backend backend = kind.factory().open(root)) {
             change(backend, keys -> keys.put(put("a", "1")));
 
-            assertThat(new CompactionSweep(backend, ONE_ROW).step()).isFalse();
+            assertThat(newSweep(backend, ONE_ROW).step()).isFalse();
         }
     }
 
@@ -240,7 +240,7 @@ public final class CompactionSweepTest {
 
     private static void sweep(Backend backend) {
         int steps = 0;
-        while (new CompactionSweep(backend, ONE_ROW).step()) {
+        while (newSweep(backend, ONE_ROW).step()) {
             assertThat(steps++).as("steps of the sweep").isLessThan(100);
         }
     }
@@ -311,5 +311,9 @@ public final class CompactionSweepTest {
 
     private static DeleteRange delete(String key) {
         return new DeleteRange(KeyInterval.single(Bytes.utf8(key)), false);
+    }
+
+    private static CompactionSweep newSweep(Backend backend, int maxRows) {
+        return new CompactionSweep(backend, maxRows, new CompactionStats());
     }
 }

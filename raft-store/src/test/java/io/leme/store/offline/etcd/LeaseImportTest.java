@@ -69,8 +69,7 @@ class LeaseImportTest {
     @Test
     void theFirstLeaderCountsFromTheRemainingTime() {
         assertThat(timeOfFirstLease(4, 4).remainingSeconds()).isBetween(1L, HOUR);
-        assertThat(state.applier().leases())
-                .containsExactly(new Lease(1, DAY, HOUR), new Lease(2, DAY));
+        assertThat(state.leases()).containsExactly(new Lease(1, DAY, HOUR), new Lease(2, DAY));
     }
 
     @Test
@@ -85,7 +84,7 @@ class LeaseImportTest {
 
         restore();
 
-        assertThat(state.applier().leases()).containsExactly(new Lease(1, DAY), new Lease(2, DAY));
+        assertThat(state.leases()).containsExactly(new Lease(1, DAY), new Lease(2, DAY));
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.leme.store.ratis.config.RatisSettings;
 import io.leme.store.ratis.config.RatisSettings.Address;
 import io.leme.store.ratis.config.RatisSettings.Member;
 import io.leme.store.ratis.config.RatisSettings.Timing;
+import io.leme.store.ratis.config.RatisSettingsFixture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,7 +65,8 @@ class HistoryMarkerTest {
         var address = new Address("127.0.0.1", 1);
         List<Member> all =
                 LongStream.range(0, members).mapToObj(id -> new Member(id, address)).toList();
-        return new RatisSettings(
-                directory, 0, 7, all, address, Timing.DEFAULT, Optional.empty(), joining, true);
+        return new RatisSettingsFixture(
+                        directory, 0, 7, all, address, new Timing(100, 1000), Optional.empty())
+                .settings(joining);
     }
 }

@@ -10,6 +10,7 @@ import io.leme.store.ratis.LinesState;
 import io.leme.store.ratis.RatisNode;
 import io.leme.store.ratis.append.RatisLog;
 import io.leme.store.ratis.config.RatisSettings;
+import io.leme.store.ratis.config.RatisSettingsFixture;
 import io.leme.store.ratis.transport.PeerEventLoop;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -82,19 +83,23 @@ class PeerPortTest {
     void aCallOfAnotherClusterIsRefused() throws IOException {
         RatisSettings here = cluster.settings(1);
         RatisSettings foreign =
-                new RatisSettings(
-                        here.directory(),
-                        9,
-                        here.cluster() + 1,
-                        List.of(
-                                new RatisSettings.Member(
-                                        9, new RatisSettings.Address("127.0.0.1", cluster.port(1))),
-                                new RatisSettings.Member(
-                                        1,
-                                        new RatisSettings.Address("127.0.0.1", cluster.port(1)))),
-                        new RatisSettings.Address("127.0.0.1", cluster.port(1)),
-                        here.timing(),
-                        here.tls());
+                new RatisSettingsFixture(
+                                here.directory(),
+                                9,
+                                here.cluster() + 1,
+                                List.of(
+                                        new RatisSettings.Member(
+                                                9,
+                                                new RatisSettings.Address(
+                                                        "127.0.0.1", cluster.port(1))),
+                                        new RatisSettings.Member(
+                                                1,
+                                                new RatisSettings.Address(
+                                                        "127.0.0.1", cluster.port(1)))),
+                                new RatisSettings.Address("127.0.0.1", cluster.port(1)),
+                                here.timing(),
+                                here.tls())
+                        .settings();
         try (var loop = new PeerEventLoop(Duration.ZERO);
                 var channels = new PeerChannels(foreign, loop, new PeerTraffic())) {
             assertThatThrownBy(() ->
@@ -113,14 +118,15 @@ class PeerPortTest {
     void aPortThatIsTakenStopsTheStartWithItsName() throws IOException {
         RatisSettings taken = cluster.settings(1);
         RatisSettings second =
-                new RatisSettings(
-                        directory.resolve("second"),
-                        1,
-                        taken.cluster() + 1,
-                        taken.members(),
-                        new RatisSettings.Address("127.0.0.1", cluster.port(1)),
-                        taken.timing(),
-                        taken.tls());
+                new RatisSettingsFixture(
+                                directory.resolve("second"),
+                                1,
+                                taken.cluster() + 1,
+                                taken.members(),
+                                new RatisSettings.Address("127.0.0.1", cluster.port(1)),
+                                taken.timing(),
+                                taken.tls())
+                        .settings();
         LinesState state = new LinesState(directory.resolve("lines"));
 
         assertThatThrownBy(() ->
@@ -129,7 +135,8 @@ class PeerPortTest {
                                 state,
                                 (reason, cause) -> {
                                     throw new AssertionError(reason, cause);
-                                }))
+                                },
+                                RatisSettings.Retention.DEFAULT))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining(
                         "cannot listen for peers on "

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -66,7 +67,7 @@ class PeerRpcTest {
                 1,
                 1,
                 List.of(new Member(1, leader.address()), new Member(2, leader.address())),
-                new PeerListeners(List.of(leader.address()), false),
+                new PeerListeners(List.of(leader.address()), false, Set.of()),
                 new Timing(100, 1000),
                 Optional.empty(),
                 false,

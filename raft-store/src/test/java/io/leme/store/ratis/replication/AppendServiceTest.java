@@ -4,13 +4,13 @@ import static io.leme.store.ratis.replication.AppendSerializerTest.answering;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.base.Ticker;
+import io.leme.store.error.GrpcCode;
 import io.leme.store.ratis.config.PeerIds;
 import io.leme.store.ratis.transport.Inbox;
 import io.leme.store.ratis.transport.Loopback;
 import io.leme.store.ratis.transport.OutboundMessage;
 import io.leme.store.ratis.transport.PeerStream;
 import io.leme.store.ratis.transport.StreamException;
-import io.leme.store.ratis.transport.StreamStatus;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -127,7 +127,7 @@ class AppendServiceTest implements RaftServerAsynchronousProtocol {
     }
 
     private static void cancel(PeerStream stream) {
-        stream.fail(new StreamException(StreamStatus.CANCELLED, "by the test"));
+        stream.fail(new StreamException(GrpcCode.CANCELLED, "by the test"));
     }
 
     private static OutboundMessage heartbeat(long term) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.store.base.ManualTicker;
 import io.leme.store.consensus.Leadership;
 import io.leme.store.consensus.LogPosition;
+import io.leme.store.error.GrpcCode;
 import io.leme.store.ratis.Cluster;
 import io.leme.store.ratis.ScriptedLeader;
 import io.leme.store.ratis.ScriptedLeader.Entry;
@@ -17,7 +18,6 @@ import io.leme.store.ratis.transport.OutboundMessage;
 import io.leme.store.ratis.transport.PeerEventLoop;
 import io.leme.store.ratis.transport.PeerStream;
 import io.leme.store.ratis.transport.StreamException;
-import io.leme.store.ratis.transport.StreamStatus;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -85,7 +85,7 @@ class CommitNotifierTest {
                             return PeerStream.failed(
                                     loop,
                                     replies,
-                                    new StreamException(StreamStatus.UNAVAILABLE, "unknown"));
+                                    new StreamException(GrpcCode.UNAVAILABLE, "unknown"));
                         },
                         _ -> OutboundMessage.of(),
                         ticker,

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// A peer port and a link to it, each with its own event loop.
 public final class Loopback implements AutoCloseable {
@@ -15,7 +16,7 @@ public final class Loopback implements AutoCloseable {
     private final PeerLink link;
 
     public Loopback(StreamService service) throws IOException {
-        var listeners = new PeerListeners(List.of(new Address("127.0.0.1", 0)), false);
+        var listeners = new PeerListeners(List.of(new Address("127.0.0.1", 0)), false, Set.of());
         sockets = PeerSockets.open(serving, listeners, Optional.empty(), service);
         link = linkTo(address());
     }

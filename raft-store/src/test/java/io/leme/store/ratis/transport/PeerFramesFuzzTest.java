@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.fixtures.fuzz.FuzzInputs;
 import io.leme.fixtures.fuzz.FuzzTarget;
+import io.leme.store.error.GrpcCode;
 import io.leme.store.ratis.config.RatisSettings.Address;
 import io.leme.store.rpc.EmbeddedConnection;
 import io.leme.store.rpc.Http2Frames;
@@ -88,7 +89,7 @@ class PeerFramesFuzzTest implements FuzzTarget {
         StreamService echo =
                 (method, _, stream) -> {
                     if (!method.equals("/a/b")) {
-                        throw new StreamException(StreamStatus.UNIMPLEMENTED, method);
+                        throw new StreamException(GrpcCode.UNIMPLEMENTED, method);
                     }
                     listeners.add(new Listener(stream));
                     return listeners.getLast();

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.fixtures.FreePorts;
+import io.leme.store.error.GrpcCode;
 import io.leme.store.ratis.config.RatisSettings.Address;
 import java.io.IOException;
 import java.util.Arrays;
@@ -37,7 +38,7 @@ class PeerStreamTest {
         public void onMessage(byte[] message) {
             super.onMessage(message);
             if (Arrays.equals(message, bytes("!"))) {
-                throw new StreamException(StreamStatus.PERMISSION_DENIED, "100 % + é\n");
+                throw new StreamException(GrpcCode.PERMISSION_DENIED, "100 % + é\n");
             }
             if (Arrays.equals(message, bytes("."))) {
                 stream.offload("slow", mayGoOn::join);
@@ -138,7 +139,7 @@ class PeerStreamTest {
     void aCancelledCallEndsOnTheServingSide() throws InterruptedException {
         PeerStream stream = loopback.open(replies);
         Served call = served.take();
-        stream.fail(new StreamException(StreamStatus.DEADLINE_EXCEEDED, "late"));
+        stream.fail(new StreamException(GrpcCode.DEADLINE_EXCEEDED, "late"));
         assertThat(replies.awaitEnd()).isEqualTo("DEADLINE_EXCEEDED: late");
         assertThat(call.awaitEnd()).startsWith("CANCELLED");
         assertThat(call.stream.awaitRoom()).isFalse();

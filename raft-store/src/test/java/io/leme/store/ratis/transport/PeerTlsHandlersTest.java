@@ -7,6 +7,7 @@ import io.leme.common.x509.ChainVerifier;
 import io.leme.fixtures.FreePorts;
 import io.leme.store.TestCertificates;
 import io.leme.store.TestCertificates.Identity;
+import io.leme.store.error.GrpcCode;
 import io.leme.store.ratis.config.RatisSettings.Address;
 import io.leme.store.ratis.config.RatisSettings.PeerListeners;
 import io.leme.store.ratis.config.RatisSettings.PeerTls;
@@ -76,7 +77,8 @@ class PeerTlsHandlersTest {
     void aCertificateForAnotherHostIsLogged() throws Exception {
         Address second =
                 listen(
-                                new PeerListeners(List.of(new Address("127.0.0.2", 0)), false),
+                                new PeerListeners(
+                                        List.of(new Address("127.0.0.2", 0)), false, Set.of()),
                                 Duration.ZERO)
                         .getFirst();
         assertThat(call(second, tls(Duration.ZERO, dialling))).startsWith("UNAVAILABLE");
@@ -109,14 +111,16 @@ class PeerTlsHandlersTest {
     }
 
     private Address listen(Duration later) throws IOException {
-        return listen(new PeerListeners(List.of(new Address("127.0.0.1", 0)), false), later)
+        return listen(
+                        new PeerListeners(List.of(new Address("127.0.0.1", 0)), false, Set.of()),
+                        later)
                 .getFirst();
     }
 
     private List<Address> listen(PeerListeners listeners, Duration later) throws IOException {
         StreamService none =
                 (method, _, _) -> {
-                    throw new StreamException(StreamStatus.UNIMPLEMENTED, method);
+                    throw new StreamException(GrpcCode.UNIMPLEMENTED, method);
                 };
         return PeerSockets.open(loop, listeners, tls(later, accepting), none).addresses();
     }

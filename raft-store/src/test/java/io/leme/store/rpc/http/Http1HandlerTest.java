@@ -21,6 +21,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -52,7 +53,7 @@ class Http1HandlerTest {
                         () -> "metrics " + reads.size(),
                         new BoundedExecutor(reads::add),
                         gateway,
-                        HttpAccessRules.OPEN);
+                        new HttpAccessRules(true, Set.of(), Set.of()));
         var memory =
                 new InboundMemory(
                         new InboundMemory.Limits(pool, maxMessageBytes, Duration.ofHours(1)));

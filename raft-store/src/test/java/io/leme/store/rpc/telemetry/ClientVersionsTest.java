@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Metadata;
 import io.leme.store.telemetry.Labels;
+import java.util.HashMap;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ClientVersionsTest {
@@ -17,7 +19,9 @@ class ClientVersionsTest {
 
         versions.count(true, metadata);
 
-        assertThat(versions.totals())
+        Map<Labels, Number> totals = new HashMap<>();
+        versions.addTo(totals);
+        assertThat(totals)
                 .containsOnlyKeys(Labels.of("type", "unary").and("client_api_version", "other"));
     }
 }
