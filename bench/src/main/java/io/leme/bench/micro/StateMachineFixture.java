@@ -1,5 +1,6 @@
 package io.leme.bench.micro;
 
+import io.leme.bench.cluster.DataDirectory;
 import io.leme.store.apply.Applier;
 import io.leme.store.apply.ApplyObserver;
 import io.leme.store.command.Envelope;
@@ -10,9 +11,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
-import java.util.List;
-import java.util.stream.Stream;
 
 /// A state machine on RocksDB in a temporary directory, which is deleted on close.
 final class StateMachineFixture implements AutoCloseable {
@@ -40,12 +38,6 @@ final class StateMachineFixture implements AutoCloseable {
     @Override
     public void close() throws IOException {
         applier.close();
-        List<Path> all;
-        try (Stream<Path> walk = Files.walk(directory)) {
-            all = walk.sorted(Comparator.reverseOrder()).toList();
-        }
-        for (Path path : all) {
-            Files.delete(path);
-        }
+        DataDirectory.delete(directory);
     }
 }
