@@ -127,7 +127,7 @@ public final class StoreServer implements AutoCloseable {
         return removed.copy();
     }
 
-    /// What has had work since the last call and has not advanced; empty if nothing hangs.
+    /// Names a part that has had work since the last call and has not advanced, if there is one.
     public Optional<String> stall() {
         return stalls.get();
     }

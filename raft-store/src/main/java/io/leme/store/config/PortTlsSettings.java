@@ -23,7 +23,7 @@ public record PortTlsSettings(
         ClientCertificateRules clientRules,
         Parameters parameters,
         Optional<KeyFiles> outgoing) {
-    /// Whose certificates are accepted.
+    /// The issuers whose certificates are accepted.
     public sealed interface Trust {
         /// Whether every client needs a certificate.
         boolean verifiesClients();

@@ -22,7 +22,7 @@ public final class DataDirectoryBuilder {
     private static final String RAFT = "raft";
     private static final String PARTIAL = "restore.partial";
 
-    /// What a directory may hold and still count as empty.
+    /// The entries that a directory may hold and still count as empty.
     private static final Set<String> IGNORED = Set.of(PARTIAL, "lost+found");
 
     private final StoreSettings settings;

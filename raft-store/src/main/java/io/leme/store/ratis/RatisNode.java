@@ -122,7 +122,7 @@ public final class RatisNode implements AutoCloseable {
         return assembly.channels.traffic();
     }
 
-    /// What has had work since the last call and has not advanced; empty if nothing hangs.
+    /// Names a part that has had work since the last call and has not advanced, if there is one.
     public synchronized Optional<String> stall() {
         if (assembly.server.isClosing()) {
             return Optional.empty();

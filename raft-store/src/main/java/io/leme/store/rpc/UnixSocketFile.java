@@ -13,7 +13,7 @@ import java.nio.file.Path;
 /// Makes way for the file of a Unix domain socket. Netty creates that file when it binds the
 /// socket, and deletes it when it closes the socket.
 final class UnixSocketFile {
-    /// What the JDK takes on Linux.
+    /// The limit of the JDK on Linux.
     private static final int MAX_PATH_BYTES = 106;
 
     private static final int FILE_TYPE_MASK = 0xF000;

@@ -36,7 +36,7 @@ final class ReloadingKeyPair {
 
     private record State(Stamp certificate, Stamp key) {}
 
-    /// What tells that a file has changed.
+    /// The attributes by which a change of a file is noticed.
     ///
     /// @param identity differs for a file that was moved here with its old time
     private record Stamp(FileTime modified, long size, @Nullable Object identity) {

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 ///
 /// Threads: changed by the hub's thread, read by any.
 final class WatcherMemory {
-    /// What a watcher of a key of its own takes beside the bytes of that key.
+    /// The heap that a watcher of a key of its own takes beside the bytes of that key.
     static final int WATCHER_BYTES = 320;
 
     private final long limitBytes;

@@ -173,7 +173,7 @@ public final class PeerChannels implements AutoCloseable, Leadership.Listener {
         completed.removeIf(CallStream::isIdle);
     }
 
-    /// What tells `member` of commits.
+    /// Creates the sender of commit notices to `member`.
     public CommitNotifier newNotifier(long member) {
         Function<LogPosition, OutboundMessage> encoder =
                 entry -> PeerProtocol.notice(cluster, entry);

@@ -40,7 +40,7 @@ public final class PeerProtocol {
 
     private PeerProtocol() {}
 
-    /// What stands before the payload of a request.
+    /// The bytes before the payload of a request.
     static byte[] header(long cluster, byte kind) {
         return ByteBuffer.allocate(HEADER_BYTES).putLong(cluster).put(kind).array();
     }

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Threads: the event loop.
 final class PeerConnection extends Http2EventAdapter {
-    /// What a stream may send ahead of its listener.
+    /// The bytes that a stream may send ahead of its listener.
     private static final int WINDOW_BYTES = 8 << 20;
 
     private static final int MAX_STREAMS = 256;

@@ -71,8 +71,8 @@ final class PeerLimits {
         largest.evict();
     }
 
-    /// What one connection holds. Limits are checked before bytes are added, so that a single
-    /// message passes whatever its size.
+    /// The memory that one connection holds. Limits are checked before bytes are added, so that a
+    /// single message passes whatever its size.
     final class Account {
         private final Channel connection;
         private long ownRequestBytes;

@@ -31,7 +31,7 @@ public final class PeerStream {
     /// Bytes that have arrived while the stream is paused.
     private int unconsumedBytes;
 
-    /// What the input held when its connection was last told.
+    /// The bytes that the input held when its connection was last told.
     private long countedBytes;
 
     PeerStream(PeerEventLoop loop) {

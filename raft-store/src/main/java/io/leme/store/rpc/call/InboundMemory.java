@@ -15,7 +15,7 @@ public final class InboundMemory {
     private final Limits limits;
     private final BytePool.Share share;
 
-    /// What all connections of a port have in common.
+    /// The limits that all connections of a port share.
     ///
     /// @param patience time that a request may take to arrive while others are refused
     public record Limits(BytePool pool, int maxMessageBytes, Duration patience) {

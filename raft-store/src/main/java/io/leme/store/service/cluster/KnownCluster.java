@@ -80,7 +80,7 @@ public final class KnownCluster {
         return refresh().cluster();
     }
 
-    /// What [#learn] of another member takes.
+    /// Encodes the description for [#learn] of another member.
     byte[] encode() {
         return refresh().encode();
     }

@@ -72,7 +72,7 @@ public final class StatusExchange {
         }
     }
 
-    /// What this member knows of itself and of each other one, in one line.
+    /// Describes the state of this member and of each other one, in one line.
     CompletableFuture<String> report() {
         String own = "this member (%x): %s".formatted(leadership.self(), voter.describe());
         CompletableFuture<String> all = CompletableFuture.completedFuture(own);

@@ -3,7 +3,7 @@ package io.leme.store.storage.space;
 /// How much of a file system with `totalBytes` a member leaves unused. The parts stop growing at a
 /// size of 1 GB.
 public record DiskMargins(long totalBytes) {
-    /// What a start writes: RocksDB's manifest and options, and the beginning of a log segment.
+    /// The bytes that a start writes: RocksDB's manifest and options, and a new log segment.
     public static final long START_BYTES = 2 << 20;
 
     private static final long MEBIBYTE = 1 << 20;

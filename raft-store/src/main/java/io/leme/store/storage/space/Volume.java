@@ -37,7 +37,7 @@ public final class Volume {
             return freeBytes + reserveBytes;
         }
 
-        /// What the member may still fill; negative when it has too little.
+        /// The bytes that the member may still fill; negative when it has too little.
         public long spareBytes() {
             return availableBytes() - neededBytes;
         }

@@ -121,7 +121,7 @@ public final class RatisInternals {
     /// Writes the buffer to the file, without a sync.
     static final MethodHandle WRITE_BUFFER = method(SEGMENT_FILE.type(), "flushBuffer", void.class);
 
-    /// What limits the size of an entry.
+    /// The fields that limit the size of an entry.
     static final PrivateField MAX_APPENDED_BYTES =
             field(RaftLogBase.class, "maxBufferSize", int.class);
 
