@@ -1,5 +1,6 @@
 package io.leme.machinery.meta;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -7,7 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// An authenticated or anonymous caller, as seen by authorization and audit.
+/// An authenticated or anonymous caller, as seen by authorization, admission and audit.
 ///
 /// @param name empty only in an access review that asks about groups
 /// @param uid empty if the credentials contain none
@@ -29,6 +30,9 @@ public record User(
 
     /// The user of requests without credentials.
     public static final User ANONYMOUS = new User("system:anonymous", "", List.of(UNAUTHENTICATED));
+
+    /// The gateway itself, for bootstrap and its controllers.
+    public static final User GATEWAY = new User("system:apiserver", "", List.of(MASTERS));
 
     public User {
         groups = List.copyOf(groups);
@@ -58,5 +62,29 @@ public record User(
         }
         return new User(
                 name, uid, Stream.concat(groups.stream(), Stream.of(AUTHENTICATED)).toList());
+    }
+
+    /// The user that a service account is.
+    public static User serviceAccount(String namespace, String name) {
+        return new User(
+                "system:serviceaccount:" + namespace + ":" + name,
+                "",
+                List.of(
+                        "system:serviceaccounts",
+                        "system:serviceaccounts:" + namespace,
+                        AUTHENTICATED));
+    }
+
+    /// Writes the fields of a `UserInfo`, as reviews and webhooks have them.
+    public void writeTo(ObjectNode userInfo) {
+        userInfo.put("username", name);
+        if (!uid.isEmpty()) {
+            userInfo.put("uid", uid);
+        }
+        groups.forEach(userInfo.putArray("groups")::add);
+        if (!extra.isEmpty()) {
+            ObjectNode all = userInfo.putObject("extra");
+            extra.forEach((key, values) -> values.forEach(all.putArray(key)::add));
+        }
     }
 }

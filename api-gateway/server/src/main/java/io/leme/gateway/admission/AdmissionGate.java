@@ -1,6 +1,6 @@
 package io.leme.gateway.admission;
 
-import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.User;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
@@ -48,14 +48,11 @@ public final class AdmissionGate implements AdmissionPlugin {
     /// can be deleted.
     @Override
     public void mutate(AdmissionRequest request) {
-        if (isOpen() || request.requester().equals(Requester.GATEWAY) || request.isOfPolicy()) {
+        if (isOpen() || request.requester().equals(User.GATEWAY) || request.isOfPolicy()) {
             return;
         }
         if (!awaitOpen()) {
-            throw ApiErrors.forbidden(
-                    request.resource().groupResource(),
-                    request.name(),
-                    "not yet ready to handle request");
+            throw request.forbidden("not yet ready to handle request");
         }
     }
 

@@ -1,11 +1,15 @@
 package io.leme.gateway.admission;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.GroupVersionResource;
+import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.option.WriteOptions;
+import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.FieldError;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +38,7 @@ public record AdmissionRequest(
         String subresource,
         @Nullable ObjectNode object,
         @Nullable ObjectNode oldObject,
-        Requester requester,
+        User requester,
         boolean dryRun,
         Consumer<String> warnings,
         Supplier<ObjectNode> options) {
@@ -56,33 +60,6 @@ public record AdmissionRequest(
         public ObjectNode get() {
             return options.toObject("CreateOptions");
         }
-    }
-
-    /// A request whose warnings are dropped, and that has no options.
-    public AdmissionRequest(
-            Operation operation,
-            GroupVersionResource resource,
-            GroupVersionKind kind,
-            String namespace,
-            String name,
-            String subresource,
-            @Nullable ObjectNode object,
-            @Nullable ObjectNode oldObject,
-            Requester requester,
-            boolean dryRun) {
-        this(
-                operation,
-                resource,
-                kind,
-                namespace,
-                name,
-                subresource,
-                object,
-                oldObject,
-                requester,
-                dryRun,
-                _ -> {},
-                JsonNodeFactory.instance::objectNode);
     }
 
     /// The namespace that selectors and webhooks see. For a namespace it is its own name.
@@ -120,5 +97,15 @@ public record AdmissionRequest(
                     case "validatingwebhookconfigurations", "mutatingwebhookconfigurations" -> true;
                     default -> false;
                 };
+    }
+
+    /// The error that refuses this request.
+    public ApiException forbidden(String why) {
+        return ApiErrors.forbidden(resource.groupResource(), name, why);
+    }
+
+    /// The error that refuses this request for the fields of its object.
+    public ApiException invalid(List<FieldError> errors) {
+        return ApiErrors.invalid(kind.groupKind(), name, errors);
     }
 }

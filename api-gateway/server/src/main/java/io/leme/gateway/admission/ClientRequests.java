@@ -1,5 +1,6 @@
 package io.leme.gateway.admission;
 
+import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.WriteGuard;
 import java.util.List;
 
@@ -40,6 +41,6 @@ public record ClientRequests(AdmissionPlugin plugin) implements AdmissionPlugin 
     }
 
     private static boolean isOfClient(AdmissionRequest request) {
-        return !request.requester().equals(Requester.GATEWAY);
+        return !request.requester().equals(User.GATEWAY);
     }
 }

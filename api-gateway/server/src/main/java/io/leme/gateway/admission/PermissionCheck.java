@@ -1,5 +1,7 @@
 package io.leme.gateway.admission;
 
+import io.leme.machinery.meta.User;
+
 /// Answers whether users may do something, for the expressions of policies.
 public interface PermissionCheck {
     /// An answer and its reason, which may be empty.
@@ -39,10 +41,10 @@ public interface PermissionCheck {
         }
     }
 
-    Answer onResource(Requester user, ResourceAccess access);
+    Answer onResource(User user, ResourceAccess access);
 
-    Answer onPath(Requester user, String verb, String path);
+    Answer onPath(User user, String verb, String path);
 
     /// The permissions of one user.
-    record OfUser(PermissionCheck check, Requester user) {}
+    record OfUser(PermissionCheck check, User user) {}
 }

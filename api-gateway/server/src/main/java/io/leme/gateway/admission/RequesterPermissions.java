@@ -2,6 +2,7 @@ package io.leme.gateway.admission;
 
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.User;
 
 /// Tells plugins what else the user of a request may do, besides that request.
 @FunctionalInterface
@@ -9,7 +10,7 @@ public interface RequesterPermissions {
     /// @param verb such as `delete`, or one that only policies use, such as `approve`
     /// @param subresource empty for the object itself
     boolean allow(
-            Requester requester,
+            User requester,
             String verb,
             GroupResource resource,
             String subresource,

@@ -18,11 +18,6 @@ public record TokenKeys(PrivateKey signing, List<PublicKey> verifying) {
         verifying = List.copyOf(verifying);
     }
 
-    /// A single pair.
-    public TokenKeys(PrivateKey signing, PublicKey verifying) {
-        this(signing, List.of(verifying));
-    }
-
     /// The id of the public key that verifies new tokens; empty if there is none.
     Optional<String> id() {
         JsonWebToken sample = JsonWebToken.parse(sign(Optional.empty(), "{}")).orElseThrow();

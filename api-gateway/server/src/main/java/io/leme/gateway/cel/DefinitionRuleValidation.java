@@ -56,15 +56,7 @@ public final class DefinitionRuleValidation {
     public static List<FieldError> selectable(String path, JsonNode fields, JsonNode openApi) {
         List<FieldError> errors = new ArrayList<>();
         if (fields.size() > MAX_SELECTABLE) {
-            errors.add(
-                    new FieldError(
-                            FieldError.Type.TOO_MANY,
-                            path,
-                            ": "
-                                    + fields.size()
-                                    + ": must have at most "
-                                    + MAX_SELECTABLE
-                                    + " items"));
+            errors.add(FieldError.tooMany(path, fields.size(), MAX_SELECTABLE));
         }
         for (int i = 0; i < fields.size(); i++) {
             String field = fields.get(i).path("jsonPath").asText("");

@@ -74,11 +74,7 @@ public final class EventTtlController {
         try {
             events.delete(RequestContext.GATEWAY, event.name(), same);
         } catch (ApiException failure) {
-            boolean overtaken =
-                    failure.is(StatusReason.NOT_FOUND) || failure.is(StatusReason.CONFLICT);
-            if (!overtaken) {
-                throw failure;
-            }
+            failure.throwUnless(StatusReason.NOT_FOUND, StatusReason.CONFLICT);
         }
     }
 

@@ -34,7 +34,7 @@ record IdempotentCreator(ResourceCatalog catalog, WriteOptions options, RequestC
             var _ = resource(resource).get(name, "");
             return true;
         } catch (ApiException failure) {
-            requireReason(failure, StatusReason.NOT_FOUND);
+            failure.throwUnless(StatusReason.NOT_FOUND);
             return false;
         }
     }
@@ -53,12 +53,6 @@ record IdempotentCreator(ResourceCatalog catalog, WriteOptions options, RequestC
             if (!failure.is(StatusReason.ALREADY_EXISTS) && !exists(resource, name)) {
                 throw failure;
             }
-        }
-    }
-
-    private static void requireReason(ApiException failure, StatusReason reason) {
-        if (!failure.is(reason)) {
-            throw failure;
         }
     }
 }

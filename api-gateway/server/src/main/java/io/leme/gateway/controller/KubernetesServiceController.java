@@ -3,6 +3,7 @@ package io.leme.gateway.controller;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.kind.network.IpFamilyPolicy;
 import io.leme.gateway.kind.network.ServiceNetwork;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
@@ -135,7 +136,7 @@ public final class KubernetesServiceController {
         ObjectNode spec = service.putObject("spec");
         spec.put("type", ServiceType.CLUSTER_IP.text())
                 .put("clusterIP", services.first())
-                .put("ipFamilyPolicy", "SingleStack")
+                .put("ipFamilyPolicy", IpFamilyPolicy.SINGLE_STACK.text())
                 .put("sessionAffinity", "None");
         spec.putArray("ports")
                 .addObject()

@@ -132,9 +132,7 @@ public final class LocalApiServices implements AutoCloseable {
                             new NamespacedName("", name),
                             ApiDeleteOptions.DEFAULT);
         } catch (ApiException failure) {
-            if (!failure.is(StatusReason.NOT_FOUND)) {
-                throw failure;
-            }
+            failure.throwUnless(StatusReason.NOT_FOUND);
         }
     }
 

@@ -2,10 +2,9 @@ package io.leme.gateway.controller;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.admission.Requester;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.ResourceCatalog;
-import io.leme.machinery.meta.GroupVersionResource;
+import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.option.WriteOptions;
 import java.util.List;
 import java.util.function.Consumer;
@@ -16,16 +15,11 @@ import java.util.function.Supplier;
 ///
 /// @param catalog supplies the current catalog
 public record NamespaceProvisioner(Supplier<ResourceCatalog> catalog) implements Consumer<String> {
-    private static final GroupVersionResource NAMESPACES =
-            new GroupVersionResource("", "v1", "namespaces");
 
     /// Webhooks and policies see the writes of this user, unlike those of the gateway itself.
     private static final RequestContext API_SERVER =
             new RequestContext(
-                    new Requester(
-                            "system:apiserver",
-                            "",
-                            List.of("system:authenticated", "system:masters")),
+                    new User(User.GATEWAY.name(), "", List.of(User.AUTHENTICATED, User.MASTERS)),
                     _ -> {});
 
     @Override
@@ -34,6 +28,6 @@ public record NamespaceProvisioner(Supplier<ResourceCatalog> catalog) implements
         namespace.put("apiVersion", "v1").put("kind", "Namespace");
         namespace.putObject("metadata").put("name", name);
         new IdempotentCreator(catalog.get(), WriteOptions.DEFAULT, API_SERVER)
-                .ensure(NAMESPACES, "", namespace);
+                .ensure(SystemObjectsBootstrap.NAMESPACES, "", namespace);
     }
 }

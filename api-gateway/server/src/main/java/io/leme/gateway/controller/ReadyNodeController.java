@@ -19,35 +19,31 @@ import org.slf4j.LoggerFactory;
 ///
 /// Threads. One follows the nodes and changes them. After a failure, the next report of the kubelet
 /// is the next chance.
-public final class ReadyNodeController implements AutoCloseable {
+public final class ReadyNodeController implements ResourceInformer.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(ReadyNodeController.class);
     private static final GroupVersionResource NODES = new GroupVersionResource("", "v1", "nodes");
 
     private final Resource nodes;
-    private final ResourceInformer informer;
 
     private ReadyNodeController(Resource nodes) {
         this.nodes = nodes;
-        this.informer =
-                ResourceInformer.start(
-                        nodes,
-                        new ResourceInformer.Listener() {
-                            @Override
-                            public void put(NamespacedName name, ObjectNode node) {
-                                if (isReady(node) && NewNodeTaint.isOn(node)) {
-                                    release(name);
-                                }
-                            }
-
-                            @Override
-                            public void remove(NamespacedName name) {
-                                // Nothing is kept about nodes.
-                            }
-                        });
     }
 
-    public static ReadyNodeController start(ResourceCatalog catalog) {
-        return new ReadyNodeController(catalog.find(NODES).orElseThrow());
+    public static ResourceInformer start(ResourceCatalog catalog) {
+        Resource nodes = catalog.find(NODES).orElseThrow();
+        return ResourceInformer.start(nodes, new ReadyNodeController(nodes));
+    }
+
+    @Override
+    public void put(NamespacedName name, ObjectNode node) {
+        if (isReady(node) && NewNodeTaint.isOn(node)) {
+            release(name);
+        }
+    }
+
+    @Override
+    public void remove(NamespacedName name) {
+        // Nothing is kept about nodes.
     }
 
     private static boolean isReady(ObjectNode node) {
@@ -65,10 +61,5 @@ public final class ReadyNodeController implements AutoCloseable {
         } catch (ApiException failure) {
             LOG.info("Can't remove the taint of {}: {}", name, failure.status().message());
         }
-    }
-
-    @Override
-    public void close() {
-        informer.close();
     }
 }

@@ -64,10 +64,8 @@ record StorageProtectionReconciler(ResourceCatalog catalog) {
                     ControllerWrites.OPTIONS);
             return true;
         } catch (ApiException failure) {
-            if (failure.is(StatusReason.NOT_FOUND)) {
-                return true;
-            }
-            throw failure;
+            failure.throwUnless(StatusReason.NOT_FOUND);
+            return true;
         }
     }
 

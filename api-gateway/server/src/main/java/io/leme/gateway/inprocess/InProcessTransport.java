@@ -1,7 +1,6 @@
 package io.leme.gateway.inprocess;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.admission.Requester;
 import io.leme.gateway.authz.Action;
 import io.leme.gateway.http.filter.AuthorizationFilter;
 import io.leme.gateway.registry.DeleteResult;
@@ -41,13 +40,13 @@ import java.util.Optional;
 final class InProcessTransport implements ApiTransport {
     private final ServedApi api;
     private final User user;
-    private final Requester requester;
+
     private final WriteOptions options;
 
     InProcessTransport(ServedApi api, User user, String fieldManager) {
         this.api = api;
         this.user = user;
-        this.requester = Requester.of(user);
+
         this.options = new WriteOptions(false, fieldManager, FieldValidation.STRICT, false);
     }
 
@@ -182,7 +181,7 @@ final class InProcessTransport implements ApiTransport {
     private RequestContext authorize(Action.OnResource action) {
         AuthorizationFilter.require(api.authorizer(), user, action);
         return new RequestContext(
-                requester,
+                user,
                 _ -> {},
                 () -> AuthorizationFilter.require(api.authorizer(), user, action.as("create")));
     }

@@ -14,6 +14,7 @@ import io.leme.gateway.kind.network.AllocationStore;
 import io.leme.gateway.kind.network.ServiceAllocator;
 import io.leme.gateway.kind.network.ServiceNetwork;
 import io.leme.gateway.kind.network.ServiceRules;
+import io.leme.gateway.kind.rules.KindRules;
 import io.leme.gateway.kind.workload.AutoscalingV1Conversion;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
@@ -141,13 +142,12 @@ public final class BuiltInKinds {
 
     private void addTableKinds() {
         TableDrivenStrategy.Tables tables = TableDrivenStrategy.Tables.load();
-        KindRulesByName special =
-                new KindRulesByName(new ServiceRules(allocation()), dependencies.clock());
+        var ofServices = new ServiceRules(allocation());
         for (KindRow row : KindTable.load()) {
             GroupVersionKind kind = row.definition().kind();
 
-            TableDrivenStrategy strategy =
-                    new TableDrivenStrategy(row, schema(kind), tables, special.of(row));
+            KindRules rules = KindRulesByName.of(kind.kind(), ofServices, dependencies.clock());
+            var strategy = new TableDrivenStrategy(row, schema(kind), tables, rules);
             ObjectStore store = open(strategy, List.of());
             StoredResource resource =
                     kind.kind().equals("Pod")

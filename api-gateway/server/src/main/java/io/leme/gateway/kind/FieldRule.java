@@ -44,10 +44,7 @@ sealed interface FieldRule {
         @Override
         public void check(ValidatedField field) {
             for (ValidatedField element : field.elements()) {
-                if (!values.contains(element.text())) {
-                    new ValidatedField(field.path(), element.value(), field.errors())
-                            .notSupported(values);
-                }
+                field.with(element.value()).oneOf(values);
             }
         }
     }

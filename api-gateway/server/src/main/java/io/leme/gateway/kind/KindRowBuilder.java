@@ -1,5 +1,6 @@
 package io.leme.gateway.kind;
 
+import io.leme.gateway.kind.validation.IpAddressValidation;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.ResourceDefinitionBuilder;
 import io.leme.gateway.registry.SelectableField;
@@ -8,6 +9,7 @@ import io.leme.machinery.meta.GroupVersion;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.format.NameRules;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -31,20 +33,46 @@ final class KindRowBuilder {
         this.key = plural;
     }
 
-    void clusterScoped() {
-        definition.clusterScoped();
+    /// Adds a line of the block.
+    void add(String line) {
+        String[] words = line.split(" ");
+        String[] rest = Arrays.copyOfRange(words, 1, words.length);
+        switch (words[0]) {
+            case "cluster" -> definition.clusterScoped();
+            case "short" -> definition.shortNames(rest);
+            case "categories" -> definition.categories(rest);
+            case "deprecated" -> definition.deprecated(String.join(" ", rest));
+            case "subresources" -> subresources(rest);
+            case "actions" -> actions(rest);
+            case "connects" -> connects(rest);
+            case "scale" -> scale();
+            case "names" -> names = nameRule(rest[0]);
+            case "select" -> selectable(rest);
+            case "key" -> key = rest[0];
+            case "column" -> columns.add(line.substring("column ".length()));
+            case "column-name" -> columns.nameCell(rest[0]);
+            case "age" -> columns.age();
+            case "created-at" -> columns.createdAt();
+            case "ageless" -> columns.withoutAge();
+            default ->
+                    flags.add(
+                            KindRow.Flag.valueOf(
+                                    words[0].replace('-', '_').toUpperCase(Locale.ROOT)));
+        }
     }
 
-    void shortNames(String... shortNames) {
-        definition.shortNames(shortNames);
-    }
-
-    void categories(String... categories) {
-        definition.categories(categories);
+    private static Function<String, List<String>> nameRule(String name) {
+        return switch (name) {
+            case "dnsLabel" -> NameRules::dnsLabel;
+            case "dns1035Label" -> NameRules::dns1035Label;
+            case "pathSegment" -> NameRules::pathSegment;
+            case "ipAddress" -> IpAddressValidation::problems;
+            default -> throw new IllegalArgumentException("no such rule for names: " + name);
+        };
     }
 
     /// @param written `NAME` or `NAME:VERB,VERB`
-    void subresources(String... written) {
+    private void subresources(String... written) {
         for (String each : written) {
             int colon = each.indexOf(':');
             if (colon < 0) {
@@ -57,7 +85,7 @@ final class KindRowBuilder {
     }
 
     /// @param written `NAME=GROUP/VERSION/KIND`, without GROUP for the core group
-    void actions(String... written) {
+    private void actions(String... written) {
         for (String each : written) {
             String[] parts = each.substring(each.indexOf('=') + 1).split("/");
             int last = parts.length - 1;
@@ -70,7 +98,7 @@ final class KindRowBuilder {
     }
 
     /// @param written `NAME=KIND`, with a kind of the core group
-    void connects(String... written) {
+    private void connects(String... written) {
         for (String each : written) {
             String[] parts = each.split("=");
             List<String> verbs =
@@ -83,55 +111,19 @@ final class KindRowBuilder {
         }
     }
 
-    void scale() {
+    private void scale() {
         definition.subresource(
                 new ResourceDefinition.Subresource("scale", SCALE, List.of(STATUS_VERBS)));
     }
 
-    void deprecated(String... words) {
-        definition.deprecated(String.join(" ", words));
-    }
-
-    void names(Function<String, List<String>> rule) {
-        names = rule;
-    }
-
     /// @param written each `LABEL`, `LABEL=ABSENT`, or these with `LABEL@PATH`
-    void selectable(String... written) {
+    private void selectable(String... written) {
         for (String each : written) {
             String[] parts = each.split("=");
             String[] names = parts[0].split("@");
             String absent = parts.length == 1 ? "" : parts[1];
             selectable.add(SelectableField.at(names[0], names[names.length - 1], absent));
         }
-    }
-
-    void key(String below) {
-        key = below;
-    }
-
-    void column(String written) {
-        columns.add(written);
-    }
-
-    void nameColumn(String cell) {
-        columns.nameCell(cell);
-    }
-
-    void age() {
-        columns.age();
-    }
-
-    void createdAt() {
-        columns.createdAt();
-    }
-
-    void withoutAge() {
-        columns.withoutAge();
-    }
-
-    void flag(String word) {
-        flags.add(KindRow.Flag.valueOf(word.replace('-', '_').toUpperCase(Locale.ROOT)));
     }
 
     KindRow build() {

@@ -36,70 +36,58 @@ import io.leme.gateway.kind.workload.ReplicationControllerRules;
 import io.leme.gateway.kind.workload.StatefulSetRules;
 import io.leme.gateway.kind.workload.WorkloadRules;
 import java.time.InstantSource;
-import java.util.Map;
 
 /// The kinds of the table that have rules of their own, by kind name.
 final class KindRulesByName {
-    private final Map<String, KindRules> byKind;
+    private KindRulesByName() {}
 
     /// @param services rules of services, which allocate addresses and ports
     /// @param clock for the times of conditions
-    KindRulesByName(KindRules services, InstantSource clock) {
-        this.byKind =
-                Map.ofEntries(
-                        Map.entry("Pod", new PodRules()),
-                        Map.entry("APIService", new ApiServiceRules(clock)),
-                        Map.entry("PodTemplate", new PodTemplateRules("template")),
-                        Map.entry("ReplicationController", new ReplicationControllerRules()),
-                        Map.entry("Deployment", new DeploymentRules()),
-                        Map.entry("ReplicaSet", new WorkloadRules("ReplicaSet")),
-                        Map.entry("StatefulSet", new StatefulSetRules()),
-                        Map.entry("DaemonSet", new DaemonSetRules()),
-                        Map.entry("Job", new JobRules()),
-                        Map.entry("CronJob", new CronJobRules()),
-                        Map.entry("Service", services),
-                        Map.entry("LimitRange", new LimitRangeRules()),
-                        Map.entry("Ingress", new IngressRules()),
-                        Map.entry("NetworkPolicy", new NetworkPolicyRules()),
-                        Map.entry("HorizontalPodAutoscaler", new HorizontalPodAutoscalerRules()),
-                        Map.entry("PodDisruptionBudget", new PodDisruptionBudgetRules()),
-                        Map.entry("PersistentVolume", new PersistentVolumeRules(clock)),
-                        Map.entry("PersistentVolumeClaim", new PersistentVolumeClaimRules()),
-                        Map.entry("StorageClass", new StorageClassRules()),
-                        Map.entry("CSINode", new CsiNodeRules()),
-                        Map.entry("PriorityClass", new PriorityClassRules()),
-                        Map.entry("RuntimeClass", new RuntimeClassRules()),
-                        Map.entry("Node", new NodeRules()),
-                        Map.entry("ResourceQuota", new ResourceQuotaRules()),
-                        Map.entry("EndpointSlice", new EndpointSliceRules()),
-                        Map.entry("ServiceCIDR", new ServiceCidrRules()),
-                        Map.entry("FlowSchema", new FlowControlRules()),
-                        Map.entry("PriorityLevelConfiguration", new FlowControlRules()),
-                        Map.entry("ResourceClaim", new DeviceClaimRules(false)),
-                        Map.entry("ResourceClaimTemplate", new DeviceClaimRules(true)),
-                        Map.entry("ResourceSlice", new ResourceSliceRules()),
-                        Map.entry(
-                                "CertificateSigningRequest",
-                                new CertificateSigningRequestRules(clock)),
-                        Map.entry("Role", new RoleRules(true)),
-                        Map.entry("ClusterRole", new RoleRules(false)),
-                        Map.entry("RoleBinding", new RoleBindingRules(true)),
-                        Map.entry("ClusterRoleBinding", new RoleBindingRules(false)),
-                        Map.entry(
-                                "ValidatingWebhookConfiguration", new WebhookConfigurationRules()),
-                        Map.entry("MutatingWebhookConfiguration", new WebhookConfigurationRules()),
-                        Map.entry("ValidatingAdmissionPolicy", new AdmissionPolicyRules(false)),
-                        Map.entry(
-                                "ValidatingAdmissionPolicyBinding",
-                                new AdmissionPolicyRules(false)),
-                        Map.entry("MutatingAdmissionPolicy", new AdmissionPolicyRules(true)),
-                        Map.entry("MutatingAdmissionPolicyBinding", new AdmissionPolicyRules(true)),
-                        Map.entry(
-                                "CustomResourceDefinition",
-                                new CustomResourceDefinitionRules(clock)));
-    }
-
-    KindRules of(KindRow row) {
-        return byKind.getOrDefault(row.definition().kind().kind(), KindRules.NONE);
+    static KindRules of(String kind, KindRules services, InstantSource clock) {
+        return switch (kind) {
+            case "Pod" -> new PodRules();
+            case "APIService" -> new ApiServiceRules(clock);
+            case "PodTemplate" -> new PodTemplateRules("template");
+            case "ReplicationController" -> new ReplicationControllerRules();
+            case "Deployment" -> new DeploymentRules();
+            case "ReplicaSet" -> new WorkloadRules("ReplicaSet");
+            case "StatefulSet" -> new StatefulSetRules();
+            case "DaemonSet" -> new DaemonSetRules();
+            case "Job" -> new JobRules();
+            case "CronJob" -> new CronJobRules();
+            case "Service" -> services;
+            case "LimitRange" -> new LimitRangeRules();
+            case "Ingress" -> new IngressRules();
+            case "NetworkPolicy" -> new NetworkPolicyRules();
+            case "HorizontalPodAutoscaler" -> new HorizontalPodAutoscalerRules();
+            case "PodDisruptionBudget" -> new PodDisruptionBudgetRules();
+            case "PersistentVolume" -> new PersistentVolumeRules(clock);
+            case "PersistentVolumeClaim" -> new PersistentVolumeClaimRules();
+            case "StorageClass" -> new StorageClassRules();
+            case "CSINode" -> new CsiNodeRules();
+            case "PriorityClass" -> new PriorityClassRules();
+            case "RuntimeClass" -> new RuntimeClassRules();
+            case "Node" -> new NodeRules();
+            case "ResourceQuota" -> new ResourceQuotaRules();
+            case "EndpointSlice" -> new EndpointSliceRules();
+            case "ServiceCIDR" -> new ServiceCidrRules();
+            case "FlowSchema", "PriorityLevelConfiguration" -> new FlowControlRules();
+            case "ResourceClaim" -> new DeviceClaimRules(false);
+            case "ResourceClaimTemplate" -> new DeviceClaimRules(true);
+            case "ResourceSlice" -> new ResourceSliceRules();
+            case "CertificateSigningRequest" -> new CertificateSigningRequestRules(clock);
+            case "Role" -> new RoleRules(true);
+            case "ClusterRole" -> new RoleRules(false);
+            case "RoleBinding" -> new RoleBindingRules(true);
+            case "ClusterRoleBinding" -> new RoleBindingRules(false);
+            case "ValidatingWebhookConfiguration", "MutatingWebhookConfiguration" ->
+                    new WebhookConfigurationRules();
+            case "ValidatingAdmissionPolicy", "ValidatingAdmissionPolicyBinding" ->
+                    new AdmissionPolicyRules(false);
+            case "MutatingAdmissionPolicy", "MutatingAdmissionPolicyBinding" ->
+                    new AdmissionPolicyRules(true);
+            case "CustomResourceDefinition" -> new CustomResourceDefinitionRules(clock);
+            default -> KindRules.NONE;
+        };
     }
 }

@@ -15,12 +15,10 @@ import java.util.Map;
 final class TableColumnsBuilder {
     private static final Map<String, TableColumn.Cell> FUNCTIONS = CellFunctions.byName();
     private static final TableColumn CREATED_AT =
-            new TableColumn(
+            TableColumn.of(
                     "Created At",
                     "date",
-                    "",
                     "When the object was created.",
-                    0,
                     (object, _) -> object.path("metadata").path("creationTimestamp"));
 
     private final List<TableColumn> columns = new ArrayList<>(List.of(TableColumn.NAME));
@@ -45,16 +43,7 @@ final class TableColumnsBuilder {
 
     /// Sets the cell function of the first column, which is the name by default.
     void nameCell(String cell) {
-        TableColumn name = TableColumn.NAME;
-        columns.set(
-                0,
-                new TableColumn(
-                        name.name(),
-                        name.type(),
-                        name.format(),
-                        name.description(),
-                        0,
-                        cell(cell, List.of())));
+        columns.set(0, TableColumn.NAME.withCell(cell(cell, List.of())));
     }
 
     void age() {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.action.PodActions;
 import io.leme.gateway.kind.rules.KindRules;
 import io.leme.gateway.kind.validation.SubresourceWrites;
+import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.gateway.registry.LabelSelectorText;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.ResourceStrategy;
@@ -16,10 +17,10 @@ import io.leme.machinery.meta.WriteGuard;
 import io.leme.machinery.meta.status.FieldError;
 import io.leme.machinery.meta.status.FieldErrors;
 import io.leme.machinery.view.PodView;
-import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -118,18 +119,19 @@ final class TableDrivenStrategy implements ResourceStrategy {
     public List<FieldError> validate(ObjectNode object) {
         return withRules(
                 tables.rules().check(object, schema),
-                errors -> {
-                    rules.validate(object, errors);
-                    rules.validateCreate(object, errors);
+                object,
+                root -> {
+                    rules.validate(root);
+                    rules.validateCreate(root);
                 });
     }
 
     /// The errors of the table, followed by those of the kind's own rules.
     private static List<FieldError> withRules(
-            List<FieldError> ofTable, Consumer<List<FieldError>> validation) {
+            List<FieldError> ofTable, ObjectNode object, Consumer<ValidatedField> validation) {
         return FieldErrors.collect(errors -> {
             errors.addAll(ofTable);
-            validation.accept(errors);
+            validation.accept(ValidatedField.root(object, errors));
         });
     }
 
@@ -141,7 +143,7 @@ final class TableDrivenStrategy implements ResourceStrategy {
                 .filter(name -> !name.equals(STATUS) && !name.equals("metadata"))
                 .allMatch(name -> object.path(name).equals(current.path(name)))) {
             List<FieldError> errors =
-                    FieldErrors.collect(found -> rules.validateUpdate(object, current, found));
+                    withRules(List.of(), object, root -> rules.validateUpdate(root, current));
             if (!object.path(STATUS).equals(current.path(STATUS))) {
                 errors.addAll(validateStatus(object, current));
             }
@@ -151,16 +153,15 @@ final class TableDrivenStrategy implements ResourceStrategy {
         List<FieldError> errors =
                 withRules(
                         tables.rules().check(object, schema),
-                        found -> rules.validateReplacement(object, current, found));
+                        object,
+                        root -> rules.validateReplacement(root, current));
         // Nobody needs to know what is wrong inside of a structure that can't change.
         errors.removeIf(error ->
                 changes.stream().anyMatch(each -> error.field().startsWith(each.field() + ".")));
         if (!errors.isEmpty()) {
             FieldErrors.removeKnown(
                     errors,
-                    withRules(
-                            tables.rules().check(current, schema),
-                            found -> rules.validate(current, found)));
+                    withRules(tables.rules().check(current, schema), current, rules::validate));
         }
         errors.addAll(changes);
         return errors;
@@ -177,7 +178,8 @@ final class TableDrivenStrategy implements ResourceStrategy {
     private List<FieldError> statusErrors(ObjectNode object, ObjectNode current) {
         return withRules(
                 tables.rules().checkStatus(object, schema),
-                errors -> rules.validateStatus(object, current, errors));
+                object,
+                root -> rules.validateStatus(root, current));
     }
 
     @Override
@@ -271,16 +273,10 @@ final class TableDrivenStrategy implements ResourceStrategy {
         return plain ? LabelSelectorText.ofMap(selector) : LabelSelectorText.of(selector);
     }
 
-    private static List<String> names(ObjectNode object, ObjectNode current) {
-        List<String> names = new ArrayList<>();
-        for (Map.Entry<String, JsonNode> entry : object.properties()) {
-            names.add(entry.getKey());
-        }
-        for (Map.Entry<String, JsonNode> entry : current.properties()) {
-            if (!names.contains(entry.getKey())) {
-                names.add(entry.getKey());
-            }
-        }
+    private static Set<String> names(ObjectNode object, ObjectNode current) {
+        Set<String> names = new LinkedHashSet<>();
+        object.fieldNames().forEachRemaining(names::add);
+        current.fieldNames().forEachRemaining(names::add);
         return names;
     }
 }

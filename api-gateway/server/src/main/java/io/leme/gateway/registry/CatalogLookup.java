@@ -40,10 +40,8 @@ public record CatalogLookup(Supplier<ResourceCatalog> catalog)
         try {
             return catalog.get().find(resource).map(each -> each.get(name, version).tree());
         } catch (ApiException failure) {
-            if (failure.is(StatusReason.NOT_FOUND)) {
-                return Optional.empty();
-            }
-            throw failure;
+            failure.throwUnless(StatusReason.NOT_FOUND);
+            return Optional.empty();
         }
     }
 
@@ -69,9 +67,7 @@ public record CatalogLookup(Supplier<ResourceCatalog> catalog)
                                     WriteOptions.DEFAULT);
             return OptionalLong.of(written.object().resourceVersion());
         } catch (ApiException failure) {
-            if (!failure.is(StatusReason.NOT_FOUND)) {
-                throw failure;
-            }
+            failure.throwUnless(StatusReason.NOT_FOUND);
             return OptionalLong.empty();
         }
     }

@@ -1,6 +1,7 @@
 package io.leme.gateway.registry;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.machinery.meta.TextList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,8 +42,7 @@ public final class LabelSelectorText {
     }
 
     private static String requirement(String key, JsonNode expression) {
-        List<String> values = new ArrayList<>();
-        expression.path("values").forEach(value -> values.add(value.asText("")));
+        List<String> values = TextList.of(expression.path("values"));
         String set = "(" + String.join(",", values.stream().sorted().toList()) + ")";
         return switch (expression.path("operator").asText("")) {
             case "In" -> key + " in " + set;

@@ -1,7 +1,7 @@
 package io.leme.gateway.registry;
 
-import io.leme.gateway.admission.Requester;
 import io.leme.machinery.meta.GroupVersionResource;
+import io.leme.machinery.meta.User;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -14,28 +14,27 @@ import java.util.function.Consumer;
 /// @param alias the resource of the URL, if that stands for the action of a subresource, as
 ///   `bindings` does; admission sees it in place of the subresource
 public record RequestContext(
-        Requester requester,
+        User requester,
         Consumer<String> warnings,
         Runnable creation,
         Optional<GroupVersionResource> alias) {
     /// For writes of the gateway itself; their warnings are dropped.
-    public static final RequestContext GATEWAY =
-            new RequestContext(Requester.GATEWAY, warning -> {});
+    public static final RequestContext GATEWAY = new RequestContext(User.GATEWAY, warning -> {});
 
     /// For writes of a controller, which webhooks and policies see as those of its service account.
     ///
     /// @param name of the account in `kube-system`, such as `generic-garbage-collector`
     public static RequestContext ofController(String name) {
-        return new RequestContext(Requester.serviceAccount("kube-system", name), warning -> {});
+        return new RequestContext(User.serviceAccount("kube-system", name), warning -> {});
     }
 
     /// A request whose requester may create every object that it may update.
-    public RequestContext(Requester requester, Consumer<String> warnings) {
+    public RequestContext(User requester, Consumer<String> warnings) {
         this(requester, warnings, () -> {});
     }
 
     /// A request for the resource that handles it.
-    public RequestContext(Requester requester, Consumer<String> warnings, Runnable creation) {
+    public RequestContext(User requester, Consumer<String> warnings, Runnable creation) {
         this(requester, warnings, creation, Optional.empty());
     }
 

@@ -53,33 +53,6 @@ public record ResourceDefinition(
         selectableFields = List.copyOf(selectableFields);
     }
 
-    /// A resource in a version that is not deprecated.
-    public ResourceDefinition(
-            GroupVersionResource resource,
-            GroupVersionKind kind,
-            String singular,
-            boolean namespaced,
-            List<String> verbs,
-            List<String> shortNames,
-            List<String> categories,
-            List<Subresource> subresources,
-            List<TableColumn> columns,
-            List<SelectableField> selectableFields) {
-        this(
-                resource,
-                kind,
-                singular,
-                namespaced,
-                verbs,
-                shortNames,
-                categories,
-                subresources,
-                columns,
-                selectableFields,
-                "",
-                kind.kind() + "List");
-    }
-
     /// The subresource with this name; empty if there is none.
     public Optional<Subresource> subresource(String name) {
         for (Subresource each : subresources) {

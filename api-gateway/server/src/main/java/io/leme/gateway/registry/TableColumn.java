@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.leme.machinery.meta.ObjectMeta;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
@@ -38,53 +39,52 @@ public record TableColumn(
 
     /// Time since creation, the last column of most tables.
     public static final TableColumn AGE =
-            new TableColumn(
+            age(
                     "Age",
-                    "string",
-                    "",
                     "Time since the object was created.",
-                    0,
-                    (object, now) ->
-                            TextNode.valueOf(
-                                    ObjectMeta.of(object)
-                                            .creationTimestamp()
-                                            .map(created ->
-                                                    HumanDuration.of(
-                                                            Duration.between(created, now)))
-                                            .orElse("<unknown>")));
+                    object -> ObjectMeta.of(object).creationTimestamp());
 
     public static TableColumn text(
             String name, String description, Function<ObjectNode, String> text) {
-        return new TableColumn(
-                name,
-                "string",
-                "",
-                description,
-                0,
-                (object, now) -> TextNode.valueOf(text.apply(object)));
+        return of(name, "string", description, (object, _) -> TextNode.valueOf(text.apply(object)));
+    }
+
+    /// The time that has passed since a time of the object.
+    public static TableColumn age(
+            String name, String description, Function<ObjectNode, Optional<Instant>> time) {
+        Cell cell =
+                (object, now) ->
+                        TextNode.valueOf(
+                                time.apply(object)
+                                        .map(then -> HumanDuration.of(Duration.between(then, now)))
+                                        .orElse("<unknown>"));
+        return of(name, "string", description, cell);
     }
 
     /// A number in a column of numbers.
     public static TableColumn number(
             String name, String description, ToIntFunction<ObjectNode> number) {
-        return numbers("integer", name, description, number);
+        return of(name, "integer", description, numbers(number));
     }
 
     /// A number in a column of type string, as Kubernetes declares some counts.
     public static TableColumn count(
             String name, String description, ToIntFunction<ObjectNode> number) {
-        return numbers("string", name, description, number);
+        return of(name, "string", description, numbers(number));
     }
 
-    private static TableColumn numbers(
-            String type, String name, String description, ToIntFunction<ObjectNode> number) {
-        return new TableColumn(
-                name,
-                type,
-                "",
-                description,
-                0,
-                (object, now) -> IntNode.valueOf(number.applyAsInt(object)));
+    /// A column without a format that is always shown.
+    public static TableColumn of(String name, String type, String description, Cell cell) {
+        return new TableColumn(name, type, "", description, 0, cell);
+    }
+
+    private static Cell numbers(ToIntFunction<ObjectNode> number) {
+        return (object, _) -> IntNode.valueOf(number.applyAsInt(object));
+    }
+
+    /// The same column with other cells.
+    public TableColumn withCell(Cell other) {
+        return new TableColumn(name, type, format, description, priority, other);
     }
 
     /// The same column, shown only with `-o wide`.

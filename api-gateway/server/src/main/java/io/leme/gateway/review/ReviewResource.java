@@ -6,6 +6,7 @@ import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceDefinition;
+import io.leme.gateway.registry.ResourceDefinitionBuilder;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.ObjectMeta;
@@ -46,19 +47,10 @@ final class ReviewResource implements Resource {
             AdmissionChain admission,
             Consumer<ObjectNode> validation,
             Evaluator evaluator) {
-        String singular = kind.kind().toLowerCase(Locale.ROOT);
+        String plural = kind.kind().toLowerCase(Locale.ROOT) + "s";
+        var builder = new ResourceDefinitionBuilder(kind.groupVersion(), plural, kind.kind());
         this.definition =
-                new ResourceDefinition(
-                        kind.groupVersion().resource(singular + "s"),
-                        kind,
-                        singular,
-                        namespaced,
-                        List.of("create"),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        List.of());
+                (namespaced ? builder : builder.clusterScoped()).verbs("create").columns().build();
         this.admission = admission;
         this.validation = validation;
         this.evaluator = evaluator;

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionChain;
-import io.leme.gateway.admission.Requester;
 import io.leme.gateway.authn.AuthenticationResult;
 import io.leme.gateway.authn.Authenticator;
 import io.leme.gateway.authn.Credentials;
@@ -112,7 +111,7 @@ public final class Reviews {
         ObjectNode status = review.putObject("status");
         if (result instanceof AuthenticationResult.Known(User user, List<String> audiences)) {
             status.put("authenticated", true);
-            Requester.of(user).writeTo(status.putObject("user"));
+            user.writeTo(status.putObject("user"));
             audiences.forEach(status.putArray("audiences")::add);
         } else {
             status.putObject("user");
@@ -130,7 +129,7 @@ public final class Reviews {
     }
 
     private void selfSubjectAccessReview(RequestContext context, ObjectNode review) {
-        setAccessStatus(context.requester().user(), review);
+        setAccessStatus(context.requester(), review);
     }
 
     private static void requireNamespace(ObjectNode review) {
@@ -140,7 +139,7 @@ public final class Reviews {
     }
 
     private void selfSubjectRulesReview(RequestContext context, ObjectNode review) {
-        User user = context.requester().user();
+        User user = context.requester();
         String namespace = text(review.path("spec"), "namespace");
         review.putObject("metadata");
         review.putObject("spec");

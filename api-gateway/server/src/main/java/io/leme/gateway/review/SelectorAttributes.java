@@ -48,9 +48,8 @@ final class SelectorAttributes {
             raw.invalid("may not specified at the same time as requirements");
         } else if (selector.isPresent() && !raw.isNonEmpty() && !requirements.isNonEmpty()) {
             requirements.required(
-                    "when "
-                            + selector.path()
-                            + " is specified, requirements or rawSelector is required");
+                    "when %s is specified, requirements or rawSelector is required"
+                            .formatted(selector.path()));
         }
         requirements.elements().forEach(each -> validate(each, selector.name()));
     }

@@ -33,16 +33,16 @@ record ApiWiring(
             throws IOException, InterruptedException {
         try {
             return runStages(settings, port, context);
-        } catch (AccessFileException e) {
-            context.closer().close();
-            throw new StartupException(String.valueOf(e.getMessage()), e);
-        } catch (StoreException | ApiException e) {
-            context.closer().close();
-            String endpoints = String.join(",", settings.store().endpoints());
-            throw new IOException(
-                    "the store at " + endpoints + " can't be used: " + e.getMessage(), e);
         } catch (InterruptedException | RuntimeException e) {
             context.closer().close();
+            if (e instanceof AccessFileException) {
+                throw new StartupException(String.valueOf(e.getMessage()), e);
+            }
+            if (e instanceof StoreException || e instanceof ApiException) {
+                String endpoints = String.join(",", settings.store().endpoints());
+                throw new IOException(
+                        "the store at " + endpoints + " can't be used: " + e.getMessage(), e);
+            }
             throw e;
         }
     }

@@ -1,7 +1,6 @@
 package io.leme.gateway.server;
 
 import io.leme.gateway.admission.PermissionCheck;
-import io.leme.gateway.admission.Requester;
 import io.leme.gateway.admission.RequesterPermissions;
 import io.leme.gateway.authz.Action;
 import io.leme.gateway.authz.Authorizer;
@@ -10,11 +9,12 @@ import io.leme.gateway.authz.Rule;
 import io.leme.gateway.authz.Selectors;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.User;
 
 /// Answers the questions of admission plugins and policies by the authorizer of all requests.
 record AuthorizerCheck(Authorizer authorizer) implements PermissionCheck, RequesterPermissions {
     @Override
-    public Answer onResource(Requester user, ResourceAccess access) {
+    public Answer onResource(User user, ResourceAccess access) {
         return answer(
                 user,
                 new Action.OnResource(
@@ -29,13 +29,13 @@ record AuthorizerCheck(Authorizer authorizer) implements PermissionCheck, Reques
     }
 
     @Override
-    public Answer onPath(Requester user, String verb, String path) {
+    public Answer onPath(User user, String verb, String path) {
         return answer(user, new Action.OnPath(verb, path));
     }
 
     @Override
     public boolean allow(
-            Requester requester,
+            User requester,
             String verb,
             GroupResource resource,
             String subresource,
@@ -48,11 +48,11 @@ record AuthorizerCheck(Authorizer authorizer) implements PermissionCheck, Reques
                         subresource,
                         name.namespace(),
                         name.name());
-        return authorizer.decide(requester.user(), action) instanceof Decision.Allowed;
+        return authorizer.decide(requester, action) instanceof Decision.Allowed;
     }
 
-    private Answer answer(Requester user, Action action) {
-        Decision decision = authorizer.decide(user.user(), action);
+    private Answer answer(User user, Action action) {
+        Decision decision = authorizer.decide(user, action);
         return decision instanceof Decision.Failed
                 ? new Answer(false, "", decision.reason())
                 : new Answer(decision instanceof Decision.Allowed, decision.reason());

@@ -13,6 +13,7 @@ import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.meta.GroupVersion;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.WriteOptions;
 import java.time.InstantSource;
@@ -25,7 +26,7 @@ import java.util.concurrent.atomic.AtomicReference;
 public abstract class AdmissionFixture extends EngineFixture {
     protected final List<String> warnings = new ArrayList<>();
     protected final RequestContext anna =
-            new RequestContext(new Requester("anna", "7", List.of("devs")), warnings::add);
+            new RequestContext(new User("anna", "7", List.of("devs")), warnings::add);
 
     private final AtomicReference<ResourceCatalog> current = new AtomicReference<>(catalog);
     protected final CatalogLookup lookup = new CatalogLookup(current::get);

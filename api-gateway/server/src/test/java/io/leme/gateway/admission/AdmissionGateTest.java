@@ -3,6 +3,7 @@ package io.leme.gateway.admission;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.machinery.codec.ApiObject;
@@ -34,7 +35,9 @@ class AdmissionGateTest extends AdmissionFixture {
                         tree("{}"),
                         null,
                         anna.requester(),
-                        false);
+                        false,
+                        _ -> {},
+                        JsonNodeFactory.instance::objectNode);
         List<Runnable> requests =
                 List.of(
                         () -> create("secrets", MAP),

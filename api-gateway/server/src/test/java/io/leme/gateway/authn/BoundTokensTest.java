@@ -114,7 +114,7 @@ class BoundTokensTest {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
             generator.initialize(256);
             KeyPair pair = generator.generateKeyPair();
-            return new TokenKeys(pair.getPrivate(), pair.getPublic());
+            return new TokenKeys(pair.getPrivate(), List.of(pair.getPublic()));
         } catch (GeneralSecurityException broken) {
             throw new AssertionError(broken);
         }

@@ -186,7 +186,7 @@ class ServiceAccountTokensTest {
 
     @Test
     void tokensOfEarlierIssuersAreAccepted() {
-        var pair = new TokenKeys(keys.getPrivate(), keys.getPublic());
+        var pair = new TokenKeys(keys.getPrivate(), List.of(keys.getPublic()));
         var former = new TokenScope(List.of("https://old"), List.of("api"));
         var present = new TokenScope(List.of("https://new", "https://old"), List.of("api"));
         String old = tokens(pair, former).issue(claims(List.of("api")));
@@ -225,7 +225,7 @@ class ServiceAccountTokensTest {
     private static ServiceAccountTokens tokens(
             InstantSource clock, KeyPair keys, TokenObjects objects) {
         return new ServiceAccountTokens(
-                new TokenKeys(keys.getPrivate(), keys.getPublic()),
+                new TokenKeys(keys.getPrivate(), List.of(keys.getPublic())),
                 TokenScope.STANDARD,
                 clock,
                 () -> ID,

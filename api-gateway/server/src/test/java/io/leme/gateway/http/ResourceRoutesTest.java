@@ -105,7 +105,9 @@ class ResourceRoutesTest {
                         List.of(),
                         List.of(),
                         List.of(),
-                        List.of());
+                        List.of(),
+                        "",
+                        "NamespaceList");
         var info = RequestInfoParser.parse("GET", "/apis/example.com/v1/" + path, Query.EMPTY);
 
         assertThat(ResourceRoutes.isInScope((RequestInfo.OfResource) info, definition))

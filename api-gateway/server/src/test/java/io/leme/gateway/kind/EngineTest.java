@@ -3,11 +3,11 @@ package io.leme.gateway.kind;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.admission.Requester;
 import io.leme.gateway.registry.DeleteResult;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.patch.PatchType;
+import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.WriteOptions;
@@ -242,7 +242,7 @@ class EngineTest extends EngineFixture {
 
         ApiObject created =
                 configMaps.create(
-                        new RequestContext(Requester.GATEWAY, warnings::add),
+                        new RequestContext(User.GATEWAY, warnings::add),
                         "default",
                         object,
                         WriteOptions.DEFAULT);

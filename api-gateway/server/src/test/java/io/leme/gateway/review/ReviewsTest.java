@@ -10,7 +10,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
-import io.leme.gateway.admission.Requester;
 import io.leme.gateway.authn.AuthenticationResult;
 import io.leme.gateway.authz.Action;
 import io.leme.gateway.authz.Authorizer;
@@ -35,7 +34,7 @@ class ReviewsTest {
     private static final String PODS =
             "'resourceAttributes':{'verb':'get','resource':'pods','namespace':'n'}";
     private static final RequestContext ANNA =
-            new RequestContext(new Requester("anna", "7", List.of("developers")), _ -> {});
+            new RequestContext(new User("anna", "7", List.of("developers")), _ -> {});
 
     /// Lets members of `developers` get anything, and everybody see `/version`.
     private static final Authorizer AUTHORIZER =
@@ -105,7 +104,7 @@ class ReviewsTest {
     @Test
     void usersLearnWhatElseIsKnownOfThem() {
         var requester =
-                new Requester(
+                new User(
                         "anna",
                         "",
                         List.of("a"),
@@ -301,7 +300,7 @@ class ReviewsTest {
     }
 
     private static JsonNode review(
-            String kind, Requester requester, String namespace, ObjectNode question) {
+            String kind, User requester, String namespace, ObjectNode question) {
         Resource reviews =
                 new Reviews(
                                 AUTHORIZER,

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.admission.AdmissionRequest;
-import io.leme.gateway.admission.Requester;
 import io.leme.gateway.authz.Action;
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.Decision;
@@ -57,14 +57,14 @@ import org.junit.jupiter.api.Test;
 
 /// The whole chain of admission plugins answers as that of kube-apiserver.
 class AdmissionWiringTest extends EngineFixture {
-    private static final Map<String, Requester> REQUESTERS =
+    private static final Map<String, User> REQUESTERS =
             Map.of(
                     "admin",
-                    new Requester("admin", "", List.of(User.MASTERS)),
+                    new User("admin", "", List.of(User.MASTERS)),
                     "alice",
-                    new Requester("alice", "", List.of("devs")),
+                    new User("alice", "", List.of("devs")),
                     "n1",
-                    new Requester("system:node:n1", "", List.of("system:nodes")));
+                    new User("system:node:n1", "", List.of("system:nodes")));
 
     /// What alice may do besides her requests, as VERB RESOURCE/NAME.
     private static final Set<String> ALLOWED =
@@ -230,7 +230,9 @@ class AdmissionWiringTest extends EngineFixture {
                 object,
                 null,
                 REQUESTERS.get("alice"),
-                false);
+                false,
+                _ -> {},
+                JsonNodeFactory.instance::objectNode);
     }
 
     private void createRule(String plural, String spec) {
@@ -255,7 +257,9 @@ class AdmissionWiringTest extends EngineFixture {
                 tree("{'apiVersion':'v1','kind':'PodExecOptions'}").put("tty", tty),
                 null,
                 REQUESTERS.get("alice"),
-                false);
+                false,
+                _ -> {},
+                JsonNodeFactory.instance::objectNode);
     }
 
     private void createConfigMap(String namespace, String name) {

@@ -4,7 +4,6 @@ import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.common.lifecycle.Closer;
-import io.leme.gateway.admission.Requester;
 import io.leme.gateway.authz.Action;
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.Decision;
@@ -68,11 +67,10 @@ class AuthorizationWiringTest extends EngineFixture {
     @Test
     void admissionAsksAboutAUserWithItsExtras() {
         var scoped =
-                new Requester(
-                        "jane", "", List.of(), new TreeMap<>(Map.of("scope", List.of("read"))));
+                new User("jane", "", List.of(), new TreeMap<>(Map.of("scope", List.of("read"))));
         var admission = new AuthorizerCheck(new UnlessScoped());
 
-        assertThat(List.of(Requester.of(JANE), scoped))
+        assertThat(List.of(JANE, scoped))
                 .map(user ->
                         admission.allow(
                                 user, "delete", new GroupResource("", "pods"), "", name("a", "b")))

@@ -7,7 +7,6 @@ import io.leme.gateway.admission.AdmissionExpressions.EvaluationException;
 import io.leme.gateway.admission.AdmissionExpressions.ResultType;
 import io.leme.gateway.admission.ExpressionBudget;
 import io.leme.gateway.admission.PermissionCheck;
-import io.leme.gateway.admission.Requester;
 import io.leme.gateway.authz.Action;
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.Decision;
@@ -99,7 +98,7 @@ class AuthorizerCheckTest {
                 "authorizer",
                 new PermissionCheck.OfUser(
                         new AuthorizerCheck(new RecordingAuthorizer()),
-                        new Requester("anna", "7", List.of())));
+                        new User("anna", "7", List.of())));
         return LANGUAGE.compile(expression, ResultType.ANY)
                 .evaluate(variables, ExpressionBudget.ofRules());
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.admission.AdmissionPlugin;
-import io.leme.gateway.admission.Requester;
 import io.leme.gateway.admission.node.NodeRestriction;
 import io.leme.gateway.authz.Action;
 import io.leme.gateway.authz.Authorizer;
@@ -39,8 +38,7 @@ class KubeletTokenTest extends EngineFixture {
     private static final String CLAIM =
             "'accessModes':['ReadWriteOnce'],'resources':{'requests':{'storage':'1'}}";
     private static final RequestContext KUBELET =
-            new RequestContext(
-                    new Requester("system:node:n1", "", List.of("system:nodes")), _ -> {});
+            new RequestContext(new User("system:node:n1", "", List.of("system:nodes")), _ -> {});
 
     private final List<AdmissionPlugin> restriction =
             List.of(

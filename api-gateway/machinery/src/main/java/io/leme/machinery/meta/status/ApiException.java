@@ -1,5 +1,7 @@
 package io.leme.machinery.meta.status;
 
+import java.util.stream.Stream;
+
 /// Ends a request with a Kubernetes `Status`. Callers of the registry handle no other exception;
 /// any other one is a fault of the gateway and is answered as `InternalError`.
 public final class ApiException extends RuntimeException {
@@ -24,5 +26,12 @@ public final class ApiException extends RuntimeException {
     /// Whether the Status has this reason.
     public boolean is(StatusReason reason) {
         return status.reason().equals(reason.text());
+    }
+
+    /// Throws this exception again unless its reason is one of these.
+    public void throwUnless(StatusReason... expected) {
+        if (Stream.of(expected).noneMatch(this::is)) {
+            throw this;
+        }
     }
 }

@@ -3,7 +3,6 @@ package io.leme.gateway.admission.certificate;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
-import io.leme.machinery.meta.status.ApiErrors;
 
 /// Refuses requests for client certificates of the group `system:masters`, to which everything is
 /// allowed. This is the plugin `CertificateSubjectRestriction` of kube-apiserver.
@@ -22,17 +21,12 @@ public final class CertificateSubjects implements AdmissionPlugin {
         }
         try {
             if (RequestedSubject.of(object).organizations().contains(MASTERS)) {
-                throw ApiErrors.forbidden(
-                        SignerPermissions.REQUESTS,
-                        request.name(),
+                throw request.forbidden(
                         "use of %s signer with %s group is not allowed"
                                 .formatted(CLIENT_SIGNER, MASTERS));
             }
         } catch (RequestedSubject.UnreadableRequestException unreadable) {
-            throw ApiErrors.forbidden(
-                    SignerPermissions.REQUESTS,
-                    request.name(),
-                    "failed to parse CSR: " + unreadable.getMessage());
+            throw request.forbidden("failed to parse CSR: " + unreadable.getMessage());
         }
     }
 }

@@ -6,7 +6,6 @@ import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.RequesterPermissions;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.GoText;
 import java.util.List;
 import java.util.function.BiPredicate;
@@ -75,9 +74,7 @@ public final class SignerPermissions implements AdmissionPlugin {
                                         "",
                                         new NamespacedName("", name)));
         if (!allowed) {
-            throw ApiErrors.forbidden(
-                    REQUESTS,
-                    request.name(),
+            throw request.forbidden(
                     "user not permitted to %s requests with signerName %s"
                             .formatted(verb, GoText.quoted(signer)));
         }

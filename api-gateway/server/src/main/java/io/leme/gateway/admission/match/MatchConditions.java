@@ -52,10 +52,8 @@ public record MatchConditions(List<Condition> conditions) {
                 }
             } catch (EvaluationException failure) {
                 failures.add(
-                        "expression '"
-                                + each.text()
-                                + "' resulted in error: "
-                                + failure.getMessage());
+                        "expression '%s' resulted in error: %s"
+                                .formatted(each.text(), failure.getMessage()));
             }
             if (budget.isExhausted()) {
                 return new Result.Failed(ExpressionBudget.EXHAUSTED);

@@ -47,9 +47,8 @@ record KubeletPods(ObjectLookup objects, TokenAudiences audiences) {
     private void checkEviction(KubeletRequest request) {
         if (!isOnNode(request, pod(request, request.request().name()))) {
             throw request.refusal(
-                    "node "
-                            + request.node()
-                            + " can only evict pods with spec.nodeName set to itself");
+                    "node %s can only evict pods with spec.nodeName set to itself"
+                            .formatted(request.node()));
         }
     }
 

@@ -4,8 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.AdmissionRequest.Operation;
-import io.leme.gateway.admission.Requester;
-import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.GoText;
 import java.util.Optional;
@@ -20,7 +19,7 @@ record KubeletRequest(AdmissionRequest request, String node) {
 
     /// Empty if the requester is no kubelet.
     static Optional<KubeletRequest> of(AdmissionRequest request) {
-        Requester requester = request.requester();
+        User requester = request.requester();
         if (!requester.name().startsWith(USER) || !requester.groups().contains(GROUP)) {
             return Optional.empty();
         }
@@ -58,7 +57,7 @@ record KubeletRequest(AdmissionRequest request, String node) {
     }
 
     ApiException refusal(String why) {
-        return ApiErrors.forbidden(request.resource().groupResource(), request.name(), why);
+        return request.forbidden(why);
     }
 
     /// A refusal that begins with the name of the node.

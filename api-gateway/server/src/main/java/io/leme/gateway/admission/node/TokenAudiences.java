@@ -3,10 +3,10 @@ package io.leme.gateway.admission.node;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.gateway.admission.ObjectLookup;
 import io.leme.gateway.admission.PermissionCheck;
-import io.leme.gateway.admission.Requester;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.GoText;
@@ -53,7 +53,7 @@ record TokenAudiences(ObjectLookup objects, PermissionCheck permissions) {
                 || isOfDriver(request, references, audience)) {
             return;
         }
-        Requester kubelet = request.request().requester();
+        User kubelet = request.request().requester();
         var access =
                 new PermissionCheck.ResourceAccess(
                         VERB,

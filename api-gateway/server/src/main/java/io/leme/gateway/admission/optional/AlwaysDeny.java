@@ -2,7 +2,6 @@ package io.leme.gateway.admission.optional;
 
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
-import io.leme.machinery.meta.status.ApiErrors;
 
 /// Refuses all writes, for tests.
 public final class AlwaysDeny implements AdmissionPlugin {
@@ -18,9 +17,6 @@ public final class AlwaysDeny implements AdmissionPlugin {
 
     @Override
     public void validate(AdmissionRequest request) {
-        throw ApiErrors.forbidden(
-                request.resource().groupResource(),
-                request.name(),
-                "admission control is denying all modifications");
+        throw request.forbidden("admission control is denying all modifications");
     }
 }

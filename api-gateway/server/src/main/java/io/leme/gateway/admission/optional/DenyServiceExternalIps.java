@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.machinery.meta.GroupResource;
-import io.leme.machinery.meta.status.ApiErrors;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -20,8 +19,7 @@ public final class DenyServiceExternalIps implements AdmissionPlugin {
         if (request.subresource().isEmpty()
                 && request.resource().groupResource().equals(SERVICES)
                 && !addresses(request.oldObject()).containsAll(addresses(request.object()))) {
-            throw ApiErrors.forbidden(
-                    SERVICES, request.name(), "Use of external IPs is denied by admission control");
+            throw request.forbidden("Use of external IPs is denied by admission control");
         }
     }
 

@@ -23,11 +23,9 @@ public final class LimitPodHardAntiAffinityTopology implements AdmissionPlugin {
             if (!key.equals(HOST)) {
                 throw PodAdmission.forbidden(
                         pod,
-                        "affinity.PodAntiAffinity.RequiredDuringScheduling has TopologyKey %s but"
-                                        .formatted(key)
-                                + " only key "
-                                + HOST
-                                + " is allowed");
+                        ("affinity.PodAntiAffinity.RequiredDuringScheduling has TopologyKey %s but"
+                                        + " only key %s is allowed")
+                                .formatted(key, HOST));
             }
         }
     }

@@ -10,8 +10,6 @@ import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersion;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.meta.status.ApiErrors;
-import io.leme.machinery.meta.status.ApiException;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -55,8 +53,8 @@ public final class OwnerReferencePermissions implements AdmissionPlugin {
             return;
         }
         if (request.oldObject() != null && !mayDelete(request)) {
-            throw refusal(
-                    request, "cannot set an ownerRef on a resource you can't delete: , <nil>");
+            throw request.forbidden(
+                    "cannot set an ownerRef on a resource you can't delete: , <nil>");
         }
         Set<String> blocked = new HashSet<>();
         before.valueStream()
@@ -102,8 +100,7 @@ public final class OwnerReferencePermissions implements AdmissionPlugin {
         OwnerType type =
                 types.apply(GroupVersion.parse(version).kind(kind))
                         .orElseThrow(() ->
-                                refusal(
-                                        request,
+                                request.forbidden(
                                         ("cannot set blockOwnerDeletion in this case because cannot"
                                                         + " find RESTMapping for APIVersion %1$s"
                                                         + " Kind %2$s: no matches for kind \"%2$s\""
@@ -112,14 +109,9 @@ public final class OwnerReferencePermissions implements AdmissionPlugin {
         String namespace = type.namespaced() ? request.namespace() : "";
         var name = new NamespacedName(namespace, owner.path("name").asText(""));
         if (!mayFinalize(request, type.resource(), name)) {
-            throw refusal(
-                    request,
+            throw request.forbidden(
                     "cannot set blockOwnerDeletion if an ownerReference refers to a resource you"
                             + " can't set finalizers on: , <nil>");
         }
-    }
-
-    private static ApiException refusal(AdmissionRequest request, String why) {
-        return ApiErrors.forbidden(request.resource().groupResource(), request.name(), why);
     }
 }

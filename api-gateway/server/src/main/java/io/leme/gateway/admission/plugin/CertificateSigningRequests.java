@@ -3,8 +3,8 @@ package io.leme.gateway.admission.plugin;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
-import io.leme.gateway.admission.Requester;
 import io.leme.machinery.meta.GroupResource;
+import io.leme.machinery.meta.User;
 
 /// Sets the requester in certificate signing requests, because signers rely on it; the values in
 /// the request are ignored. The `spec` never changes after creation.
@@ -32,7 +32,7 @@ public final class CertificateSigningRequests implements AdmissionPlugin {
         }
     }
 
-    private static void setRequester(ObjectNode spec, Requester requester) {
+    private static void setRequester(ObjectNode spec, User requester) {
         spec.remove("extra");
         spec.remove("uid");
         requester.writeTo(spec);

@@ -6,9 +6,8 @@ import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.ObjectLookup;
 import io.leme.gateway.admission.PermissionCheck;
-import io.leme.gateway.admission.Requester;
 import io.leme.machinery.meta.GroupResource;
-import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.FieldError;
 import java.util.List;
@@ -66,9 +65,9 @@ public record DeviceClaimPermissions(ObjectLookup objects, PermissionCheck permi
             throw refusal(
                     request,
                     path + "[" + first + "]." + ADMIN_ACCESS,
-                    "admin access to devices requires the `"
-                            + ADMIN_LABEL
-                            + ": true` label on the containing namespace");
+                    ("admin access to devices requires the `%s: true` label on the containing"
+                                    + " namespace")
+                            .formatted(ADMIN_LABEL));
         }
     }
 
@@ -128,7 +127,7 @@ public record DeviceClaimPermissions(ObjectLookup objects, PermissionCheck permi
     }
 
     /// Whether the requester is a service account whose token is of the one node of the allocation.
-    private static boolean runsOnAllocatedNode(Requester requester, JsonNode status) {
+    private static boolean runsOnAllocatedNode(User requester, JsonNode status) {
         JsonNode terms = status.at("/allocation/nodeSelector/nodeSelectorTerms");
         JsonNode fields = terms.path(0).path("matchFields");
         JsonNode field = fields.path(0);
@@ -150,7 +149,7 @@ public record DeviceClaimPermissions(ObjectLookup objects, PermissionCheck permi
     }
 
     private boolean allows(
-            Requester requester, Function<String, PermissionCheck.ResourceAccess> byVerb) {
+            User requester, Function<String, PermissionCheck.ResourceAccess> byVerb) {
         return VERBS.stream()
                 .map(byVerb)
                 .anyMatch(access -> permissions.onResource(requester, access).allowed());
@@ -164,9 +163,6 @@ public record DeviceClaimPermissions(ObjectLookup objects, PermissionCheck permi
     }
 
     private static ApiException refusal(AdmissionRequest request, String field, String why) {
-        return ApiErrors.invalid(
-                request.kind().groupKind(),
-                request.name(),
-                List.of(FieldError.forbidden(field, why)));
+        return request.invalid(List.of(FieldError.forbidden(field, why)));
     }
 }

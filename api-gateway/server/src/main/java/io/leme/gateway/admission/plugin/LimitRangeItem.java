@@ -2,7 +2,6 @@ package io.leme.gateway.admission.plugin;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.machinery.meta.format.Quantity;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -22,11 +21,15 @@ record LimitRangeItem(String type, JsonNode item) {
 
     private static final int RATIO_DECIMALS = 6;
 
-    /// Request and limit of one resource.
-    ///
-    /// @param request empty when nothing is requested
-    /// @param limit empty when there is no limit
-    record ResourceRequirement(Optional<BigDecimal> request, Optional<BigDecimal> limit) {}
+    /// Requests and limits by the name of their resource.
+    record Requirements(Map<String, BigDecimal> requests, Map<String, BigDecimal> limits) {
+        static Requirements of(JsonNode container) {
+            JsonNode resources = container.path("resources");
+            return new Requirements(
+                    ResourceAmounts.all(resources.path("requests")),
+                    ResourceAmounts.all(resources.path("limits")));
+        }
+    }
 
     /// Sets the defaults of a container. A missing limit becomes the maximum; a missing request
     /// becomes the default limit, else the minimum.
@@ -66,76 +69,63 @@ record LimitRangeItem(String type, JsonNode item) {
     }
 
     /// Checks requests and limits against the minimum and the maximum.
-    void validate(Map<String, ResourceRequirement> requirements, List<String> errors) {
-        ResourceRequirement nothing = new ResourceRequirement(Optional.empty(), Optional.empty());
-        texts("min")
-                .forEach((name, least) -> {
-                    ResourceRequirement each = requirements.getOrDefault(name, nothing);
-                    String bound =
-                            "minimum %s usage per %s is %s".formatted(name, type, least.asText(""));
-                    each.request()
-                            .ifPresentOrElse(
-                                    request -> {
-                                        if (request.compareTo(amount(least)) < 0) {
-                                            errors.add(
-                                                    bound
-                                                            + ", but request is "
-                                                            + text(request, least));
-                                        }
-                                    },
-                                    () -> errors.add(bound + ".  No request is specified"));
-                    each.limit()
-                            .filter(limit -> limit.compareTo(amount(least)) < 0)
-                            .ifPresent(limit ->
-                                    errors.add(bound + ", but limit is " + text(limit, least)));
-                });
-        texts("max")
-                .forEach((name, most) -> {
-                    ResourceRequirement each = requirements.getOrDefault(name, nothing);
-                    String bound =
-                            "maximum %s usage per %s is %s".formatted(name, type, most.asText(""));
-                    each.request()
-                            .filter(request -> request.compareTo(amount(most)) > 0)
-                            .ifPresent(request ->
-                                    errors.add(bound + ", but request is " + text(request, most)));
-                    if (each.limit().isEmpty() && !type.equals(CLAIM)) {
-                        errors.add(bound + ".  No limit is specified");
-                    }
-                    if (each.request().isEmpty() && type.equals(CLAIM)) {
-                        errors.add(bound + ".  No request is specified");
-                    }
-                    each.limit()
-                            .filter(limit -> limit.compareTo(amount(most)) > 0)
-                            .ifPresent(limit ->
-                                    errors.add(bound + ", but limit is " + text(limit, most)));
-                });
+    void validate(Requirements given, List<String> errors) {
+        texts("min").forEach((name, least) -> checkMinimum(name, least, given, errors));
+        texts("max").forEach((name, most) -> checkMaximum(name, most, given, errors));
+    }
+
+    private void checkMinimum(
+            String name, JsonNode least, Requirements given, List<String> errors) {
+        String bound = "minimum %s usage per %s is %s".formatted(name, type, least.asText(""));
+        BigDecimal request = given.requests().get(name);
+        BigDecimal limit = given.limits().get(name);
+        if (request == null) {
+            errors.add(bound + ".  No request is specified");
+        } else if (request.compareTo(ResourceAmounts.of(least)) < 0) {
+            errors.add(bound + ", but request is " + text(request, least));
+        }
+        if (limit != null && limit.compareTo(ResourceAmounts.of(least)) < 0) {
+            errors.add(bound + ", but limit is " + text(limit, least));
+        }
+    }
+
+    private void checkMaximum(String name, JsonNode most, Requirements given, List<String> errors) {
+        String bound = "maximum %s usage per %s is %s".formatted(name, type, most.asText(""));
+        BigDecimal request = given.requests().get(name);
+        BigDecimal limit = given.limits().get(name);
+        if (request != null && request.compareTo(ResourceAmounts.of(most)) > 0) {
+            errors.add(bound + ", but request is " + text(request, most));
+        }
+        if (limit == null && !type.equals(CLAIM)) {
+            errors.add(bound + ".  No limit is specified");
+        }
+        if (request == null && type.equals(CLAIM)) {
+            errors.add(bound + ".  No request is specified");
+        }
+        if (limit != null && limit.compareTo(ResourceAmounts.of(most)) > 0) {
+            errors.add(bound + ", but limit is " + text(limit, most));
+        }
     }
 
     /// Checks the ratios of limits to requests.
-    void validateRatios(Map<String, ResourceRequirement> requirements, List<String> errors) {
-        ResourceRequirement nothing = new ResourceRequirement(Optional.empty(), Optional.empty());
+    void validateRatios(Requirements given, List<String> errors) {
         texts("maxLimitRequestRatio")
                 .forEach((name, most) -> {
-                    ResourceRequirement each = requirements.getOrDefault(name, nothing);
                     String bound =
                             "%s max limit to request ratio per %s is %s, but "
                                     .formatted(name, type, most.asText(""));
-                    BigDecimal request = each.request().orElse(BigDecimal.ZERO);
-                    BigDecimal limit = each.limit().orElse(BigDecimal.ZERO);
+                    BigDecimal request = given.requests().getOrDefault(name, BigDecimal.ZERO);
+                    BigDecimal limit = given.limits().getOrDefault(name, BigDecimal.ZERO);
                     if (request.signum() == 0) {
                         errors.add(bound + "no request is specified or request is 0");
                     } else if (limit.signum() == 0) {
                         errors.add(bound + "no limit is specified or limit is 0");
-                    } else if (limit.compareTo(request.multiply(amount(most))) > 0) {
+                    } else if (limit.compareTo(request.multiply(ResourceAmounts.of(most))) > 0) {
                         BigDecimal ratio =
                                 limit.divide(request, RATIO_DECIMALS, RoundingMode.HALF_EVEN);
                         errors.add(bound + "provided ratio is " + ratio.toPlainString());
                     }
                 });
-    }
-
-    private static BigDecimal amount(JsonNode quantity) {
-        return Quantity.amount(quantity.asText("")).orElse(BigDecimal.ZERO);
     }
 
     /// @param bound its suffixes, binary or decimal, are used

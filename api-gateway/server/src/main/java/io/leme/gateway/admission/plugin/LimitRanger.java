@@ -5,19 +5,15 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.ObjectLookup;
+import io.leme.gateway.admission.plugin.LimitRangeItem.Requirements;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.ObjectMeta;
-import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ErrorLimits;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 
 /// Enforces the limit ranges of a namespace on new and resized pods and on all writes of claims,
 /// and sets default requests and limits on containers. This is the plugin `LimitRanger` of
@@ -79,15 +75,15 @@ public final class LimitRanger implements AdmissionPlugin {
             validatePod(request.namespace(), object.path("spec"), errors);
         } else if (resource.equals(CLAIMS)) {
             // The limits of a claim have no effect, so only its requests are bounded.
-            Map<String, LimitRangeItem.ResourceRequirement> requirements =
-                    requirements(
+            var requirements =
+                    new Requirements(
                             ResourceAmounts.all(object.at("/spec/resources/requests")), Map.of());
             ranges(request.namespace(), LimitRangeItem.CLAIM)
                     .forEach(range -> range.validate(requirements, errors));
         }
         if (!errors.isEmpty()) {
             String why = errors.size() == 1 ? errors.getFirst() : errors.toString();
-            throw ApiErrors.forbidden(resource, request.name(), why);
+            throw request.forbidden(why);
         }
     }
 
@@ -97,14 +93,13 @@ public final class LimitRanger implements AdmissionPlugin {
                 if (errors.size() >= ErrorLimits.MAX_PROBLEMS) {
                     return;
                 }
-                range.validate(requirements(container), errors);
-                range.validateRatios(requirements(container), errors);
+                range.validate(Requirements.of(container), errors);
+                range.validateRatios(Requirements.of(container), errors);
             }
         }
         List<LimitRangeItem> ofPods = ranges(namespace, "Pod");
         if (!ofPods.isEmpty()) {
-            Map<String, LimitRangeItem.ResourceRequirement> total =
-                    requirements(total(spec, "requests"), total(spec, "limits"));
+            var total = new Requirements(total(spec, "requests"), total(spec, "limits"));
             for (LimitRangeItem range : ofPods) {
                 range.validate(total, errors);
                 range.validateRatios(total, errors);
@@ -129,27 +124,5 @@ public final class LimitRanger implements AdmissionPlugin {
             }
         }
         return ranges;
-    }
-
-    private static Map<String, LimitRangeItem.ResourceRequirement> requirements(JsonNode holder) {
-        JsonNode resources = holder.path("resources");
-        return requirements(
-                ResourceAmounts.all(resources.path("requests")),
-                ResourceAmounts.all(resources.path("limits")));
-    }
-
-    private static Map<String, LimitRangeItem.ResourceRequirement> requirements(
-            Map<String, BigDecimal> requests, Map<String, BigDecimal> limits) {
-        Set<String> names = new TreeSet<>(requests.keySet());
-        names.addAll(limits.keySet());
-        Map<String, LimitRangeItem.ResourceRequirement> requirements = new TreeMap<>();
-        for (String name : names) {
-            requirements.put(
-                    name,
-                    new LimitRangeItem.ResourceRequirement(
-                            Optional.ofNullable(requests.get(name)),
-                            Optional.ofNullable(limits.get(name))));
-        }
-        return requirements;
     }
 }

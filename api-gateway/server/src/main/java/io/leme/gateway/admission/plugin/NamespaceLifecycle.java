@@ -84,9 +84,8 @@ public final class NamespaceLifecycle implements AdmissionPlugin {
             throw ApiErrors.forbidden(
                     request.resource().groupResource(),
                     request.name(),
-                    "unable to create new content in namespace "
-                            + name
-                            + " because it is being terminated",
+                    "unable to create new content in namespace %s because it is being terminated"
+                            .formatted(name),
                     List.of(cause));
         }
     }
@@ -103,8 +102,7 @@ public final class NamespaceLifecycle implements AdmissionPlugin {
 
     private void admitDeletion(AdmissionRequest request) {
         if (SYSTEM_NAMESPACES.contains(request.name())) {
-            throw ApiErrors.forbidden(
-                    NAMESPACES, request.name(), "this namespace may not be deleted");
+            throw request.forbidden("this namespace may not be deleted");
         }
         if (!request.dryRun()) {
             remember(request.name());

@@ -9,7 +9,6 @@ import io.leme.gateway.admission.ObjectLookup;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
-import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.view.PreemptionPolicy;
 import java.util.Comparator;
 import java.util.List;
@@ -63,12 +62,9 @@ public final class PodPriority implements AdmissionPlugin {
                         .map(found -> ObjectMeta.of(found).name())
                         .filter(name -> before == null || !name.equals(request.name()));
         if (other.isPresent()) {
-            throw ApiErrors.forbidden(
-                    CLASSES.groupResource(),
-                    request.name(),
-                    "PriorityClass "
-                            + other.get()
-                            + " is already marked as default. Only one default can exist");
+            throw request.forbidden(
+                    "PriorityClass %s is already marked as default. Only one default can exist"
+                            .formatted(other.get()));
         }
     }
 
@@ -106,10 +102,10 @@ public final class PodPriority implements AdmissionPlugin {
         if (asked.isNumber() && asked.asInt() != priority) {
             throw PodAdmission.forbidden(
                     pod,
-                    "the integer value of priority (%d) must not be provided in pod spec; priority"
-                                    .formatted(asked.asInt())
-                            + " admission controller computed %d from the given PriorityClass name"
-                                    .formatted(priority));
+                    ("the integer value of priority (%d) must not be provided in pod spec;"
+                                    + " priority admission controller computed %d from the given"
+                                    + " PriorityClass name")
+                            .formatted(asked.asInt(), priority));
         }
         spec.set(PRIORITY, IntNode.valueOf(priority));
         String policy = found.map(each -> each.path(POLICY).asText(PREEMPTS)).orElse(PREEMPTS);
@@ -117,11 +113,10 @@ public final class PodPriority implements AdmissionPlugin {
         if (!askedPolicy.equals(policy)) {
             throw PodAdmission.forbidden(
                     pod,
-                    "the string value of PreemptionPolicy (%s) must not be provided in pod spec;"
-                                    .formatted(askedPolicy)
-                            + " priority admission controller computed %s from the given"
-                                    .formatted(policy)
-                            + " PriorityClass name");
+                    ("the string value of PreemptionPolicy (%s) must not be provided in pod spec;"
+                                    + " priority admission controller computed %s from the given"
+                                    + " PriorityClass name")
+                            .formatted(askedPolicy, policy));
         }
         spec.put(POLICY, policy);
     }

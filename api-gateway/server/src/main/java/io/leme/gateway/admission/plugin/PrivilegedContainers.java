@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.machinery.meta.GroupResource;
-import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.FieldError;
 import io.leme.machinery.view.ContainerView;
 import java.util.ArrayList;
@@ -48,7 +47,7 @@ public final class PrivilegedContainers implements AdmissionPlugin {
                             path, "hostProcess containers are disallowed by cluster policy"));
         }
         if (!errors.isEmpty()) {
-            throw ApiErrors.invalid(request.kind().groupKind(), request.name(), errors);
+            throw request.invalid(errors);
         }
     }
 

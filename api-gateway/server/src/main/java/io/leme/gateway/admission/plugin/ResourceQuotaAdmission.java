@@ -10,7 +10,6 @@ import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.WriteGuard;
-import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -177,8 +177,7 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
         }
         List<String> unspecified = PodUsage.unspecified(object.path("spec"), limited(quota));
         if (!unspecified.isEmpty()) {
-            throw refused(
-                    request,
+            throw request.forbidden(
                     "failed quota: %s: must specify %s"
                             .formatted(name(quota), String.join("; ", unspecified)));
         }
@@ -194,8 +193,7 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
         List<String> unknown =
                 limited.stream().filter(name -> !hard.has(name) || !used.has(name)).toList();
         if (!unknown.isEmpty()) {
-            throw refused(
-                    request,
+            throw request.forbidden(
                     "status unknown for quota: %s, resources: %s"
                             .formatted(name(quota), String.join(",", unknown)));
         }
@@ -209,7 +207,7 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
             }
         }
         if (!exceeded.isEmpty()) {
-            throw refused(request, exceeding(quota, exceeded, wanted));
+            throw request.forbidden(exceeding(quota, exceeded, wanted));
         }
         sums.forEach(used::put);
     }
@@ -218,25 +216,17 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
             ObjectNode quota, Set<String> exceeded, Map<String, BigDecimal> wanted) {
         JsonNode hard = quota.path("status").path("hard");
         JsonNode used = quota.path("status").path("used");
-        Map<String, String> asked = new TreeMap<>();
-        Map<String, String> had = new TreeMap<>();
-        Map<String, String> most = new TreeMap<>();
+        var asked = new StringJoiner(",");
+        var had = new StringJoiner(",");
+        var most = new StringJoiner(",");
         for (String name : exceeded) {
             String limit = hard.path(name).asText("");
-            asked.put(name, ResourceAmounts.text(amount(wanted, name), limit));
-            had.put(name, used.path(name).asText(""));
-            most.put(name, limit);
+            asked.add(name + "=" + ResourceAmounts.text(amount(wanted, name), limit));
+            had.add(name + "=" + used.path(name).asText(""));
+            most.add(name + "=" + limit);
         }
         return "exceeded quota: %s, requested: %s, used: %s, limited: %s"
-                .formatted(name(quota), list(asked), list(had), list(most));
-    }
-
-    private static String list(Map<String, String> amounts) {
-        return String.join(
-                ",",
-                amounts.entrySet().stream()
-                        .map(each -> each.getKey() + "=" + each.getValue())
-                        .toList());
+                .formatted(name(quota), asked, had, most);
     }
 
     private static BigDecimal amount(Map<String, BigDecimal> amounts, String name) {
@@ -251,9 +241,5 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
 
     private static String name(ObjectNode quota) {
         return quota.path("metadata").path("name").asText("");
-    }
-
-    private static ApiException refused(AdmissionRequest request, String why) {
-        return ApiErrors.forbidden(request.resource().groupResource(), request.name(), why);
     }
 }

@@ -75,10 +75,8 @@ public final class ServiceAccountAdmission implements AdmissionPlugin {
         if (name.isEmpty()) {
             throw PodAdmission.forbidden(
                     pod,
-                    "no service account specified for pod "
-                            + request.namespace()
-                            + "/"
-                            + request.name());
+                    "no service account specified for pod %s/%s"
+                            .formatted(request.namespace(), request.name()));
         }
         ObjectNode account = account(request, pod, name);
         if (!MountableSecrets.areEnforcedBy(account)) {

@@ -6,7 +6,6 @@ import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.ObjectLookup;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.view.ClaimPhase;
 import io.leme.machinery.view.ClaimView;
 import java.math.BigDecimal;
@@ -43,9 +42,7 @@ public final class VolumeClaimResize implements AdmissionPlugin {
                                 .filter(each -> each.path("allowVolumeExpansion").asBoolean(false))
                                 .isPresent();
         if (!allowed) {
-            throw ApiErrors.forbidden(
-                    ResourceUsage.CLAIMS,
-                    request.name(),
+            throw request.forbidden(
                     "only dynamically provisioned pvc can be resized and the storageclass that"
                             + " provisions the pvc must support resize");
         }

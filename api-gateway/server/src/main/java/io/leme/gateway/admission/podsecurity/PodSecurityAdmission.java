@@ -152,7 +152,7 @@ public final class PodSecurityAdmission implements AdmissionPlugin {
         NamespaceStandards old = before == null ? null : NamespaceStandards.of(before);
         if (!standards.errors().isEmpty()
                 && (old == null || !standards.errors().equals(old.errors()))) {
-            throw ApiErrors.invalid(request.kind().groupKind(), request.name(), standards.errors());
+            throw request.invalid(standards.errors());
         }
         if (old != null && standards.enforce().mayForbidMoreThan(old.enforce())) {
             warningsOfPods(request.name(), standards.enforce()).forEach(request.warnings());

@@ -1,11 +1,8 @@
 package io.leme.gateway.admission.policy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.MutationRounds;
-import io.leme.gateway.admission.RuleSink;
-import io.leme.gateway.admission.policy.PolicyIndex.BoundPolicy;
 import io.leme.gateway.admission.policy.PolicyMutation.Mutations;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.ApiStatus;
@@ -17,36 +14,15 @@ import java.util.List;
 
 /// Changes objects by the `MutatingAdmissionPolicy` objects: the plugin of the same name of
 /// kube-apiserver.
-public final class MutatingPolicies implements AdmissionPlugin {
-    private final PolicyContext context;
-    private final PolicyIndex<Mutations> index;
-
+public final class MutatingPolicies extends PolicyPlugin<Mutations> {
     public MutatingPolicies(PolicyContext context) {
-        this.context = context;
-        this.index =
-                new PolicyIndex<>((name, object) ->
-                        AdmissionPolicy.of(name, object, context.language(), PolicyMutation::all));
-    }
-
-    /// Receives the `MutatingAdmissionPolicy` objects.
-    public RuleSink policies() {
-        return index.policies();
-    }
-
-    /// Receives the bindings of the policies.
-    public RuleSink bindings() {
-        return index.bindings();
-    }
-
-    @Override
-    public boolean handlesConnect() {
-        return true;
+        super(context, PolicyMutation::all);
     }
 
     @Override
     public void mutate(AdmissionRequest request, MutationRounds rounds) {
         ObjectNode object = request.object();
-        List<BoundPolicy<Mutations>> policies = index.of(request);
+        List<BoundPolicy<Mutations>> policies = policiesFor(request);
         if (policies.isEmpty() || object == null) {
             return;
         }

@@ -5,10 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.PermissionCheck;
-import io.leme.gateway.admission.Requester;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.FieldError;
 import java.util.List;
@@ -50,12 +49,10 @@ public final class ParameterPermissions implements AdmissionPlugin {
             throw forbidden(
                     request,
                     "spec.paramKind",
-                    "user "
-                            + describe(request.requester())
-                            + " must have \"get\" permission on all objects of the referenced"
-                            + " paramKind"
-                            + " (kind=%s, apiVersion=%s)"
-                                    .formatted(kind.kind(), kind.apiVersion()));
+                    ("user %s must have \"get\" permission on all objects of the referenced"
+                                    + " paramKind (kind=%s, apiVersion=%s)")
+                            .formatted(
+                                    describe(request.requester()), kind.kind(), kind.apiVersion()));
         }
     }
 
@@ -83,11 +80,9 @@ public final class ParameterPermissions implements AdmissionPlugin {
                 request,
                 "spec.paramRef",
                 unknown.map(step ->
-                                "unable to "
-                                        + step
-                                        + " to determine minimum required permissions and "
-                                        + lacks
-                                        + " for all groups, versions and resources")
+                                ("unable to %s to determine minimum required permissions and %s"
+                                                + " for all groups, versions and resources")
+                                        .formatted(step, lacks))
                         .orElse(lacks + " on the object referenced by paramRef"));
     }
 
@@ -116,7 +111,7 @@ public final class ParameterPermissions implements AdmissionPlugin {
     }
 
     /// As Go prints a user.
-    private static String describe(Requester user) {
+    private static String describe(User user) {
         String extra =
                 user.extra().entrySet().stream()
                         .map(each -> each.getKey() + ":[" + String.join(" ", each.getValue()) + "]")
@@ -126,9 +121,6 @@ public final class ParameterPermissions implements AdmissionPlugin {
     }
 
     private static ApiException forbidden(AdmissionRequest request, String field, String why) {
-        return ApiErrors.invalid(
-                request.kind().groupKind(),
-                request.name(),
-                List.of(FieldError.forbidden(field, why)));
+        return request.invalid(List.of(FieldError.forbidden(field, why)));
     }
 }

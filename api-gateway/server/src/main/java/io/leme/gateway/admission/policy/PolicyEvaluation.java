@@ -9,7 +9,7 @@ import io.leme.gateway.admission.ServedTypes.ServedType;
 import io.leme.gateway.admission.match.MatchConditions;
 import io.leme.gateway.admission.match.RequestSelector;
 import io.leme.gateway.admission.match.RequestVariables;
-import io.leme.gateway.admission.policy.PolicyIndex.BoundPolicy;
+import io.leme.gateway.admission.policy.PolicyPlugin.BoundPolicy;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import java.util.ArrayList;
@@ -111,9 +111,7 @@ record PolicyEvaluation(
     /// as that of a cache that is being filled, refuse the request, because they say nothing about
     /// the policy.
     private static EvaluationException unusable(ApiException failure) {
-        if (!failure.is(StatusReason.NOT_FOUND) && !failure.is(StatusReason.INTERNAL_ERROR)) {
-            throw failure;
-        }
+        failure.throwUnless(StatusReason.NOT_FOUND, StatusReason.INTERNAL_ERROR);
         return new EvaluationException(failure.status().message());
     }
 

@@ -7,7 +7,6 @@ import io.leme.gateway.admission.AdmissionExpressions.EvaluationException;
 import io.leme.gateway.admission.AdmissionExpressions.ResultType;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
-import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.FieldError;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,7 +79,7 @@ public final class PolicyExpressionCheck implements AdmissionPlugin {
         }
         List<FieldError> errors = errors(object, expressions(request.oldObject()));
         if (!errors.isEmpty()) {
-            throw ApiErrors.invalid(request.kind().groupKind(), request.name(), errors);
+            throw request.invalid(errors);
         }
     }
 

@@ -6,6 +6,7 @@ import io.leme.gateway.admission.AdmissionExpressions;
 import io.leme.gateway.admission.AdmissionExpressions.EvaluationException;
 import io.leme.gateway.admission.AdmissionExpressions.Expression;
 import io.leme.gateway.admission.AdmissionExpressions.ResultType;
+import io.leme.gateway.admission.ReinvocationPolicy;
 import io.leme.gateway.admission.ServedTypes;
 import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.codec.patch.PatchConflictException;
@@ -26,7 +27,7 @@ record PolicyMutation(String text, Expression expression, boolean merges) {
     static Mutations all(JsonNode spec, AdmissionExpressions language) {
         return new Mutations(
                 spec.path("mutations").valueStream().map(each -> of(each, language)).toList(),
-                spec.path("reinvocationPolicy").asText("").equals("IfNeeded"));
+                ReinvocationPolicy.IF_NEEDED.is(spec.path("reinvocationPolicy")));
     }
 
     private static PolicyMutation of(JsonNode mutation, AdmissionExpressions language) {

@@ -1,10 +1,7 @@
 package io.leme.gateway.admission.policy;
 
 import io.leme.gateway.admission.AdmissionExpressions.EvaluationException;
-import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
-import io.leme.gateway.admission.RuleSink;
-import io.leme.gateway.admission.policy.PolicyIndex.BoundPolicy;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.ApiStatus;
@@ -23,37 +20,16 @@ import org.slf4j.LoggerFactory;
 /// The actions of a binding decide about violations, and about errors of match conditions and
 /// validations. Errors of parameters and of audit annotations deny whatever the actions are. The
 /// failure policy `Ignore` drops all errors.
-public final class ValidatingPolicies implements AdmissionPlugin {
+public final class ValidatingPolicies extends PolicyPlugin<ValidatingRules> {
     private static final Logger LOG = LoggerFactory.getLogger(ValidatingPolicies.class);
 
-    private final PolicyContext context;
-    private final PolicyIndex<ValidatingRules> index;
-
     public ValidatingPolicies(PolicyContext context) {
-        this.context = context;
-        this.index =
-                new PolicyIndex<>((name, object) ->
-                        AdmissionPolicy.of(name, object, context.language(), ValidatingRules::of));
-    }
-
-    /// Receives the `ValidatingAdmissionPolicy` objects.
-    public RuleSink policies() {
-        return index.policies();
-    }
-
-    /// Receives the bindings of the policies.
-    public RuleSink bindings() {
-        return index.bindings();
-    }
-
-    @Override
-    public boolean handlesConnect() {
-        return true;
+        super(context, ValidatingRules::of);
     }
 
     @Override
     public void validate(AdmissionRequest request) {
-        List<BoundPolicy<ValidatingRules>> policies = index.of(request);
+        List<BoundPolicy<ValidatingRules>> policies = policiesFor(request);
         if (policies.isEmpty()) {
             return;
         }
@@ -90,7 +66,8 @@ public final class ValidatingPolicies implements AdmissionPlugin {
                 List<PolicyFailure> errors =
                         annotate(invocation, evaluation.input(policy, variables.get()));
                 // A violation explains a denial better than an annotation that has failed.
-                if (violations.isEmpty() || !invocation.binding().actions().contains("Deny")) {
+                if (violations.isEmpty()
+                        || !invocation.binding().actions().contains(ValidationAction.DENY)) {
                     denials.addAll(errors);
                 }
             }
@@ -156,11 +133,11 @@ public final class ValidatingPolicies implements AdmissionPlugin {
             PolicyFailure violation,
             List<PolicyFailure> denials) {
         String text = "Validation failed for " + rule(violation) + ": " + violation.message();
-        for (String action : binding.actions()) {
+        for (ValidationAction action : binding.actions()) {
             switch (action) {
-                case "Deny" -> denials.add(violation);
-                case "Warn" -> request.warnings().accept(text);
-                default -> LOG.debug("{}", text);
+                case DENY -> denials.add(violation);
+                case WARN -> request.warnings().accept(text);
+                case AUDIT -> LOG.debug("{}", text);
             }
         }
     }

@@ -4,12 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
-import io.leme.gateway.admission.Requester;
 import io.leme.gateway.admission.plugin.PodAdmission;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.ObjectMeta;
+import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.format.NameRules;
 import io.leme.machinery.meta.format.Quantity;
+import io.leme.machinery.view.ReclaimPolicy;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
@@ -26,7 +27,7 @@ public final class ObjectWarnings implements AdmissionPlugin {
         ObjectNode object = request.object();
         if (object == null
                 || !request.subresource().isEmpty()
-                || request.requester().equals(Requester.GATEWAY)) {
+                || request.requester().equals(User.GATEWAY)) {
             return;
         }
         ObjectNode old = request.oldObject();
@@ -120,12 +121,9 @@ public final class ObjectWarnings implements AdmissionPlugin {
         List<String> problems = NameRules.dnsLabel(ObjectMeta.of(object).name());
         if (!problems.isEmpty()) {
             warnings.accept(
-                    "metadata.name: this is used in "
-                            + use
-                            + ", which can result in surprising behavior; a DNS label is"
-                            + " recommended: ["
-                            + String.join(" ", problems)
-                            + "]");
+                    ("metadata.name: this is used in %s, which can result in surprising behavior;"
+                                    + " a DNS label is recommended: [%s]")
+                            .formatted(use, String.join(" ", problems)));
         }
     }
 
@@ -176,7 +174,7 @@ public final class ObjectWarnings implements AdmissionPlugin {
     private static void volume(ObjectNode volume, Consumer<String> warnings) {
         storageClass(volume, warnings);
         JsonNode spec = volume.path("spec");
-        if (spec.path("persistentVolumeReclaimPolicy").asText("").equals("Recycle")) {
+        if (ReclaimPolicy.RECYCLE.is(spec.path("persistentVolumeReclaimPolicy"))) {
             warnings.accept(
                     "spec.persistentVolumeReclaimPolicy: The Recycle reclaim policy is deprecated."
                             + " Instead, the recommended approach is to use dynamic provisioning.");

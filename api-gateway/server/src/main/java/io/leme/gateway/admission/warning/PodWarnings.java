@@ -181,12 +181,8 @@ record PodWarnings(String root, Consumer<String> warnings) {
                                     .isPresent();
             if (isFraction) {
                 warnings.accept(
-                        path
-                                + "["
-                                + resource
-                                + "]: fractional byte value \""
-                                + amount
-                                + "\" is invalid, must be an integer");
+                        "%s[%s]: fractional byte value \"%s\" is invalid, must be an integer"
+                                .formatted(path, resource, amount));
             }
         }
     }

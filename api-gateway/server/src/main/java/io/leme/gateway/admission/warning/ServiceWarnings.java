@@ -15,10 +15,9 @@ final class ServiceWarnings {
     static void about(JsonNode service, Consumer<String> warnings) {
         if (service.path("metadata").path("annotations").has(HINTS)) {
             warnings.accept(
-                    "annotation "
-                            + HINTS
-                            + " is deprecated, please use service.kubernetes.io/topology-mode"
-                            + " instead");
+                    ("annotation %s is deprecated, please use service.kubernetes.io/topology-mode"
+                                    + " instead")
+                            .formatted(HINTS));
         }
         JsonNode spec = service.path("spec");
         var view = new ServiceView(spec);

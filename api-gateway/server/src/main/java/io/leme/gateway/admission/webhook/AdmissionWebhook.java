@@ -6,12 +6,12 @@ import io.leme.gateway.admission.AdmissionExpressions;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.FailurePolicy;
 import io.leme.gateway.admission.PermissionCheck;
+import io.leme.gateway.admission.ReinvocationPolicy;
 import io.leme.gateway.admission.match.MatchConditions;
 import io.leme.gateway.admission.match.RequestSelector;
 import io.leme.gateway.admission.match.RequestVariables;
 import io.leme.gateway.webhook.WebhookClient;
 import io.leme.gateway.webhook.WebhookConnections;
-import io.leme.machinery.meta.status.ApiErrors;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -60,7 +60,7 @@ record AdmissionWebhook(
                 MatchConditions.compile(webhook.path("matchConditions"), language),
                 FailurePolicy.IGNORE.is(webhook.path("failurePolicy")),
                 sideEffects.equals("None") || sideEffects.equals("NoneOnDryRun"),
-                webhook.path("reinvocationPolicy").asText("").equals("IfNeeded"),
+                ReinvocationPolicy.IF_NEEDED.is(webhook.path("reinvocationPolicy")),
                 reviewVersion,
                 Duration.ofSeconds(webhook.path("timeoutSeconds").asInt(DEFAULT_TIMEOUT_SECONDS)));
     }
@@ -87,7 +87,7 @@ record AdmissionWebhook(
                 if (failsOpen) {
                     yield Optional.empty();
                 }
-                throw ApiErrors.forbidden(request.resource().groupResource(), request.name(), why);
+                throw request.forbidden(why);
             }
         };
     }

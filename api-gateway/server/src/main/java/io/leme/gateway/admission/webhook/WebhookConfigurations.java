@@ -2,8 +2,8 @@ package io.leme.gateway.admission.webhook;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionRequest;
-import io.leme.gateway.admission.Requester;
 import io.leme.gateway.admission.RuleSink;
+import io.leme.machinery.meta.User;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -52,7 +52,7 @@ final class WebhookConfigurations implements RuleSink {
                 webhooks.isEmpty()
                         || request.isOfPolicy()
                         || request.isOfWebhookConfiguration()
-                        || request.requester().equals(Requester.GATEWAY);
+                        || request.requester().equals(User.GATEWAY);
         return exempt ? List.of() : webhooks;
     }
 }

@@ -181,9 +181,7 @@ public final class BootstrapRoles implements AutoCloseable {
                     resource.create(
                             RequestContext.GATEWAY, namespace, expected, WriteOptions.DEFAULT);
         } catch (ApiException failure) {
-            if (!failure.is(StatusReason.ALREADY_EXISTS)) {
-                throw failure;
-            }
+            failure.throwUnless(StatusReason.ALREADY_EXISTS);
         }
     }
 }

@@ -168,9 +168,7 @@ public final class ClusterRoleAggregator implements AutoCloseable {
             try {
                 var _ = roles.apply(RequestContext.GATEWAY, name, "", role, options);
             } catch (ApiException failure) {
-                if (!failure.is(StatusReason.CONFLICT)) {
-                    throw failure;
-                }
+                failure.throwUnless(StatusReason.CONFLICT);
             }
         }
     }

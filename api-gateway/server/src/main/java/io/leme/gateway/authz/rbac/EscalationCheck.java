@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.ObjectLookup;
-import io.leme.gateway.admission.Requester;
 import io.leme.gateway.authz.Action;
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.Decision;
@@ -13,8 +12,8 @@ import io.leme.gateway.authz.Rule;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
+import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.status.ApiErrors;
-import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.GoText;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -72,7 +71,8 @@ public final class EscalationCheck implements AdmissionPlugin {
         requirePermissions(request, held, PolicyRules.of(role));
         boolean aggregated = isAggregated(role) || isAggregated(request.oldObject());
         if (aggregated && !held.uncovered(Rule.EVERYTHING).isEmpty()) {
-            throw refusal(request, "must have cluster-admin privileges to use the aggregationRule");
+            throw request.forbidden(
+                    "must have cluster-admin privileges to use the aggregationRule");
         }
     }
 
@@ -105,24 +105,22 @@ public final class EscalationCheck implements AdmissionPlugin {
     /// Only rules count. What webhooks and the node authorizer allow depends on the single request,
     /// and can't be handed on.
     private RuleCoverage heldRules(AdmissionRequest request) {
-        return new RuleCoverage(authorizer.rules(request.requester().user(), request.namespace()));
+        return new RuleCoverage(authorizer.rules(request.requester(), request.namespace()));
     }
 
     private static void requirePermissions(
             AdmissionRequest request, RuleCoverage held, List<Rule> rules) {
         List<Rule> uncovered = held.uncovered(rules);
         if (RuleCoverage.exceedLimit(uncovered)) {
-            throw refusal(
-                    request,
+            throw request.forbidden(
                     ("the role has more than %d combinations of verbs, groups,"
                                     + " resources and names to compare with those of the user")
                             .formatted(RuleCoverage.MAX_PERMISSIONS));
         }
         List<Rule> missing = held.missing(uncovered);
         if (!missing.isEmpty()) {
-            Requester user = request.requester();
-            throw refusal(
-                    request,
+            User user = request.requester();
+            throw request.forbidden(
                     ("user %s (groups=%s) is attempting to grant RBAC permissions not"
                                     + " currently held:\n%s")
                             .formatted(
@@ -132,16 +130,12 @@ public final class EscalationCheck implements AdmissionPlugin {
         }
     }
 
-    private static ApiException refusal(AdmissionRequest request, String why) {
-        return ApiErrors.forbidden(request.resource().groupResource(), request.name(), why);
-    }
-
     /// Whether the author may use a verb that replaces the permissions themselves.
     private boolean mayBypass(
             AdmissionRequest request, String verb, GroupVersionResource kind, String role) {
         var action =
                 new Action.OnResource(
                         verb, RbacResources.GROUP, kind.resource(), "", request.namespace(), role);
-        return authorizer.decide(request.requester().user(), action) instanceof Decision.Allowed;
+        return authorizer.decide(request.requester(), action) instanceof Decision.Allowed;
     }
 }

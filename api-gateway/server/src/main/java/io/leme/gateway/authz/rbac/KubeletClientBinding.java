@@ -55,10 +55,8 @@ public record KubeletClientBinding(Supplier<ResourceCatalog> catalog, Authorizer
                     .create(RequestContext.GATEWAY, "", binding, WriteOptions.DEFAULT);
             return true;
         } catch (ApiException failure) {
-            if (failure.is(StatusReason.ALREADY_EXISTS)) {
-                return false;
-            }
-            throw failure;
+            failure.throwUnless(StatusReason.ALREADY_EXISTS);
+            return false;
         }
     }
 

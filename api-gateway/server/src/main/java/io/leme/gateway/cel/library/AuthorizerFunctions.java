@@ -7,7 +7,7 @@ import dev.cel.common.types.SimpleType;
 import io.leme.gateway.admission.PermissionCheck.Answer;
 import io.leme.gateway.admission.PermissionCheck.OfUser;
 import io.leme.gateway.admission.PermissionCheck.ResourceAccess;
-import io.leme.gateway.admission.Requester;
+import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.format.NameRules;
 import java.util.List;
 
@@ -189,14 +189,14 @@ public final class AuthorizerFunctions {
                 (user, namespace, name) -> new OfUser(user.check(), account(namespace, name)));
     }
 
-    private static Requester account(String namespace, String name) {
+    private static User account(String namespace, String name) {
         if (!NameRules.dnsSubdomain(name).isEmpty()) {
             throw new CallFailedException("Invalid service account name");
         }
         if (!NameRules.dnsLabel(namespace).isEmpty()) {
             throw new CallFailedException("Invalid service account namespace");
         }
-        return Requester.serviceAccount(namespace, name);
+        return User.serviceAccount(namespace, name);
     }
 
     private static String required(String what, String text) {

@@ -105,10 +105,8 @@ final class IpFunctions {
         if (zone > 0 && IpAddress.isLiteral(text.substring(0, zone))) {
             return "IP address " + shown + " with zone value is not allowed";
         }
-        return "IP Address "
-                + shown
-                + " parse error during conversion from string: "
-                + IpParseError.of(text);
+        return "IP Address %s parse error during conversion from string: %s"
+                .formatted(shown, IpParseError.of(text));
     }
 
     private static IpNetwork network(String text) {

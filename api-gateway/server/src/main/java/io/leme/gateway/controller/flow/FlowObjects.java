@@ -88,9 +88,7 @@ record FlowObjects(Resource schemas, Resource levels, InstantSource clock) {
         try {
             write.run();
         } catch (ApiException failure) {
-            if (!failure.is(reason)) {
-                throw failure;
-            }
+            failure.throwUnless(reason);
         }
     }
 }

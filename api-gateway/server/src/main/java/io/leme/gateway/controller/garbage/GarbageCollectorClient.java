@@ -69,10 +69,8 @@ final class GarbageCollectorClient {
             ApiObject found = resource.get(new NamespacedName(namespace, owner.name()), "");
             return found.meta().uid().equals(owner.uid());
         } catch (ApiException failure) {
-            if (failure.is(StatusReason.NOT_FOUND)) {
-                return false;
-            }
-            throw failure;
+            failure.throwUnless(StatusReason.NOT_FOUND);
+            return false;
         }
     }
 
@@ -89,9 +87,7 @@ final class GarbageCollectorClient {
         try {
             currentResource(node).delete(COLLECTOR, node.name(), options);
         } catch (ApiException failure) {
-            if (!failure.is(StatusReason.NOT_FOUND) && !failure.is(StatusReason.CONFLICT)) {
-                throw failure;
-            }
+            failure.throwUnless(StatusReason.NOT_FOUND, StatusReason.CONFLICT);
         }
     }
 
@@ -101,11 +97,7 @@ final class GarbageCollectorClient {
                 dependent,
                 object -> {
                     if (object.path("metadata").path("ownerReferences") instanceof ArrayNode all) {
-                        for (int i = all.size() - 1; i >= 0; i--) {
-                            if (all.get(i).path("uid").asText("").equals(ownerUid)) {
-                                all.remove(i);
-                            }
-                        }
+                        all.removeIf(each -> each.path("uid").asText("").equals(ownerUid));
                         if (all.isEmpty()) {
                             ObjectMeta.of(object).writable().remove("ownerReferences");
                         }
@@ -154,9 +146,7 @@ final class GarbageCollectorClient {
                             },
                             ControllerWrites.OPTIONS);
         } catch (ApiException failure) {
-            if (!failure.is(StatusReason.NOT_FOUND) && !failure.is(StatusReason.CONFLICT)) {
-                throw failure;
-            }
+            failure.throwUnless(StatusReason.NOT_FOUND, StatusReason.CONFLICT);
         }
     }
 

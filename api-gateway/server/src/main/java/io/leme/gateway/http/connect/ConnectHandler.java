@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.admission.AdmissionRequest;
-import io.leme.gateway.admission.Requester;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
@@ -110,7 +109,7 @@ public final class ConnectHandler implements Handler {
                         subresource.name(),
                         options,
                         null,
-                        Requester.of(exchange.user()),
+                        exchange.user(),
                         false,
                         exchange::warn,
                         JsonNodeFactory.instance::objectNode));

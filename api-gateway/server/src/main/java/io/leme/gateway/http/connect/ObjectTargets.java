@@ -33,10 +33,8 @@ record ObjectTargets(
         try {
             return Optional.of(get(plural, name));
         } catch (ApiException failure) {
-            if (failure.is(StatusReason.NOT_FOUND)) {
-                return Optional.empty();
-            }
-            throw failure;
+            failure.throwUnless(StatusReason.NOT_FOUND);
+            return Optional.empty();
         }
     }
 

@@ -2,6 +2,7 @@ package io.leme.gateway.http.resource;
 
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.request.NegotiatedMediaType;
+import io.leme.gateway.http.request.NegotiatedMediaType.ResponseKind;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.codec.patch.ObjectPatch;
 import io.leme.machinery.codec.patch.PatchReader;
@@ -12,7 +13,7 @@ import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 
 /// Patches an object; the content type selects the type of the patch.
-final class PatchHandler implements VerbHandler {
+final class PatchHandler {
     private final PatchReader patches;
     private final RequestBodyDecoder bodies;
     private final ResponseEncoder responses;
@@ -23,10 +24,8 @@ final class PatchHandler implements VerbHandler {
         this.responses = responses;
     }
 
-    @Override
-    public Reply handle(ResourceCall call) {
-        NegotiatedMediaType negotiated =
-                responses.accepted(call, NegotiatedMediaType.ResponseKind.OBJECT);
+    Reply handle(ResourceCall call) {
+        NegotiatedMediaType negotiated = responses.accepted(call, ResponseKind.OBJECT);
         PatchType type =
                 patches.type(call.request().header("content-type"), call.definition().kind());
         if (type == PatchType.APPLY) {

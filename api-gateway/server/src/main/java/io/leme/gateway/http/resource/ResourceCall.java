@@ -1,7 +1,6 @@
 package io.leme.gateway.http.resource;
 
 import io.leme.common.syntax.GoBoolean;
-import io.leme.gateway.admission.Requester;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Request;
 import io.leme.gateway.http.request.RequestInfo;
@@ -39,8 +38,7 @@ record ResourceCall(Exchange exchange, RequestInfo.OfResource info, Resource res
 
     /// The caller's identity and callbacks for the registry.
     RequestContext context() {
-        return new RequestContext(
-                Requester.of(exchange.user()), exchange::warn, exchange::requireCreateAllowed);
+        return new RequestContext(exchange.user(), exchange::warn, exchange::requireCreateAllowed);
     }
 
     /// Whether to indent the response: as the `pretty` parameter says, or if the client is a

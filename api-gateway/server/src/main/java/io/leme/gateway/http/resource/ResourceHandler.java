@@ -17,6 +17,7 @@ import io.leme.machinery.meta.status.RouteErrors;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// Dispatches requests for resources to the handler of their verb.
@@ -25,7 +26,7 @@ import java.util.function.Supplier;
 /// text in all others.
 public final class ResourceHandler implements Handler {
     private final Supplier<ResourceCatalog> catalogs;
-    private final Map<String, VerbHandler> verbs;
+    private final Map<String, Function<ResourceCall, Reply>> verbs;
     private final ProtobufWriter writer;
 
     public ResourceHandler(
@@ -38,16 +39,17 @@ public final class ResourceHandler implements Handler {
         this.writer = writer;
         var responses = new ResponseEncoder(writer, clock);
         var bodies = new RequestBodyDecoder(decoder);
+        var simple = new VerbHandlers(bodies, responses);
         this.verbs =
                 Map.of(
-                        "get", new GetHandler(responses),
-                        "list", new ListHandler(responses),
-                        "watch", new WatchHandler(writer, responses, clock),
-                        "create", new CreateHandler(bodies, responses),
-                        "update", new UpdateHandler(bodies, responses),
-                        "patch", new PatchHandler(patches, bodies, responses),
-                        "delete", new DeleteHandler(bodies, responses),
-                        "deletecollection", new DeleteCollectionHandler(bodies, responses));
+                        "get", simple::get,
+                        "list", simple::list,
+                        "watch", new WatchHandler(writer, responses, clock)::handle,
+                        "create", simple::create,
+                        "update", simple::update,
+                        "patch", new PatchHandler(patches, bodies, responses)::handle,
+                        "delete", simple::delete,
+                        "deletecollection", simple::deleteCollection);
     }
 
     @Override
@@ -73,11 +75,11 @@ public final class ResourceHandler implements Handler {
         } else {
             ResourceRoutes.requireCustom(info, definition);
         }
-        VerbHandler verb = verbs.get(info.verb());
+        Function<ResourceCall, Reply> verb = verbs.get(info.verb());
         if (verb == null) {
             throw RouteErrors.methodNotAllowed();
         }
-        return verb.handle(new ResourceCall(exchange, info, resource.get()));
+        return verb.apply(new ResourceCall(exchange, info, resource.get()));
     }
 
     private Reply notFound(RequestInfo.OfResource info) {

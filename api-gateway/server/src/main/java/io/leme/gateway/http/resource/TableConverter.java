@@ -14,6 +14,8 @@ import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.option.QueryParameters;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.FieldError;
+import io.leme.machinery.view.ConditionStatus;
+import io.leme.machinery.view.PodPhase;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -173,7 +175,7 @@ record TableConverter(
             cells.add(cell);
         }
         if (definition.kind().equals(POD)) {
-            addCompletion(row, object.path("status").path("phase").asText(""));
+            addCompletion(row, object.path("status").path("phase"));
         } else if (definition.kind().equals(IP_ADDRESS)) {
             // Kubernetes sends the age, although it declares no column for it.
             cells.add(TableColumn.AGE.cell().of(object, now));
@@ -182,14 +184,14 @@ record TableConverter(
     }
 
     /// Marks the row of a pod that has ended, which clients may hide or dim.
-    private static void addCompletion(ObjectNode row, String phase) {
-        boolean failed = phase.equals("Failed");
-        if (failed || phase.equals("Succeeded")) {
+    private static void addCompletion(ObjectNode row, JsonNode phase) {
+        boolean failed = PodPhase.FAILED.is(phase);
+        if (failed || PodPhase.SUCCEEDED.is(phase)) {
             row.putArray("conditions")
                     .addObject()
                     .put("type", "Completed")
-                    .put("status", "True")
-                    .put("reason", phase)
+                    .put("status", ConditionStatus.TRUE.text())
+                    .put("reason", phase.asText())
                     .put(
                             "message",
                             failed ? "The pod failed." : "The pod has completed successfully.");

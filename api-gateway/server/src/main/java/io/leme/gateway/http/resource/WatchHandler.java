@@ -4,6 +4,7 @@ import io.leme.gateway.http.HttpField;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.body.EncodingCache;
 import io.leme.gateway.http.request.NegotiatedMediaType;
+import io.leme.gateway.http.request.NegotiatedMediaType.ResponseKind;
 import io.leme.gateway.http.request.Representation;
 import io.leme.gateway.storage.ObjectWatch;
 import io.leme.machinery.codec.ProtobufWriter;
@@ -14,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// Streams changes of objects from a resource version on, as JSON lines or protobuf frames.
-final class WatchHandler implements VerbHandler {
+final class WatchHandler {
     private final ProtobufWriter writer;
     private final ResponseEncoder responses;
     private final InstantSource clock;
@@ -28,10 +29,8 @@ final class WatchHandler implements VerbHandler {
         this.clock = clock;
     }
 
-    @Override
-    public Reply handle(ResourceCall call) {
-        NegotiatedMediaType negotiated =
-                responses.accepted(call, NegotiatedMediaType.ResponseKind.STREAM);
+    Reply handle(ResourceCall call) {
+        NegotiatedMediaType negotiated = responses.accepted(call, ResponseKind.STREAM);
         WatchEventObject content = content(call, negotiated.representation());
         WatchEventEncoder events =
                 negotiated.encoding() == NegotiatedMediaType.Encoding.PROTOBUF

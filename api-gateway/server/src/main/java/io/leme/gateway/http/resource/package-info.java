@@ -1,4 +1,4 @@
-/// Requests for resources: one handler for each verb, and the encoding of objects, lists and watch
+/// Requests for resources: the handlers of the verbs, and the encoding of objects, lists and watch
 /// events.
 ///
 /// Handlers parse and validate the request, and leave every decision about objects to the

@@ -89,10 +89,9 @@ public record UpgradeRequest(Protocol protocol, List<String> subprotocols, Strin
                 .orElseThrow(() ->
                         ApiErrors.of(
                                 StatusReason.FORBIDDEN,
-                                "unable to negotiate protocol: client supports "
-                                        + subprotocols
-                                        + ", server accepts "
-                                        + supported));
+                                ("unable to negotiate protocol: client supports %s,"
+                                                + " server accepts %s")
+                                        .formatted(subprotocols, supported)));
     }
 
     /// The header fields that ask a backend for the same upgrade.

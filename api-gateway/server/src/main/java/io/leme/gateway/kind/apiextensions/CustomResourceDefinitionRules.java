@@ -89,8 +89,8 @@ public record CustomResourceDefinitionRules(InstantSource clock) implements Kind
     }
 
     @Override
-    public void validate(ObjectNode definition, List<FieldError> errors) {
-        validate(definition, Set.of(), errors);
+    public void validate(ValidatedField definition) {
+        validate(definition.tree(), Set.of(), definition.errors());
     }
 
     /// @param accepted schemas that passed validation before and are not validated again
@@ -127,25 +127,23 @@ public record CustomResourceDefinitionRules(InstantSource clock) implements Kind
     /// An accepted schema is not validated again. A definition with a schema that is no longer
     /// valid can still be deleted, and its other fields changed.
     @Override
-    public void validateReplacement(
-            ObjectNode definition, ObjectNode current, List<FieldError> errors) {
-        if (!definition.path("spec").equals(current.path("spec"))) {
+    public void validateReplacement(ValidatedField definition, ObjectNode current) {
+        if (!definition.at("spec").value().equals(current.path("spec"))) {
             Set<JsonNode> accepted = new HashSet<>();
             current.at("/spec/versions").forEach(each -> accepted.add(each.at(SCHEMA)));
-            validate(definition, accepted, errors);
+            validate(definition.tree(), accepted, definition.errors());
         }
-        validateUpdate(definition, current, errors);
+        validateUpdate(definition, current);
     }
 
     @Override
-    public void validateCreate(ObjectNode definition, List<FieldError> errors) {
-        CustomResourceDefinitionValidation.checkNew(ValidatedField.root(definition, errors));
+    public void validateCreate(ValidatedField definition) {
+        CustomResourceDefinitionValidation.checkNew(definition);
     }
 
     @Override
-    public void validateUpdate(ObjectNode definition, ObjectNode current, List<FieldError> errors) {
-        CustomResourceDefinitionValidation.checkUpdate(
-                ValidatedField.root(definition, errors), current);
+    public void validateUpdate(ValidatedField definition, ObjectNode current) {
+        CustomResourceDefinitionValidation.checkUpdate(definition, current);
     }
 
     private static void checkVersions(

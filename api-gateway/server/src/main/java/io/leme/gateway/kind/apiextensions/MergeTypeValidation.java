@@ -42,9 +42,7 @@ final class MergeTypeValidation {
         } else if (!type.text().equals("object")) {
             type.invalid(why);
         }
-        if (!MAP_TYPES.contains(schema.at(MAP_TYPE).text())) {
-            schema.at(MAP_TYPE).notSupported(MAP_TYPES);
-        }
+        schema.at(MAP_TYPE).oneOf(MAP_TYPES);
     }
 
     /// Lists are atomic by default, and objects are not.

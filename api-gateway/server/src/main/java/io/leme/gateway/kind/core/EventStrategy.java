@@ -2,9 +2,7 @@ package io.leme.gateway.kind.core;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.leme.gateway.kind.validation.ValidatedField;
-import io.leme.gateway.registry.HumanDuration;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.ResourceDefinitionBuilder;
 import io.leme.gateway.registry.ResourceStrategy;
@@ -16,13 +14,11 @@ import io.leme.machinery.meta.GroupVersion;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.status.FieldError;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Events, stored as core/v1; `events.k8s.io/v1` serves the same objects.
@@ -121,7 +117,8 @@ public final class EventStrategy implements ResourceStrategy {
 
     private static TableColumn[] columns() {
         return new TableColumn[] {
-            aged("Last Seen", "Time since the event last happened", EventStrategy::lastSeen),
+            TableColumn.age(
+                    "Last Seen", "Time since the event last happened", EventStrategy::lastSeen),
             TableColumn.text("Type", "Normal or Warning", event -> event.path("type").asText("")),
             TableColumn.text(
                     "Reason", "Why, in one word", event -> event.path("reason").asText("")),
@@ -134,26 +131,14 @@ public final class EventStrategy implements ResourceStrategy {
             TableColumn.text("Source", "Who tells", EventStrategy::sourceWithHost).wide(),
             TableColumn.text(
                     "Message", "What happened", event -> event.path("message").asText("").strip()),
-            aged("First Seen", "Time since the event first happened", EventStrategy::firstSeen)
+            TableColumn.age(
+                            "First Seen",
+                            "Time since the event first happened",
+                            EventStrategy::firstSeen)
                     .wide(),
             TableColumn.count("Count", "How often", EventStrategy::count).wide(),
             TableColumn.NAME.wide()
         };
-    }
-
-    private static TableColumn aged(
-            String name, String description, Function<ObjectNode, Optional<Instant>> time) {
-        return new TableColumn(
-                name,
-                "string",
-                "",
-                description,
-                0,
-                (event, now) ->
-                        TextNode.valueOf(
-                                time.apply(event)
-                                        .map(then -> HumanDuration.of(Duration.between(then, now)))
-                                        .orElse("<unknown>")));
     }
 
     private static Optional<Instant> lastSeen(ObjectNode event) {

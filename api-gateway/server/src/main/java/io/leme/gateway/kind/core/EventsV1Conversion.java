@@ -43,12 +43,7 @@ public final class EventsV1Conversion {
 
     /// The cells are those of the stored version.
     private TableColumn column(TableColumn stored) {
-        return new TableColumn(
-                stored.name(),
-                stored.type(),
-                stored.format(),
-                stored.description(),
-                stored.priority(),
+        return stored.withCell(
                 (served, now) -> stored.cell().of(renamed(served, storedNames, "v1"), now));
     }
 

@@ -51,7 +51,7 @@ public final class LeaseStrategy implements ResourceStrategy {
                     FieldError.invalid(
                             "spec.leaseDurationSeconds",
                             duration.asLong(),
-                            "must be greater " + "than 0"));
+                            "must be greater than 0"));
         }
         JsonNode transitions = object.at("/spec/leaseTransitions");
         if (transitions.isNumber() && transitions.asLong() < 0) {

@@ -110,11 +110,9 @@ public final class TokenRequests implements SubresourceAction {
             throw ApiErrors.conflict(
                     new GroupResource(KIND.group(), KIND.kind()),
                     account.name(),
-                    "the UID in the token request (%s) does not match the UID of the service "
-                                    .formatted(meta.uid())
-                            + "account ("
-                            + uid
-                            + ")");
+                    ("the UID in the token request (%s) does not match the UID of the service"
+                                    + " account (%s)")
+                            .formatted(meta.uid(), uid));
         }
     }
 
@@ -204,11 +202,8 @@ public final class TokenRequests implements SubresourceAction {
                 };
         if (plural.isEmpty() || apiVersion.contains("/")) {
             throw ApiErrors.badRequest(
-                    "cannot bind token to object of type "
-                            + (apiVersion.contains("/") ? "" : "/")
-                            + apiVersion
-                            + ", Kind="
-                            + kind);
+                    "cannot bind token to object of type %s%s, Kind=%s"
+                            .formatted(apiVersion.contains("/") ? "" : "/", apiVersion, kind));
         }
         return new GroupVersionResource("", "v1", plural);
     }

@@ -133,10 +133,8 @@ public final class CustomResourceDefinitionFinalizer implements AutoCloseable {
         try {
             return isSame(definition, definitions.get(definition.name(), "").meta());
         } catch (ApiException failure) {
-            if (failure.is(StatusReason.NOT_FOUND)) {
-                return false;
-            }
-            throw failure;
+            failure.throwUnless(StatusReason.NOT_FOUND);
+            return false;
         }
     }
 
@@ -160,10 +158,8 @@ public final class CustomResourceDefinitionFinalizer implements AutoCloseable {
                                     WriteOptions.DEFAULT)
                             .object());
         } catch (ApiException failure) {
-            if (failure.is(StatusReason.NOT_FOUND)) {
-                return Optional.empty();
-            }
-            throw failure;
+            failure.throwUnless(StatusReason.NOT_FOUND);
+            return Optional.empty();
         }
     }
 

@@ -107,10 +107,8 @@ record CustomResourceDeletion(Resource objects, BooleanSupplier present) {
             return objects.delete(RequestContext.GATEWAY, object.name(), only(object))
                     instanceof DeleteResult.LastState;
         } catch (ApiException failure) {
-            if (failure.is(StatusReason.NOT_FOUND)) {
-                return false;
-            }
-            throw failure;
+            failure.throwUnless(StatusReason.NOT_FOUND);
+            return false;
         }
     }
 

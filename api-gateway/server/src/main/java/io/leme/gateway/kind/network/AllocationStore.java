@@ -76,9 +76,7 @@ public final class AllocationStore {
         try {
             return store.create(name, allocation(name.name(), service, uid));
         } catch (ApiException failure) {
-            if (!failure.is(StatusReason.ALREADY_EXISTS)) {
-                throw failure;
-            }
+            failure.throwUnless(StatusReason.ALREADY_EXISTS);
         }
         return store.guaranteedUpdate(
                         name,

@@ -5,8 +5,6 @@ import io.leme.gateway.kind.rules.KindRules;
 import io.leme.gateway.kind.validation.EndpointAddressValidation;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.machinery.meta.ObjectMeta;
-import io.leme.machinery.meta.status.FieldError;
-import java.util.List;
 
 /// Endpoint slices: all addresses are of the type of the slice.
 public final class EndpointSliceRules implements KindRules {
@@ -21,11 +19,10 @@ public final class EndpointSliceRules implements KindRules {
     }
 
     @Override
-    public void validate(ObjectNode slice, List<FieldError> errors) {
-        ValidatedField root = ValidatedField.root(slice, errors);
-        for (ValidatedField endpoint : root.at("endpoints").elements()) {
+    public void validate(ValidatedField slice) {
+        for (ValidatedField endpoint : slice.at("endpoints").elements()) {
             EndpointAddressValidation.addresses(
-                    endpoint.at("addresses"), root.at("addressType").text());
+                    endpoint.at("addresses"), slice.at("addressType").text());
         }
     }
 }

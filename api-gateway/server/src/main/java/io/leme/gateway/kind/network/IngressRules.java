@@ -1,6 +1,5 @@
 package io.leme.gateway.kind.network;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.rules.KindRules;
 import io.leme.gateway.kind.validation.IntOrPercentValidation;
 import io.leme.gateway.kind.validation.ValidatedField;
@@ -17,8 +16,8 @@ public final class IngressRules implements KindRules {
     private static final List<String> NOT_LAST = List.of("/..", "/.");
 
     @Override
-    public void validate(ObjectNode ingress, List<FieldError> errors) {
-        ValidatedField spec = ValidatedField.root(ingress, errors).at("spec");
+    public void validate(ValidatedField ingress) {
+        ValidatedField spec = ingress.at("spec");
         ValidatedField fallback = spec.at("defaultBackend");
         ValidatedField rules = spec.at("rules");
         if (!rules.isNonEmpty() && !fallback.isPresent()) {
@@ -42,16 +41,14 @@ public final class IngressRules implements KindRules {
     }
 
     @Override
-    public void validateCreate(ObjectNode ingress, List<FieldError> errors) {
-        String annotated = ObjectMeta.of(ingress).annotations().getOrDefault(CLASS_ANNOTATION, "");
-        ValidatedField named =
-                ValidatedField.root(ingress, errors).at("spec").at("ingressClassName");
+    public void validateCreate(ValidatedField ingress) {
+        String annotated =
+                ObjectMeta.of(ingress.tree()).annotations().getOrDefault(CLASS_ANNOTATION, "");
+        ValidatedField named = ingress.at("spec").at("ingressClassName");
         if (!annotated.isEmpty() && named.isPresent() && !named.text().equals(annotated)) {
-            errors.add(
-                    FieldError.invalid(
-                            "annotations." + CLASS_ANNOTATION,
-                            annotated,
-                            "must match `ingressClassName` when both are specified"));
+            String why = "must match `ingressClassName` when both are specified";
+            ingress.errors()
+                    .add(FieldError.invalid("annotations." + CLASS_ANNOTATION, annotated, why));
         }
     }
 

@@ -1,11 +1,9 @@
 package io.leme.gateway.kind.network;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.rules.KindRules;
 import io.leme.gateway.kind.validation.IntOrPercentValidation;
 import io.leme.gateway.kind.validation.IpAddressValidation;
 import io.leme.gateway.kind.validation.ValidatedField;
-import io.leme.machinery.meta.status.FieldError;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -14,8 +12,8 @@ public final class NetworkPolicyRules implements KindRules {
     private static final List<String> TYPES = List.of("Ingress", "Egress");
 
     @Override
-    public void validate(ObjectNode policy, List<FieldError> errors) {
-        ValidatedField spec = ValidatedField.root(policy, errors).at("spec");
+    public void validate(ValidatedField policy) {
+        ValidatedField spec = policy.at("spec");
         for (String direction : List.of("ingress", "egress")) {
             for (ValidatedField rule : spec.at(direction).elements()) {
                 rule.at("ports").elements().forEach(NetworkPolicyRules::port);
@@ -29,9 +27,7 @@ public final class NetworkPolicyRules implements KindRules {
             return;
         }
         for (ValidatedField type : types.elements()) {
-            if (!TYPES.contains(type.text())) {
-                type.notSupported(TYPES);
-            }
+            type.oneOf(TYPES);
         }
     }
 
@@ -85,8 +81,8 @@ public final class NetworkPolicyRules implements KindRules {
                                 .filter(part ->
                                         !network.contains(part)
                                                 || part.prefixLength() == network.prefixLength())
-                                .ifPresent(_ ->
-                                        except.invalid("must be a strict subset of" + " `cidr`"));
+                                .ifPresent(
+                                        _ -> except.invalid("must be a strict subset of `cidr`"));
                     }
                 });
     }

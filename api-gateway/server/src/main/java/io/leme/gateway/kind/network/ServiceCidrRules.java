@@ -6,7 +6,6 @@ import io.leme.gateway.kind.rules.KindRules;
 import io.leme.gateway.kind.validation.IpAddressValidation;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.machinery.meta.format.IpNetwork;
-import io.leme.machinery.meta.status.FieldError;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -15,10 +14,10 @@ import java.util.Set;
 /// Networks of services: one for each IP family. A second one can be added, and none be changed.
 public final class ServiceCidrRules implements KindRules {
     @Override
-    public void validate(ObjectNode object, List<FieldError> errors) {
-        ValidatedField networks = networks(object, errors);
+    public void validate(ValidatedField object) {
+        ValidatedField networks = networks(object);
         if (networks.elements().size() > 2) {
-            networks.invalid(object.path("spec"), "may only hold up to 2 values");
+            networks.invalid(object.tree().path("spec"), "may only hold up to 2 values");
             return;
         }
         Set<Integer> families = new HashSet<>();
@@ -33,8 +32,8 @@ public final class ServiceCidrRules implements KindRules {
     }
 
     @Override
-    public void validateUpdate(ObjectNode object, ObjectNode current, List<FieldError> errors) {
-        ValidatedField networks = networks(object, errors);
+    public void validateUpdate(ValidatedField object, ObjectNode current) {
+        ValidatedField networks = networks(object);
         List<ValidatedField> after = networks.elements();
         JsonNode before = current.at("/spec/cidrs");
         if (after.size() != before.size() && (before.size() != 1 || after.size() != 2)) {
@@ -48,7 +47,7 @@ public final class ServiceCidrRules implements KindRules {
         }
     }
 
-    private static ValidatedField networks(ObjectNode object, List<FieldError> errors) {
-        return ValidatedField.root(object, errors).at("spec").at("cidrs");
+    private static ValidatedField networks(ValidatedField object) {
+        return object.at("spec").at("cidrs");
     }
 }

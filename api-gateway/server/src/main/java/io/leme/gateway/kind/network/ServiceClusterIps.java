@@ -9,6 +9,7 @@ import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.machinery.meta.TextList;
 import io.leme.machinery.meta.format.IpAddress;
 import io.leme.machinery.meta.status.FieldError;
+import io.leme.machinery.view.ApiEnum;
 import io.leme.machinery.view.ServiceView;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,8 +26,7 @@ final class ServiceClusterIps {
     private static final String POLICY = "ipFamilyPolicy";
     private static final List<String> FIELDS = List.of(FIRST, ALL, FAMILIES, POLICY);
     private static final List<String> KNOWN_FAMILIES = List.of("IPv4", "IPv6");
-    private static final List<String> KNOWN_POLICIES =
-            List.of("PreferDualStack", "RequireDualStack", "SingleStack");
+    private static final List<String> KNOWN_POLICIES = ApiEnum.texts(IpFamilyPolicy.values());
     private static final String NONE = "None";
 
     private ServiceClusterIps() {}
@@ -81,7 +81,7 @@ final class ServiceClusterIps {
         ValidatedField policy = spec.at(POLICY);
         if (policy.isNonEmpty() && !KNOWN_POLICIES.contains(policy.text())) {
             policy.notSupported(KNOWN_POLICIES);
-        } else if (policy.text().equals("RequireDualStack") && !anyFamily) {
+        } else if (policy.is(IpFamilyPolicy.REQUIRE_DUAL_STACK) && !anyFamily) {
             policy.invalid("this cluster is not configured for dual-stack services");
         }
         checkAddresses(spec, families);
@@ -140,11 +140,14 @@ final class ServiceClusterIps {
     static void setFamilies(ObjectNode spec) {
         boolean anyFamily = hasForeignEndpoints(spec);
         List<String> families = new ArrayList<>(families(spec));
-        String policy = spec.path(POLICY).asText(anyFamily ? "RequireDualStack" : "SingleStack");
+        var usual = anyFamily ? IpFamilyPolicy.REQUIRE_DUAL_STACK : IpFamilyPolicy.SINGLE_STACK;
+        String policy = spec.path(POLICY).asText(usual.text());
         if (families.isEmpty()) {
             families.add("IPv4");
         }
-        if (anyFamily && families.size() == 1 && !policy.equals("SingleStack")) {
+        if (anyFamily
+                && families.size() == 1
+                && !policy.equals(IpFamilyPolicy.SINGLE_STACK.text())) {
             families.add(families.getFirst().equals("IPv4") ? "IPv6" : "IPv4");
         }
         ArrayNode list = spec.putArray(FAMILIES);

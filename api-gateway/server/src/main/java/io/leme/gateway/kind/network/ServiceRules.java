@@ -7,7 +7,6 @@ import io.leme.gateway.kind.validation.IpAddressValidation;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.machinery.meta.WriteGuard;
 import io.leme.machinery.meta.format.NameRules;
-import io.leme.machinery.meta.status.FieldError;
 import io.leme.machinery.view.ServiceView;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -47,8 +46,8 @@ public record ServiceRules(ServiceAllocator allocation) implements KindRules {
     }
 
     @Override
-    public void validate(ObjectNode service, List<FieldError> errors) {
-        ValidatedField spec = ValidatedField.root(service, errors).at("spec");
+    public void validate(ValidatedField service) {
+        ValidatedField spec = service.at("spec");
         ServicePorts.check(spec);
         if (ServiceTypes.mayUseNodePorts(spec.value())
                 && new ServiceView(spec.value()).isHeadless()) {
@@ -130,12 +129,12 @@ public record ServiceRules(ServiceAllocator allocation) implements KindRules {
     }
 
     @Override
-    public void validateUpdate(ObjectNode service, ObjectNode current, List<FieldError> errors) {
-        ValidatedField spec = ValidatedField.root(service, errors).at("spec");
+    public void validateUpdate(ValidatedField service, ObjectNode current) {
+        ValidatedField spec = service.at("spec");
         ServiceTypes.checkChange(spec, current.path("spec"));
         String before = current.at("/spec/clusterIP").asText("");
         ValidatedField addresses = spec.at("clusterIPs");
-        String after = service.at("/spec/clusterIP").asText("");
+        String after = service.tree().at("/spec/clusterIP").asText("");
         boolean given = !before.isEmpty() && !after.isEmpty();
         if (given && !before.equals(after)) {
             addresses
@@ -145,10 +144,9 @@ public record ServiceRules(ServiceAllocator allocation) implements KindRules {
     }
 
     @Override
-    public void validateStatus(ObjectNode service, ObjectNode current, List<FieldError> errors) {
-        ValidatedField points =
-                ValidatedField.root(service, errors).at("status").at("loadBalancer").at("ingress");
-        if (points.isNonEmpty() && !ServiceTypes.isLoadBalancer(service.path("spec"))) {
+    public void validateStatus(ValidatedField service, ObjectNode current) {
+        ValidatedField points = service.at("status").at("loadBalancer").at("ingress");
+        if (points.isNonEmpty() && !ServiceTypes.isLoadBalancer(service.tree().path("spec"))) {
             points.forbidden("may only be used when `spec.type` is 'LoadBalancer'");
             return;
         }

@@ -42,7 +42,7 @@ final class ServiceTypes {
     /// Whether it needs a health check node port, by which load balancers find the nodes with a pod
     /// of the service.
     static boolean needsHealthPort(JsonNode spec) {
-        return isLoadBalancer(spec) && spec.path(EXTERNAL_POLICY).asText("").equals("Local");
+        return isLoadBalancer(spec) && TrafficPolicy.LOCAL.is(spec.path(EXTERNAL_POLICY));
     }
 
     private static void removeZero(JsonNode owner, String field) {
@@ -64,7 +64,7 @@ final class ServiceTypes {
             spec.remove("sessionAffinityConfig");
         }
         if (isExternallyAccessible(spec) && !spec.has(EXTERNAL_POLICY)) {
-            spec.put(EXTERNAL_POLICY, "Cluster");
+            spec.put(EXTERNAL_POLICY, TrafficPolicy.CLUSTER.text());
         }
     }
 

@@ -1,12 +1,12 @@
 package io.leme.gateway.kind.rules;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.policy.PolicyExpressionCheck;
+import io.leme.gateway.admission.policy.ValidationAction;
 import io.leme.gateway.cel.RequestExpressions;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.format.NameRules;
-import io.leme.machinery.meta.status.FieldError;
+import io.leme.machinery.view.ApiEnum;
 import java.util.List;
 
 /// Admission policies and their bindings. [PolicyExpressionCheck] compiles the expressions of those
@@ -22,34 +22,32 @@ public final class AdmissionPolicyRules implements KindRules {
     }
 
     @Override
-    public void validate(ObjectNode object, List<FieldError> errors) {
-        ValidatedField spec = ValidatedField.root(object, errors).at("spec");
+    public void validate(ValidatedField object) {
+        ValidatedField spec = object.at("spec");
         if (mutates) {
             operations(spec.at("matchConstraints"));
             operations(spec.at("matchResources"));
             spec.at("mutations").elements().forEach(AdmissionPolicyRules::mutation);
         }
         spec.at("validations").elements().forEach(each -> message(each.at("message")));
-        String name = ObjectMeta.of(object).name();
+        String name = ObjectMeta.of(object.tree()).name();
         for (ValidatedField annotation : spec.at("auditAnnotations").elements()) {
             String key = name + "/" + annotation.at("key").text();
             NameRules.qualifiedName(key)
                     .forEach(problem -> annotation.at("key").invalid(key, problem));
         }
-        List<String> actions =
-                spec.at("validationActions").elements().stream().map(ValidatedField::text).toList();
-        if (actions.contains("Deny") && actions.contains("Warn")) {
+        List<String> actions = spec.at("validationActions").texts();
+        if (actions.containsAll(ApiEnum.texts(ValidationAction.DENY, ValidationAction.WARN))) {
             spec.at("validationActions")
                     .invalid(
                             "must not contain both Deny and Warn (repeating the same validation "
                                     + "failure information in the API response and headers serves "
                                     + "no purpose)");
         }
-        if (!errors.isEmpty()) {
+        if (!object.errors().isEmpty()) {
             // Admission won't see this object, and its writer wants all errors at once.
-            errors.addAll(
-                    new PolicyExpressionCheck(new RequestExpressions(System::nanoTime))
-                            .errors(object));
+            var expressions = new PolicyExpressionCheck(new RequestExpressions(System::nanoTime));
+            object.errors().addAll(expressions.errors(object.tree()));
         }
     }
 

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.meta.format.NameRules;
-import io.leme.machinery.meta.status.FieldError;
 import io.leme.machinery.view.ApiEnum;
 import io.leme.machinery.view.ConditionStatus;
 import java.time.InstantSource;
@@ -39,12 +38,11 @@ public final class ApiServiceRules implements KindRules {
     }
 
     @Override
-    public void validate(ObjectNode api, List<FieldError> errors) {
-        ValidatedField root = ValidatedField.root(api, errors);
-        ValidatedField spec = root.at("spec");
+    public void validate(ValidatedField api) {
+        ValidatedField spec = api.at("spec");
         ValidatedField group = spec.at("group");
         ValidatedField version = spec.at("version");
-        ValidatedField name = root.at("metadata").at("name");
+        ValidatedField name = api.at("metadata").at("name");
         String required = version.text() + "." + group.text();
         if (!name.text().equals(required)) {
             name.invalid("must be `spec.version+\".\"+spec.group`: \"" + required + "\"");
@@ -64,12 +62,10 @@ public final class ApiServiceRules implements KindRules {
     }
 
     @Override
-    public void validateStatus(ObjectNode api, ObjectNode current, List<FieldError> errors) {
-        ValidatedField status = ValidatedField.root(api, errors).at("status");
+    public void validateStatus(ValidatedField api, ObjectNode current) {
+        ValidatedField status = api.at("status");
         for (ValidatedField condition : status.at("conditions").elements()) {
-            if (!STATES.contains(condition.at("status").text())) {
-                condition.at("status").notSupported(STATES);
-            }
+            condition.at("status").oneOf(STATES);
         }
     }
 

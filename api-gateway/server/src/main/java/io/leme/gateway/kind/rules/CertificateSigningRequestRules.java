@@ -37,9 +37,8 @@ public final class CertificateSigningRequestRules implements KindRules {
     }
 
     @Override
-    public void validateStatus(ObjectNode request, ObjectNode current, List<FieldError> errors) {
-        SigningRequestStatus.check(
-                ValidatedField.root(request, errors).at("status"), current.path("status"));
+    public void validateStatus(ValidatedField request, ObjectNode current) {
+        SigningRequestStatus.check(request.at("status"), current.path("status"));
     }
 
     /// The request is owned by nobody, because nobody can change it.
@@ -51,8 +50,8 @@ public final class CertificateSigningRequestRules implements KindRules {
     }
 
     @Override
-    public void validate(ObjectNode request, List<FieldError> errors) {
-        ValidatedField signer = ValidatedField.root(request, errors).at("spec").at("signerName");
+    public void validate(ValidatedField request) {
+        ValidatedField signer = request.at("spec").at("signerName");
         if (signer.text().equals(LEGACY_SIGNER)) {
             signer.invalid("the legacy signerName is not allowed via this API version");
         }
@@ -60,17 +59,17 @@ public final class CertificateSigningRequestRules implements KindRules {
 
     /// These are checked only once, because `spec` never changes.
     @Override
-    public void validateCreate(ObjectNode request, List<FieldError> errors) {
-        ValidatedField spec = ValidatedField.root(request, errors).at("spec");
+    public void validateCreate(ValidatedField request) {
+        ValidatedField spec = request.at("spec");
         ValidatedField content = spec.at("request");
         CertificateRequest.problem(content.text()).ifPresent(content::invalid);
 
         ValidatedField signer = spec.at("signerName");
         if (signer.text().indexOf('/') > MAX_SIGNER_DOMAIN_BYTES) {
-            errors.add(FieldError.tooLong(signer.path(), MAX_SIGNER_DOMAIN_BYTES));
+            request.errors().add(FieldError.tooLong(signer.path(), MAX_SIGNER_DOMAIN_BYTES));
         }
         if (signer.text().length() > MAX_SIGNER_BYTES) {
-            errors.add(FieldError.tooLong(signer.path(), MAX_SIGNER_BYTES));
+            request.errors().add(FieldError.tooLong(signer.path(), MAX_SIGNER_BYTES));
         }
     }
 }

@@ -4,17 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.machinery.meta.format.NameRules;
-import io.leme.machinery.meta.status.FieldError;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 
 /// CSI nodes: the topology keys of their drivers. Of a driver that is there, only the number of
 /// volumes may change.
 public final class CsiNodeRules implements KindRules {
     @Override
-    public void validate(ObjectNode node, List<FieldError> errors) {
-        for (ValidatedField driver : drivers(node, errors).elements()) {
+    public void validate(ValidatedField node) {
+        for (ValidatedField driver : drivers(node).elements()) {
             Set<String> seen = new HashSet<>();
             for (ValidatedField key : driver.at("topologyKeys").elements()) {
                 if (!key.isNonEmpty()) {
@@ -30,12 +28,12 @@ public final class CsiNodeRules implements KindRules {
     }
 
     @Override
-    public void validateUpdate(ObjectNode node, ObjectNode current, List<FieldError> errors) {
+    public void validateUpdate(ValidatedField node, ObjectNode current) {
         for (JsonNode before : current.at("/spec/drivers")) {
-            for (JsonNode after : node.at("/spec/drivers")) {
+            for (JsonNode after : node.tree().at("/spec/drivers")) {
                 boolean same = after.path("name").equals(before.path("name"));
                 if (same && !withoutCount(after).equals(withoutCount(before))) {
-                    drivers(node, errors).with(after).invalid("field is immutable");
+                    drivers(node).with(after).invalid("field is immutable");
                 }
             }
         }
@@ -45,7 +43,7 @@ public final class CsiNodeRules implements KindRules {
         return ((ObjectNode) driver.deepCopy()).without("allocatable");
     }
 
-    private static ValidatedField drivers(ObjectNode node, List<FieldError> errors) {
-        return ValidatedField.root(node, errors).at("spec").at("drivers");
+    private static ValidatedField drivers(ValidatedField node) {
+        return node.at("spec").at("drivers");
     }
 }

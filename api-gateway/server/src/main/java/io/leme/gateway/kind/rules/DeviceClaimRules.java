@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.validation.LabelSelectorValidation;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.machinery.meta.ObjectMeta;
-import io.leme.machinery.meta.status.FieldError;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -19,8 +18,8 @@ import java.util.stream.Stream;
 /// @param template whether the claim is inside a template
 public record DeviceClaimRules(boolean template) implements KindRules {
     @Override
-    public void validate(ObjectNode object, List<FieldError> errors) {
-        ValidatedField spec = ValidatedField.root(object, errors).at("spec");
+    public void validate(ValidatedField object) {
+        ValidatedField spec = object.at("spec");
         if (template) {
             LabelSelectorValidation.labels(spec.at("metadata").at("labels"));
         }
@@ -47,23 +46,22 @@ public record DeviceClaimRules(boolean template) implements KindRules {
     }
 
     @Override
-    public void validateStatus(ObjectNode claim, ObjectNode current, List<FieldError> errors) {
-        ValidatedField root = ValidatedField.root(claim, errors);
-        ValidatedField allocation = root.at("status").at("allocation");
+    public void validateStatus(ValidatedField claim, ObjectNode current) {
+        ValidatedField allocation = claim.at("status").at("allocation");
         JsonNode before = current.at("/status/allocation");
         if (allocation.isPresent() && before.isObject() && !allocation.value().equals(before)) {
             allocation.invalid("field is immutable");
         }
-        Set<String> names = names(root.at("spec").at("devices").at("requests"));
+        Set<String> names = names(claim.at("spec").at("devices").at("requests"));
         allocation
                 .at("devices")
                 .at("results")
                 .elements()
                 .forEach(each -> request(each.at("request"), names));
-        consumers(root.at("status").at("reservedFor"), current);
-        Set<List<String>> allocated = allocated(claim);
+        consumers(claim.at("status").at("reservedFor"), current);
+        Set<List<String>> allocated = allocated(claim.tree());
         Set<List<String>> seen = new HashSet<>();
-        for (ValidatedField device : root.at("status").at("devices").elements()) {
+        for (ValidatedField device : claim.at("status").at("devices").elements()) {
             if (!allocated.contains(identity(device.value()))) {
                 device.invalid("must be an allocated device in the claim");
             } else if (!seen.add(identity(device.value()))) {

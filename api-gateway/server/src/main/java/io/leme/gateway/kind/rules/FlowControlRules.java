@@ -1,10 +1,7 @@
 package io.leme.gateway.kind.rules;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.machinery.meta.ObjectMeta;
-import io.leme.machinery.meta.status.FieldError;
-import java.util.List;
 
 /// Flow schemas and priority levels: what only those named `exempt` may have, the queues that a
 /// flow uses, and the fixed specs of `exempt` and `catch-all`.
@@ -12,9 +9,9 @@ public final class FlowControlRules implements KindRules {
     private static final String EXEMPT = "exempt";
 
     @Override
-    public void validate(ObjectNode object, List<FieldError> errors) {
-        ValidatedField spec = ValidatedField.root(object, errors).at("spec");
-        boolean exempt = ObjectMeta.of(object).name().equals(EXEMPT);
+    public void validate(ValidatedField object) {
+        ValidatedField spec = object.at("spec");
+        boolean exempt = ObjectMeta.of(object.tree()).name().equals(EXEMPT);
         ValidatedField precedence = spec.at("matchingPrecedence");
         if (precedence.number() == 1 && !exempt) {
             precedence.invalid("only the schema named 'exempt' may have matchingPrecedence 1");
@@ -23,13 +20,13 @@ public final class FlowControlRules implements KindRules {
         if (type.isPresent() && type.text().equals("Exempt") != exempt) {
             type.invalid("must be 'Exempt' if and only if `name` is 'exempt'");
         }
-        if (StandardFlows.deviatesFromMandatory(object)) {
+        if (StandardFlows.deviatesFromMandatory(object.tree())) {
             spec.invalid(
                     exempt && type.isPresent()
                             ? "spec of 'exempt' except the 'spec.exempt' field"
                                     + " must equal the fixed value"
                             : "spec of '%s' must equal the fixed value"
-                                    .formatted(ObjectMeta.of(object).name()));
+                                    .formatted(ObjectMeta.of(object.tree()).name()));
         }
         ValidatedField queuing = spec.at("limited").at("limitResponse").at("queuing");
         long queues = queuing.at("queues").number();

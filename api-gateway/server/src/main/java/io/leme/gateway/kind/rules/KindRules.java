@@ -1,8 +1,8 @@
 package io.leme.gateway.kind.rules;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.machinery.meta.WriteGuard;
-import io.leme.machinery.meta.status.FieldError;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -33,22 +33,21 @@ public interface KindRules {
         return List.of(List.of());
     }
 
-    default void validate(ObjectNode object, List<FieldError> errors) {}
+    default void validate(ValidatedField object) {}
 
     /// Validates a new object; [#validate] runs as well.
-    default void validateCreate(ObjectNode object, List<FieldError> errors) {}
+    default void validateCreate(ValidatedField object) {}
 
     /// Validates the new state of an existing object.
-    default void validateReplacement(
-            ObjectNode object, ObjectNode current, List<FieldError> errors) {
-        validate(object, errors);
-        validateUpdate(object, current, errors);
+    default void validateReplacement(ValidatedField object, ObjectNode current) {
+        validate(object);
+        validateUpdate(object, current);
     }
 
-    default void validateUpdate(ObjectNode object, ObjectNode current, List<FieldError> errors) {}
+    default void validateUpdate(ValidatedField object, ObjectNode current) {}
 
     /// Validates a write that changes the status.
-    default void validateStatus(ObjectNode object, ObjectNode current, List<FieldError> errors) {}
+    default void validateStatus(ValidatedField object, ObjectNode current) {}
 
     /// See [io.leme.gateway.registry.ResourceStrategy#reserve].
     default List<WriteGuard> reserve(

@@ -3,8 +3,6 @@ package io.leme.gateway.kind.rules;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.validation.ValidatedField;
-import io.leme.machinery.meta.status.FieldError;
-import java.util.List;
 
 /// Limit ranges: their amounts, and missing defaults of containers. The default limit is the
 /// maximum; the default request is the default limit, else the minimum.
@@ -22,8 +20,8 @@ public final class LimitRangeRules implements KindRules {
     }
 
     @Override
-    public void validate(ObjectNode range, List<FieldError> errors) {
-        LimitRangeValidation.check(ValidatedField.root(range, errors).at("spec").at("limits"));
+    public void validate(ValidatedField range) {
+        LimitRangeValidation.check(range.at("spec").at("limits"));
     }
 
     private static void fill(ObjectNode item, String field, JsonNode from) {

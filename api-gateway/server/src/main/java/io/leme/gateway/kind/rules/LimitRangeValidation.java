@@ -102,7 +102,9 @@ final class LimitRangeValidation {
                 String moreName,
                 ValidatedField told,
                 ValidatedField shown) {
-            if (less.isPresent() && more.isPresent() && number(less).compareTo(number(more)) > 0) {
+            if (less.isPresent()
+                    && more.isPresent()
+                    && less.quantity().compareTo(more.quantity()) > 0) {
                 told.invalid(
                         shown.text(),
                         "%s %s is greater than %s %s"
@@ -114,12 +116,13 @@ final class LimitRangeValidation {
             if (!ratio.isPresent()) {
                 return;
             }
-            if (number(ratio).compareTo(BigDecimal.ONE) < 0) {
+            if (ratio.quantity().compareTo(BigDecimal.ONE) < 0) {
                 ratio.invalid("ratio " + ratio.text() + " is less than 1");
             }
-            if (least.isPresent() && most.isPresent() && number(least).signum() > 0) {
-                BigDecimal highest = number(most).divide(number(least), 6, RoundingMode.HALF_EVEN);
-                if (number(ratio).compareTo(highest) > 0) {
+            if (least.isPresent() && most.isPresent() && least.quantity().signum() > 0) {
+                BigDecimal highest =
+                        most.quantity().divide(least.quantity(), 6, RoundingMode.HALF_EVEN);
+                if (ratio.quantity().compareTo(highest) > 0) {
                     ratio.invalid(
                             String.format(
                                     Locale.ROOT,
@@ -128,10 +131,6 @@ final class LimitRangeValidation {
                                     highest));
                 }
             }
-        }
-
-        private static BigDecimal number(ValidatedField amount) {
-            return ResourceNameValidation.number(amount);
         }
     }
 }

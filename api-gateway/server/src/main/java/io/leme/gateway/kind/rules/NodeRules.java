@@ -36,11 +36,11 @@ public final class NodeRules implements KindRules {
     }
 
     @Override
-    public void validate(ObjectNode node, List<FieldError> errors) {
+    public void validate(ValidatedField node) {
         // Kubernetes names the taints as if they were metadata.
-        taints(new ValidatedField("metadata", node.path("spec"), errors).at("taints"));
-        amounts(ValidatedField.root(node, errors).at("status"));
-        ValidatedField networks = ValidatedField.root(node, errors).at("spec").at("podCIDRs");
+        taints(node.at("metadata").with(node.at("spec").value()).at("taints"));
+        amounts(node.at("status"));
+        ValidatedField networks = node.at("spec").at("podCIDRs");
         Set<Integer> families = new HashSet<>();
         for (ValidatedField network : networks.elements()) {
             Optional<IpNetwork> read = IpAddressValidation.network(network);
@@ -53,9 +53,8 @@ public final class NodeRules implements KindRules {
     }
 
     @Override
-    public void validateCreate(ObjectNode node, List<FieldError> errors) {
-        NodeAnnotationValidation.check(
-                ValidatedField.root(node, errors), MissingNode.getInstance());
+    public void validateCreate(ValidatedField node) {
+        NodeAnnotationValidation.check(node, MissingNode.getInstance());
     }
 
     /// Kubernetes adds this error when it can't tell the families of several networks.
@@ -102,10 +101,10 @@ public final class NodeRules implements KindRules {
     }
 
     @Override
-    public void validateUpdate(ObjectNode node, ObjectNode current, List<FieldError> errors) {
-        ValidatedField spec = ValidatedField.root(node, errors).at("spec");
+    public void validateUpdate(ValidatedField node, ObjectNode current) {
+        ValidatedField spec = node.at("spec");
         JsonNode before = current.path("spec");
-        NodeAnnotationValidation.check(ValidatedField.root(node, errors), current);
+        NodeAnnotationValidation.check(node, current);
         if (!before.path("podCIDRs").isEmpty()
                 && !before.path("podCIDRs").equals(spec.at("podCIDRs").value())) {
             spec.at("podCIDRs")
@@ -122,8 +121,8 @@ public final class NodeRules implements KindRules {
     }
 
     @Override
-    public void validateStatus(ObjectNode node, ObjectNode current, List<FieldError> errors) {
-        ValidatedField status = ValidatedField.root(node, errors).at("status");
+    public void validateStatus(ValidatedField node, ObjectNode current) {
+        ValidatedField status = node.at("status");
         amounts(status);
         Set<JsonNode> seen = new HashSet<>();
         for (ValidatedField address : status.at("addresses").elements()) {

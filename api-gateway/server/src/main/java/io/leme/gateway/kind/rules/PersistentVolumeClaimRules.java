@@ -8,7 +8,6 @@ import io.leme.gateway.kind.validation.ResourceNameValidation;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.machinery.meta.format.NameRules;
 import io.leme.machinery.meta.format.Quantity;
-import io.leme.machinery.meta.status.FieldError;
 import io.leme.machinery.view.ClaimPhase;
 import io.leme.machinery.view.ClaimView;
 import java.math.BigDecimal;
@@ -93,10 +92,10 @@ public final class PersistentVolumeClaimRules implements KindRules {
     }
 
     @Override
-    public void validate(ObjectNode claim, List<FieldError> errors) {
-        ValidatedField spec = ValidatedField.root(claim, errors).at("spec");
+    public void validate(ValidatedField claim) {
+        ValidatedField spec = claim.at("spec");
         ValidatedField modes = spec.at("accessModes");
-        List<String> asked = modes.elements().stream().map(ValidatedField::text).toList();
+        List<String> asked = modes.texts();
         if (asked.contains("ReadWriteOncePod") && asked.size() > 1) {
             modes.forbidden("may not use ReadWriteOncePod with other access modes");
         }
@@ -130,21 +129,20 @@ public final class PersistentVolumeClaimRules implements KindRules {
     }
 
     @Override
-    public void validateUpdate(ObjectNode claim, ObjectNode current, List<FieldError> errors) {
-        ValidatedField root = ValidatedField.root(claim, errors);
+    public void validateUpdate(ValidatedField claim, ObjectNode current) {
         ObjectNode before = (ObjectNode) current.path("spec").deepCopy();
-        ObjectNode after = (ObjectNode) claim.path("spec").deepCopy();
+        ObjectNode after = (ObjectNode) claim.tree().path("spec").deepCopy();
         // A claim may have been stored before both fields were filled.
         fillSources(before);
         if (!before.has("volumeName")) {
             after.remove("volumeName");
         }
-        if (maySetClass(claim, current)) {
+        if (maySetClass(claim.tree(), current)) {
             after.remove(CLASS);
         }
-        checkClassAnnotation(root, current);
-        checkAttributesClass(root.at("spec").at(ATTRIBUTES), current);
-        if (new ClaimView(claim).is(ClaimPhase.BOUND)) {
+        checkClassAnnotation(claim, current);
+        checkAttributesClass(claim.at("spec").at(ATTRIBUTES), current);
+        if (new ClaimView(claim.tree()).is(ClaimPhase.BOUND)) {
             for (ObjectNode spec : List.of(before, after)) {
                 spec.remove(ATTRIBUTES);
                 if (spec.at("/resources/requests") instanceof ObjectNode requests) {
@@ -153,15 +151,15 @@ public final class PersistentVolumeClaimRules implements KindRules {
             }
         }
         if (!after.equals(before)) {
-            root.at("spec")
+            claim.at("spec")
                     .forbidden(
                             "spec is immutable after creation except resources.requests and "
                                     + "volumeAttributesClassName for bound claims");
         }
-        BigDecimal wanted = amount(claim.at(REQUESTED));
+        BigDecimal wanted = amount(claim.tree().at(REQUESTED));
         boolean less = wanted.compareTo(amount(current.at(REQUESTED))) < 0;
         if (less && wanted.compareTo(amount(current.at("/status/capacity/storage"))) <= 0) {
-            root.at("spec.resources.requests.storage")
+            claim.at("spec.resources.requests.storage")
                     .forbidden("field can not be less than status.capacity");
         }
     }
@@ -213,8 +211,8 @@ public final class PersistentVolumeClaimRules implements KindRules {
     }
 
     @Override
-    public void validateStatus(ObjectNode claim, ObjectNode current, List<FieldError> errors) {
-        ValidatedField status = ValidatedField.root(claim, errors).at("status");
+    public void validateStatus(ValidatedField claim, ObjectNode current) {
+        ValidatedField status = claim.at("status");
         status.at("capacity").entries().forEach(PersistentVolumeClaimRules::checkSize);
         ValidatedField states = status.at("allocatedResourceStatuses");
         for (ValidatedField state : states.entries()) {

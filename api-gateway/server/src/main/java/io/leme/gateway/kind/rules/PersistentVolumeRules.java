@@ -9,8 +9,8 @@ import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.gateway.kind.validation.pod.SchedulingValidation;
 import io.leme.gateway.kind.validation.pod.VolumeValidation;
 import io.leme.machinery.meta.KubernetesTime;
-import io.leme.machinery.meta.format.Quantity;
 import io.leme.machinery.meta.status.FieldError;
+import io.leme.machinery.view.ReclaimPolicy;
 import java.math.BigDecimal;
 import java.time.InstantSource;
 import java.util.List;
@@ -76,15 +76,16 @@ public final class PersistentVolumeRules implements KindRules {
     }
 
     @Override
-    public void validate(ObjectNode volume, List<FieldError> errors) {
-        ValidatedField spec = ValidatedField.root(volume, errors).at("spec");
+    public void validate(ValidatedField volume) {
+        ValidatedField spec = volume.at("spec");
         ValidatedField capacity = spec.at("capacity");
         if (!capacity.at("storage").isPresent() || capacity.value().size() > 1) {
             JsonNode shown = capacity.isPresent() ? capacity.value() : NullNode.getInstance();
-            errors.add(FieldError.notSupported(capacity.path(), shown, List.of("storage")));
+            volume.errors()
+                    .add(FieldError.notSupported(capacity.path(), shown, List.of("storage")));
         }
         for (ValidatedField amount : capacity.entries()) {
-            BigDecimal number = Quantity.amount(amount.text()).orElse(BigDecimal.ZERO);
+            BigDecimal number = amount.quantity();
             if (number.signum() < 0) {
                 amount.invalid(number.longValue(), "must be a valid resource quantity");
             }
@@ -110,7 +111,7 @@ public final class PersistentVolumeRules implements KindRules {
             spec.at("csi").at("volumeHandle").requireNonEmpty();
         }
         ValidatedField policy = spec.at("persistentVolumeReclaimPolicy");
-        if (policy.text().equals("Recycle")
+        if (policy.is(ReclaimPolicy.RECYCLE)
                 && ROOT.matcher(spec.at("hostPath").at("path").text()).matches()) {
             policy.forbidden("may not be 'recycle' for a hostPath mount of '/'");
         }
@@ -120,29 +121,28 @@ public final class PersistentVolumeRules implements KindRules {
     }
 
     @Override
-    public void validateUpdate(ObjectNode volume, ObjectNode current, List<FieldError> errors) {
-        ValidatedField root = ValidatedField.root(volume, errors);
-        ObjectNode sources = sources(volume.path("spec"));
+    public void validateUpdate(ValidatedField volume, ObjectNode current) {
+        ObjectNode sources = sources(volume.tree().path("spec"));
         if (sources.path("csi") instanceof ObjectNode csi
                 && !current.at("/spec/csi").has(EXPAND_SECRET)) {
             csi.remove(EXPAND_SECRET);
         }
         if (!sources.equals(sources(current.path("spec")))) {
-            root.at("spec.persistentvolumesource")
+            volume.at("spec.persistentvolumesource")
                     .forbidden("spec.persistentvolumesource is immutable after creation");
         }
-        JsonNode mode = volume.at("/spec/volumeMode");
+        JsonNode mode = volume.tree().at("/spec/volumeMode");
         if (!mode.equals(current.at("/spec/volumeMode"))) {
-            root.at("volumeMode").invalid(mode, "field is immutable");
+            volume.at("volumeMode").invalid(mode, "field is immutable");
         }
-        JsonNode affinity = volume.at("/spec/nodeAffinity");
+        JsonNode affinity = volume.tree().at("/spec/nodeAffinity");
         JsonNode before = current.at("/spec/nodeAffinity");
         if (!before.isMissingNode() && !isSameOrRenamed(affinity, before)) {
-            root.at("nodeAffinity")
+            volume.at("nodeAffinity")
                     .with(affinity)
                     .invalid("field is immutable, except for updating from beta label to GA");
         }
-        ValidatedField attributes = root.at("spec").at("volumeAttributesClassName");
+        ValidatedField attributes = volume.at("spec").at("volumeAttributesClassName");
         if (!attributes.isPresent() && current.path("spec").has(attributes.name())) {
             attributes.forbidden("update from non-nil value to nil is forbidden");
         }

@@ -5,8 +5,6 @@ import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.status.ApiErrors;
-import io.leme.machinery.meta.status.FieldError;
-import java.util.List;
 import java.util.Map;
 
 /// Priority classes: the highest values and the names with `system-` are those of Kubernetes.
@@ -30,10 +28,9 @@ public final class PriorityClassRules implements KindRules {
     }
 
     @Override
-    public void validateCreate(ObjectNode priority, List<FieldError> errors) {
-        ValidatedField root = ValidatedField.root(priority, errors);
-        ValidatedField value = root.at("value");
-        String name = ObjectMeta.of(priority).name();
+    public void validateCreate(ValidatedField priority) {
+        ValidatedField value = priority.at("value");
+        String name = ObjectMeta.of(priority.tree()).name();
         if (!name.startsWith(PREFIX)) {
             if (value.number() > HIGHEST) {
                 value.forbidden("maximum allowed value of a user defined priority is " + HIGHEST);
@@ -46,11 +43,11 @@ public final class PriorityClassRules implements KindRules {
             problem = name + " is not a known system priority class";
         } else if (value.number() != fixed) {
             problem = "value of " + name + " PriorityClass must be " + fixed;
-        } else if (root.at("globalDefault").isTrue()) {
+        } else if (priority.at("globalDefault").isTrue()) {
             problem = "globalDefault of " + name + " PriorityClass must be false";
         }
         if (!problem.isEmpty()) {
-            root.at("metadata")
+            priority.at("metadata")
                     .at("name")
                     .forbidden(
                             "priority class names with 'system-' prefix are reserved for system "

@@ -3,7 +3,6 @@ package io.leme.gateway.kind.rules;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.validation.ResourceNameValidation;
 import io.leme.gateway.kind.validation.ValidatedField;
-import io.leme.machinery.meta.status.FieldError;
 import java.util.List;
 import java.util.Set;
 
@@ -39,12 +38,12 @@ public final class ResourceQuotaRules implements KindRules {
                     "requests.memory");
 
     @Override
-    public void validate(ObjectNode quota, List<FieldError> errors) {
-        ValidatedField spec = ValidatedField.root(quota, errors).at("spec");
+    public void validate(ValidatedField quota) {
+        ValidatedField spec = quota.at("spec");
         ValidatedField hard = spec.at("hard");
         hard.entries().forEach(ResourceNameValidation::ofQuota);
         ValidatedField scopes = spec.at("scopes");
-        List<String> names = scopes.elements().stream().map(ValidatedField::text).toList();
+        List<String> names = scopes.texts();
         for (String scope : names) {
             if (!isKnown(scope)) {
                 scopes.invalid("unsupported scope");
@@ -63,8 +62,8 @@ public final class ResourceQuotaRules implements KindRules {
     }
 
     @Override
-    public void validateStatus(ObjectNode quota, ObjectNode current, List<FieldError> errors) {
-        ValidatedField status = ValidatedField.root(quota, errors).at("status");
+    public void validateStatus(ValidatedField quota, ObjectNode current) {
+        ValidatedField status = quota.at("status");
         status.at("hard").entries().forEach(ResourceNameValidation::ofQuota);
         status.at("used").entries().forEach(ResourceNameValidation::ofQuota);
     }

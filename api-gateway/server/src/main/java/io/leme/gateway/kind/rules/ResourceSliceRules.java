@@ -1,11 +1,9 @@
 package io.leme.gateway.kind.rules;
 
 import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.validation.DomainNameValidation;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.machinery.meta.format.NameRules;
-import io.leme.machinery.meta.status.FieldError;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -26,8 +24,8 @@ public final class ResourceSliceRules implements KindRules {
                             + ")?");
 
     @Override
-    public void validate(ObjectNode slice, List<FieldError> errors) {
-        ValidatedField spec = ValidatedField.root(slice, errors).at("spec");
+    public void validate(ValidatedField slice) {
+        ValidatedField spec = slice.at("spec");
         nodes(spec);
         boolean perDevice = spec.at("perDeviceNodeSelection").isTrue();
         for (ValidatedField device : spec.at("devices").elements()) {

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.machinery.meta.format.NameRules;
-import io.leme.machinery.meta.status.FieldError;
 import java.util.List;
 
 /// Role bindings: their subjects, and the role, which is immutable.
@@ -14,14 +13,11 @@ public record RoleBindingRules(boolean namespaced) implements KindRules {
     private static final String GROUP = "rbac.authorization.k8s.io";
 
     @Override
-    public void validate(ObjectNode binding, List<FieldError> errors) {
-        ValidatedField root = ValidatedField.root(binding, errors);
-        ValidatedField kind = root.at("roleRef").at("kind");
+    public void validate(ValidatedField binding) {
+        ValidatedField kind = binding.at("roleRef").at("kind");
         List<String> kinds = namespaced ? List.of("Role", "ClusterRole") : List.of("ClusterRole");
-        if (!kinds.contains(kind.text())) {
-            kind.notSupported(kinds);
-        }
-        root.at("subjects").elements().forEach(this::subject);
+        kind.oneOf(kinds);
+        binding.at("subjects").elements().forEach(this::subject);
     }
 
     private void subject(ValidatedField subject) {
@@ -46,8 +42,8 @@ public record RoleBindingRules(boolean namespaced) implements KindRules {
     }
 
     @Override
-    public void validateUpdate(ObjectNode binding, ObjectNode current, List<FieldError> errors) {
-        ValidatedField role = ValidatedField.root(binding, errors).at("roleRef");
+    public void validateUpdate(ValidatedField binding, ObjectNode current) {
+        ValidatedField role = binding.at("roleRef");
         if (!role.value().equals(current.path("roleRef"))) {
             ObjectNode shown = JsonNodeFactory.instance.objectNode();
             shown.put("APIGroup", role.at("apiGroup").text());

@@ -1,23 +1,20 @@
 package io.leme.gateway.kind.rules;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.validation.ValidatedField;
-import io.leme.machinery.meta.status.FieldError;
-import java.util.List;
 
 /// Roles: each rule applies either to resources or to non-resource URLs.
 ///
 /// @param namespaced true for `Role`, which can't have rules for non-resource URLs
 public record RoleRules(boolean namespaced) implements KindRules {
     @Override
-    public void validate(ObjectNode role, List<FieldError> errors) {
-        ValidatedField aggregation = ValidatedField.root(role, errors).at("aggregationRule");
+    public void validate(ValidatedField role) {
+        ValidatedField aggregation = role.at("aggregationRule");
         ValidatedField selectors = aggregation.at("clusterRoleSelectors");
         if (aggregation.isPresent() && !selectors.isNonEmpty()) {
             selectors.required(
                     "at least one clusterRoleSelector required if aggregationRule is non-nil");
         }
-        for (ValidatedField rule : ValidatedField.root(role, errors).at("rules").elements()) {
+        for (ValidatedField rule : role.at("rules").elements()) {
             ValidatedField paths = rule.at("nonResourceURLs");
             ValidatedField groups = rule.at("apiGroups");
             ValidatedField resources = rule.at("resources");

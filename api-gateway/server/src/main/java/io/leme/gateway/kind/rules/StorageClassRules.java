@@ -1,12 +1,9 @@
 package io.leme.gateway.kind.rules;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.validation.ValidatedField;
-import io.leme.machinery.meta.status.FieldError;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -14,10 +11,9 @@ import java.util.stream.Collectors;
 /// Storage classes: no two of their topologies are the same, in whatever order they are written.
 public final class StorageClassRules implements KindRules {
     @Override
-    public void validate(ObjectNode storageClass, List<FieldError> errors) {
+    public void validate(ValidatedField storageClass) {
         Set<Map<String, Set<JsonNode>>> seen = new HashSet<>();
-        for (ValidatedField term :
-                ValidatedField.root(storageClass, errors).at("allowedTopologies").elements()) {
+        for (ValidatedField term : storageClass.at("allowedTopologies").elements()) {
             ValidatedField expressions = term.at("matchLabelExpressions");
             Map<String, Set<JsonNode>> labels = new HashMap<>();
             for (JsonNode each : expressions.value()) {

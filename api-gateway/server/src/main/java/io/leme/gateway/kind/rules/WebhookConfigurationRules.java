@@ -1,10 +1,8 @@
 package io.leme.gateway.kind.rules;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.gateway.kind.validation.WebhookClientValidation;
 import io.leme.machinery.meta.format.NameRules;
-import io.leme.machinery.meta.status.FieldError;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -15,9 +13,8 @@ public final class WebhookConfigurationRules implements KindRules {
     private static final List<String> VERSIONS = List.of("v1", "v1beta1");
 
     @Override
-    public void validate(ObjectNode configuration, List<FieldError> errors) {
-        ValidatedField root = ValidatedField.root(configuration, errors);
-        for (ValidatedField webhook : root.at("webhooks").elements()) {
+    public void validate(ValidatedField configuration) {
+        for (ValidatedField webhook : configuration.at("webhooks").elements()) {
             WebhookClientValidation.check(webhook.at("clientConfig"));
             versions(webhook.at("admissionReviewVersions"));
         }

@@ -64,8 +64,7 @@ public final class LabelSelectorValidation {
     /// Validates keys and values of labels; errors name the map as a whole.
     public static void labels(ValidatedField labels) {
         for (ValidatedField label : labels.entries()) {
-            String key = label.path().substring(labels.path().length() + 1);
-            String name = key.substring(0, key.length() - 1);
+            String name = label.name();
             NameRules.qualifiedName(name).forEach(problem -> labels.invalid(name, problem));
             NameRules.labelValue(label.text())
                     .forEach(problem -> labels.invalid(label.text(), problem));

@@ -15,10 +15,7 @@ public final class ListValidation {
 
     /// Every element is one of these strings.
     public static Consumer<ValidatedField> eachOf(List<String> values) {
-        return list ->
-                list.elements().stream()
-                        .filter(each -> !values.contains(each.text()))
-                        .forEach(each -> each.notSupported(values));
+        return list -> list.elements().forEach(each -> each.oneOf(values));
     }
 
     /// No element is empty.

@@ -55,7 +55,7 @@ public final class RequestRuleValidation {
                 ofAllResources.add(subresource);
             }
         }
-        List<String> texts = resources.elements().stream().map(ValidatedField::text).toList();
+        List<String> texts = resources.texts();
         if (texts.size() > 1 && texts.contains("*/*")) {
             resources.invalid("if '*/*' is present, must not specify other resources");
         }
@@ -70,7 +70,7 @@ public final class RequestRuleValidation {
     }
 
     public static void verbs(ValidatedField verbs) {
-        List<String> texts = verbs.elements().stream().map(ValidatedField::text).toList();
+        List<String> texts = verbs.texts();
         if (!texts.contains(ANY) && !VERBS.containsAll(texts)) {
             verbs.notSupported(VERBS);
         }

@@ -1,8 +1,6 @@
 package io.leme.gateway.kind.validation;
 
 import io.leme.machinery.meta.format.NameRules;
-import io.leme.machinery.meta.format.Quantity;
-import java.math.BigDecimal;
 import java.util.List;
 import java.util.Set;
 
@@ -85,14 +83,14 @@ public final class ResourceNameValidation {
         String name = amount.name();
         quantity(amount);
         boolean whole = WHOLE.contains(name) || !isNative(name);
-        if (whole && number(amount).stripTrailingZeros().scale() > 0) {
+        if (whole && amount.quantity().stripTrailingZeros().scale() > 0) {
             amount.invalid("must be an integer");
         }
     }
 
     /// A quantity that is not negative.
     public static void quantity(ValidatedField amount) {
-        if (number(amount).signum() < 0) {
+        if (amount.quantity().signum() < 0) {
             amount.invalid("must be greater than or equal to 0");
         }
     }
@@ -110,9 +108,5 @@ public final class ResourceNameValidation {
     /// Whether it is a resource of Kubernetes itself.
     public static boolean isNative(String name) {
         return !name.contains("/") || name.contains("kubernetes.io/");
-    }
-
-    public static BigDecimal number(ValidatedField amount) {
-        return Quantity.amount(amount.text()).orElse(BigDecimal.ZERO);
     }
 }

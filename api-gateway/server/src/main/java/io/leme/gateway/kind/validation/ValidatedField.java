@@ -2,8 +2,11 @@ package io.leme.gateway.kind.validation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.machinery.meta.format.Quantity;
 import io.leme.machinery.meta.status.FieldError;
 import io.leme.machinery.view.ApiEnum;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -67,6 +70,11 @@ public final class ValidatedField {
 
     public JsonNode value() {
         return value;
+    }
+
+    /// The value of a [#root], or of another field that is known to be an object.
+    public ObjectNode tree() {
+        return (ObjectNode) value;
     }
 
     public List<FieldError> errors() {
@@ -195,8 +203,8 @@ public final class ValidatedField {
 
     /// Adds an error for a text that is present and none of these.
     public void oneOfIfPresent(List<String> supported) {
-        if (isPresent() && !supported.contains(text())) {
-            notSupported(supported);
+        if (isPresent()) {
+            oneOf(supported);
         }
     }
 
@@ -216,5 +224,22 @@ public final class ValidatedField {
         if (number() < 0) {
             invalid("must be greater than or equal to 0");
         }
+    }
+
+    /// Reports a value that is absent or none of these.
+    public void oneOf(List<String> supported) {
+        if (!supported.contains(text())) {
+            notSupported(supported);
+        }
+    }
+
+    /// The texts of the elements of a list.
+    public List<String> texts() {
+        return elements().stream().map(ValidatedField::text).toList();
+    }
+
+    /// The value as a quantity; zero if it is none.
+    public BigDecimal quantity() {
+        return Quantity.amount(text()).orElse(BigDecimal.ZERO);
     }
 }

@@ -40,13 +40,7 @@ public final class AutoscalingV1Conversion {
     /// Both versions have the same cells, which are computed from the v2 form, because it has all
     /// fields.
     private TableColumn ofStoredForm(TableColumn column) {
-        return new TableColumn(
-                column.name(),
-                column.type(),
-                column.format(),
-                column.description(),
-                column.priority(),
-                (object, now) -> column.cell().of(stored(object.deepCopy()), now));
+        return column.withCell((object, now) -> column.cell().of(stored(object.deepCopy()), now));
     }
 
     public VersionConversion conversion() {

@@ -6,7 +6,6 @@ import io.leme.gateway.kind.rules.KindRules;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.machinery.codec.cron.CronExpression;
 import io.leme.machinery.meta.ObjectMeta;
-import io.leme.machinery.meta.status.FieldError;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.List;
@@ -22,8 +21,8 @@ public final class CronJobRules implements KindRules {
     }
 
     @Override
-    public void validate(ObjectNode cronJob, List<FieldError> errors) {
-        ValidatedField spec = ValidatedField.root(cronJob, errors).at("spec");
+    public void validate(ValidatedField cronJob) {
+        ValidatedField spec = cronJob.at("spec");
         schedule(spec);
         ValidatedField job = spec.at("jobTemplate").at("spec");
         JobRules.content(job);
@@ -36,14 +35,12 @@ public final class CronJobRules implements KindRules {
     }
 
     @Override
-    public void validateCreate(ObjectNode cronJob, List<FieldError> errors) {
-        String name = ObjectMeta.of(cronJob).name();
+    public void validateCreate(ValidatedField cronJob) {
+        String name = ObjectMeta.of(cronJob.tree()).name();
         if (name.length() > MAX_NAME) {
-            errors.add(
-                    FieldError.invalid(
-                            "metadata.name",
-                            name,
-                            "must be no more than " + MAX_NAME + " characters"));
+            cronJob.at("metadata")
+                    .at("name")
+                    .invalid(name, "must be no more than " + MAX_NAME + " characters");
         }
     }
 

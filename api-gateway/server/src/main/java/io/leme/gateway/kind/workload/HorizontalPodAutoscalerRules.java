@@ -1,11 +1,9 @@
 package io.leme.gateway.kind.workload;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.rules.KindRules;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.machinery.meta.format.NameRules;
 import io.leme.machinery.meta.format.Quantity;
-import io.leme.machinery.meta.status.FieldError;
 import java.math.BigDecimal;
 import java.util.List;
 
@@ -19,8 +17,8 @@ public final class HorizontalPodAutoscalerRules implements KindRules {
             List.of("Object", "External", "Pods", "Resource", "ContainerResource");
 
     @Override
-    public void validate(ObjectNode autoscaler, List<FieldError> errors) {
-        ValidatedField spec = ValidatedField.root(autoscaler, errors).at("spec");
+    public void validate(ValidatedField autoscaler) {
+        ValidatedField spec = autoscaler.at("spec");
         ValidatedField least = spec.at("minReplicas");
         ValidatedField most = spec.at("maxReplicas");
         if (least.isPresent() && most.number() < least.number()) {

@@ -8,7 +8,6 @@ import io.leme.gateway.kind.validation.LabelSelectorValidation;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.gateway.kind.validation.pod.PodSpecValidation;
 import io.leme.machinery.meta.ObjectMeta;
-import io.leme.machinery.meta.status.FieldError;
 import io.leme.machinery.view.CompletionMode;
 import io.leme.machinery.view.RestartPolicy;
 import java.util.List;
@@ -76,12 +75,12 @@ public final class JobRules implements KindRules {
     /// A writer who leaves the selector to the server can't choose other pods by it, nor set the
     /// labels that it needs to other values.
     @Override
-    public void validateCreate(ObjectNode job, List<FieldError> errors) {
-        ValidatedField spec = ValidatedField.root(job, errors).at("spec");
+    public void validateCreate(ValidatedField job) {
+        ValidatedField spec = job.at("spec");
         if (spec.at("manualSelector").isTrue()) {
             return;
         }
-        ObjectMeta meta = ObjectMeta.of(job);
+        ObjectMeta meta = ObjectMeta.of(job.tree());
         ObjectNode generated = JsonNodeFactory.instance.objectNode();
         ValidatedField metadata = spec.at("template").at("metadata");
         for (String prefix : PREFIXES) {
@@ -112,8 +111,8 @@ public final class JobRules implements KindRules {
     }
 
     @Override
-    public void validate(ObjectNode job, List<FieldError> errors) {
-        ValidatedField spec = ValidatedField.root(job, errors).at("spec");
+    public void validate(ValidatedField job) {
+        ValidatedField spec = job.at("spec");
         content(spec);
         if (!LabelSelectorValidation.matches(
                 spec.at("selector").value(), spec.value().at("/template/metadata/labels"))) {
@@ -146,16 +145,16 @@ public final class JobRules implements KindRules {
     }
 
     @Override
-    public void validateStatus(ObjectNode job, ObjectNode current, List<FieldError> errors) {
-        JobStatusValidation.check(job, current, errors);
+    public void validateStatus(ValidatedField job, ObjectNode current) {
+        JobStatusValidation.check(job, current);
     }
 
     /// While a job is suspended and has no pods, a queue may still change where they run and what
     /// they request.
     @Override
-    public void validateUpdate(ObjectNode job, ObjectNode current, List<FieldError> errors) {
+    public void validateUpdate(ValidatedField job, ObjectNode current) {
         JsonNode before = current.path("spec");
-        ValidatedField spec = ValidatedField.root(job, errors).at("spec");
+        ValidatedField spec = job.at("spec");
         JsonNode status = current.path("status");
         boolean suspended =
                 before.path("suspend").asBoolean(false)

@@ -24,16 +24,13 @@ final class JobStatusValidation {
     private JobStatusValidation() {}
 
     /// What was wrong with the stored status already is not reported.
-    static void check(ObjectNode job, ObjectNode current, List<FieldError> errors) {
-        List<FieldError> problems = problems(job);
+    static void check(ValidatedField job, ObjectNode current) {
+        List<FieldError> problems = problems(job.tree());
         if (!problems.isEmpty()) {
             FieldErrors.removeKnown(problems, problems(current));
         }
-        errors.addAll(problems);
-        change(
-                ValidatedField.root(job, errors).at("status"),
-                current.path("status"),
-                job.path("spec"));
+        job.errors().addAll(problems);
+        change(job.at("status"), current.path("status"), job.at("spec").value());
     }
 
     /// The types of the conditions that are true.

@@ -7,14 +7,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.rules.KindRules;
 import io.leme.gateway.kind.validation.IntOrPercentValidation;
 import io.leme.gateway.kind.validation.ValidatedField;
-import io.leme.machinery.meta.status.FieldError;
 import java.util.List;
 
 /// Pod disruption budgets: `minAvailable` or `maxUnavailable`, never both.
 public final class PodDisruptionBudgetRules implements KindRules {
     @Override
-    public void validate(ObjectNode budget, List<FieldError> errors) {
-        ValidatedField spec = ValidatedField.root(budget, errors).at("spec");
+    public void validate(ValidatedField budget) {
+        ValidatedField spec = budget.at("spec");
         ValidatedField least = spec.at("minAvailable");
         ValidatedField missing = spec.at("maxUnavailable");
         if (least.isPresent() && missing.isPresent()) {

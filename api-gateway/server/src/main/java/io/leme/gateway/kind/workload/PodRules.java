@@ -12,7 +12,6 @@ import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.gateway.kind.validation.pod.PodAnnotationValidation;
 import io.leme.gateway.kind.validation.pod.PodSpecValidation;
 import io.leme.gateway.kind.validation.pod.SecurityProfileAnnotations;
-import io.leme.machinery.meta.status.FieldError;
 import io.leme.machinery.view.ConditionStatus;
 import java.math.BigDecimal;
 import java.util.List;
@@ -163,17 +162,16 @@ public final class PodRules implements KindRules {
     }
 
     @Override
-    public void validate(ObjectNode pod, List<FieldError> errors) {
-        ValidatedField spec = ValidatedField.root(pod, errors).at("spec");
+    public void validate(ValidatedField pod) {
+        ValidatedField spec = pod.at("spec");
         PodSpecValidation.check(spec, Set.of());
         PodSpecValidation.checkPod(spec);
     }
 
     @Override
-    public void validateCreate(ObjectNode pod, List<FieldError> errors) {
-        ValidatedField root = ValidatedField.root(pod, errors);
-        ValidatedField spec = root.at("spec");
-        PodAnnotationValidation.check(root.at("metadata").at("annotations"), spec);
+    public void validateCreate(ValidatedField pod) {
+        ValidatedField spec = pod.at("spec");
+        PodAnnotationValidation.check(pod.at("metadata").at("annotations"), spec);
         PodSpecValidation.checkNew(spec);
         if (spec.at("nodeName").isNonEmpty() && spec.at("schedulingGates").isNonEmpty()) {
             spec.at("nodeName")
@@ -182,14 +180,13 @@ public final class PodRules implements KindRules {
     }
 
     @Override
-    public void validateUpdate(ObjectNode pod, ObjectNode current, List<FieldError> errors) {
-        ValidatedField root = ValidatedField.root(pod, errors);
-        PodAnnotationValidation.checkUpdate(root, current);
-        PodUpdateValidation.check(root.at("spec"), current.path("spec"));
+    public void validateUpdate(ValidatedField pod, ObjectNode current) {
+        PodAnnotationValidation.checkUpdate(pod, current);
+        PodUpdateValidation.check(pod.at("spec"), current.path("spec"));
     }
 
     @Override
-    public void validateStatus(ObjectNode pod, ObjectNode current, List<FieldError> errors) {
-        PodStatusRules.check(ValidatedField.root(pod, errors).at("status"), current);
+    public void validateStatus(ValidatedField pod, ObjectNode current) {
+        PodStatusRules.check(pod.at("status"), current);
     }
 }

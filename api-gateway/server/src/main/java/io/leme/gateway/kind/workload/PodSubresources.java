@@ -63,10 +63,9 @@ final class PodSubresources {
             JsonNode now = byName.get(old.path("name"));
             if (!old.equals(now)) {
                 containers.forbidden(
-                        "existing ephemeral containers "
-                                + old.path("name")
-                                + " may not be "
-                                + (now == null ? "removed\n" : "changed\n"));
+                        "existing ephemeral containers %s may not be %s"
+                                .formatted(
+                                        old.path("name"), now == null ? "removed\n" : "changed\n"));
             }
         }
     }

@@ -4,8 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.rules.KindRules;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.gateway.kind.validation.pod.PodSpecValidation;
-import io.leme.machinery.meta.status.FieldError;
-import java.util.List;
 import java.util.Set;
 
 /// Kinds whose only special field is a pod template.
@@ -18,8 +16,8 @@ public record PodTemplateRules(String template) implements KindRules {
     }
 
     @Override
-    public void validate(ObjectNode object, List<FieldError> errors) {
-        ValidatedField place = ValidatedField.root(object, errors);
+    public void validate(ValidatedField object) {
+        ValidatedField place = object;
         for (String name : template.split("\\.", -1)) {
             place = place.at(name);
         }

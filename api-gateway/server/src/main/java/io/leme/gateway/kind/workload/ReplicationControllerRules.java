@@ -5,8 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.rules.KindRules;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.gateway.kind.validation.pod.PodSpecValidation;
-import io.leme.machinery.meta.status.FieldError;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -18,8 +16,8 @@ public final class ReplicationControllerRules implements KindRules {
     }
 
     @Override
-    public void validate(ObjectNode controller, List<FieldError> errors) {
-        ValidatedField spec = ValidatedField.root(controller, errors).at("spec");
+    public void validate(ValidatedField controller) {
+        ValidatedField spec = controller.at("spec");
         ValidatedField template = spec.at("template");
         if (!template.isPresent()) {
             return;

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.validation.IntOrPercentValidation;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.machinery.meta.format.NameRules;
-import io.leme.machinery.meta.status.FieldError;
 import io.leme.machinery.view.ApiEnum;
 import io.leme.machinery.view.ClaimPhase;
 import io.leme.machinery.view.PodManagementPolicy;
@@ -79,10 +78,9 @@ public final class StatefulSetRules extends WorkloadRules {
     }
 
     @Override
-    public void validateUpdate(ObjectNode set, ObjectNode current, List<FieldError> errors) {
-        if (!immutableFields(set).equals(immutableFields(current))) {
-            ValidatedField.root(set, errors)
-                    .at("spec")
+    public void validateUpdate(ValidatedField set, ObjectNode current) {
+        if (!immutableFields(set.tree()).equals(immutableFields(current))) {
+            set.at("spec")
                     .forbidden(
                             "updates to statefulset spec for fields other than 'replicas', "
                                     + "'ordinals', 'template', 'updateStrategy', "

@@ -8,12 +8,10 @@ import io.leme.gateway.kind.rules.KindRules;
 import io.leme.gateway.kind.validation.LabelSelectorValidation;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.gateway.kind.validation.pod.PodSpecValidation;
-import io.leme.machinery.meta.status.FieldError;
 import io.leme.machinery.view.ApiEnum;
 import io.leme.machinery.view.RestartPolicy;
 import io.leme.machinery.view.UpdateStrategy;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
@@ -33,8 +31,8 @@ public class WorkloadRules implements KindRules {
     }
 
     @Override
-    public final void validate(ObjectNode workload, List<FieldError> errors) {
-        ValidatedField spec = ValidatedField.root(workload, errors).at("spec");
+    public final void validate(ValidatedField workload) {
+        ValidatedField spec = workload.at("spec");
         boolean valid = selector(spec);
         Set<String> claimed = new HashSet<>();
         for (JsonNode claim : spec.value().path("volumeClaimTemplates")) {
@@ -105,17 +103,16 @@ public class WorkloadRules implements KindRules {
     }
 
     @Override
-    public void validateUpdate(ObjectNode workload, ObjectNode current, List<FieldError> errors) {
-        ValidatedField selector = ValidatedField.root(workload, errors).at("spec").at("selector");
+    public void validateUpdate(ValidatedField workload, ObjectNode current) {
+        ValidatedField selector = workload.at("spec").at("selector");
         if (!selector.value().equals(current.at("/spec/selector"))) {
             selector.invalid("field is immutable");
         }
     }
 
     @Override
-    public void validateStatus(ObjectNode workload, ObjectNode current, List<FieldError> errors) {
-        ValidatedField collisions =
-                ValidatedField.root(workload, errors).at("status").at("collisionCount");
+    public void validateStatus(ValidatedField workload, ObjectNode current) {
+        ValidatedField collisions = workload.at("status").at("collisionCount");
         JsonNode before = current.at("/status/collisionCount");
         if (before.isNumber()
                 && (!collisions.isPresent() || collisions.number() < before.asLong())) {

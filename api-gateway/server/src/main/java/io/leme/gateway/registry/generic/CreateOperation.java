@@ -134,9 +134,7 @@ final class CreateOperation {
             try {
                 return store(context, object.deepCopy(), version, options);
             } catch (ApiException failure) {
-                if (!failure.is(StatusReason.ALREADY_EXISTS)) {
-                    throw failure;
-                }
+                failure.throwUnless(StatusReason.ALREADY_EXISTS);
             }
         }
 
@@ -262,9 +260,9 @@ final class CreateOperation {
     static void requireName(ObjectMeta meta, String name) {
         if (meta.name().isEmpty()) {
             throw ApiErrors.badRequest(
-                    "the name of the object ("
-                            + name
-                            + " based on URL) was undeterminable: name must be provided");
+                    ("the name of the object (%s based on URL) was undeterminable: name must be"
+                                    + " provided")
+                            .formatted(name));
         }
         if (!meta.name().equals(name)) {
             throw ApiErrors.badRequest(

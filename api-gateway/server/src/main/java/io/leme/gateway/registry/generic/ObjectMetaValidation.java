@@ -35,10 +35,7 @@ final class ObjectMetaValidation {
 
     private static void checkFinalizers(ObjectMeta meta, List<FieldError> errors) {
         for (String finalizer : meta.finalizers()) {
-            NameRules.qualifiedName(finalizer)
-                    .forEach(problem ->
-                            errors.add(
-                                    FieldError.invalid("metadata.finalizers", finalizer, problem)));
+            report("metadata.finalizers", finalizer, NameRules.qualifiedName(finalizer), errors);
         }
         if (meta.finalizers().containsAll(List.of("orphan", "foregroundDeletion"))) {
             errors.add(
@@ -62,11 +59,9 @@ final class ObjectMetaValidation {
                 errors.add(
                         FieldError.forbidden(
                                 "metadata.finalizers",
-                                "no new finalizers can be added if the object is being deleted, "
-                                        + "found new finalizers"
-                                        + " []string{\""
-                                        + String.join("\", \"", added)
-                                        + "\"}"));
+                                ("no new finalizers can be added if the object is being deleted,"
+                                                + " found new finalizers []string{\"%s\"}")
+                                        .formatted(String.join("\", \"", added))));
             }
         }
         return errors;
@@ -82,14 +77,9 @@ final class ObjectMetaValidation {
         String generateName = meta.generateName();
         if (!generateName.isEmpty()) {
             String anyName = generateName.endsWith("-") ? generateName + "a" : generateName;
-            strategy.nameProblems(anyName)
-                    .forEach(problem ->
-                            errors.add(
-                                    FieldError.invalid(
-                                            "metadata.generateName", generateName, problem)));
+            report("metadata.generateName", generateName, strategy.nameProblems(anyName), errors);
         }
-        strategy.nameProblems(name)
-                .forEach(problem -> errors.add(FieldError.invalid("metadata.name", name, problem)));
+        report("metadata.name", name, strategy.nameProblems(name), errors);
     }
 
     private static void checkNamespace(
@@ -104,31 +94,25 @@ final class ObjectMetaValidation {
         if (namespace.isEmpty()) {
             errors.add(FieldError.required("metadata.namespace", ""));
         } else {
-            NameRules.dnsLabel(namespace)
-                    .forEach(problem ->
-                            errors.add(
-                                    FieldError.invalid("metadata.namespace", namespace, problem)));
+            report("metadata.namespace", namespace, NameRules.dnsLabel(namespace), errors);
         }
     }
 
     private static void checkLabel(String key, String value, List<FieldError> errors) {
-        NameRules.qualifiedName(key)
-                .forEach(
-                        problem -> errors.add(FieldError.invalid("metadata.labels", key, problem)));
-        NameRules.labelValue(value)
-                .forEach(problem ->
-                        errors.add(FieldError.invalid("metadata.labels", value, problem)));
+        report("metadata.labels", key, NameRules.qualifiedName(key), errors);
+        report("metadata.labels", value, NameRules.labelValue(value), errors);
     }
 
     private static void checkAnnotations(Map<String, String> annotations, List<FieldError> errors) {
         long bytes = 0;
         for (Map.Entry<String, String> annotation : annotations.entrySet()) {
-            bytes += length(annotation.getKey()) + length(annotation.getValue());
-            NameRules.qualifiedName(annotation.getKey().toLowerCase(Locale.ROOT))
-                    .forEach(problem ->
-                            errors.add(
-                                    FieldError.invalid(
-                                            "metadata.annotations", annotation.getKey(), problem)));
+            String key = annotation.getKey();
+            bytes += length(key) + length(annotation.getValue());
+            report(
+                    "metadata.annotations",
+                    key,
+                    NameRules.qualifiedName(key.toLowerCase(Locale.ROOT)),
+                    errors);
         }
         if (bytes > MAX_ANNOTATION_BYTES) {
             errors.add(FieldError.tooLong("metadata.annotations", MAX_ANNOTATION_BYTES));
@@ -201,6 +185,11 @@ final class ObjectMetaValidation {
             }
         }
         return broken;
+    }
+
+    private static void report(
+            String field, String value, List<String> problems, List<FieldError> errors) {
+        problems.forEach(problem -> errors.add(FieldError.invalid(field, value, problem)));
     }
 
     private static void immutable(

@@ -347,9 +347,7 @@ public final class StoredResource implements Resource {
             try {
                 deletion.delete(context, object.name(), options);
             } catch (ApiException failure) {
-                if (!failure.is(StatusReason.NOT_FOUND)) {
-                    throw failure;
-                }
+                failure.throwUnless(StatusReason.NOT_FOUND);
             }
         }
         return listed;

@@ -1,7 +1,6 @@
 package io.leme.gateway.registry.generic;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.registry.RequestContext;
@@ -132,9 +131,9 @@ final class UpdateOperation {
                     ? ApiErrors.conflict(
                             resource.groupResource(),
                             request.name().name(),
-                            "uid mismatch: the provided object specified uid "
-                                    + meta.uid()
-                                    + ", and no existing object was found")
+                            ("uid mismatch: the provided object specified uid %s, and no existing"
+                                            + " object was found")
+                                    .formatted(meta.uid()))
                     : uidMismatch(request.name(), meta.uid(), "");
         }
         meta.set("resourceVersion", "");
@@ -238,12 +237,15 @@ final class UpdateOperation {
         return ApiErrors.conflict(
                 resource.groupResource(),
                 name.name(),
-                "StorageError: invalid object, Code: 4, Key: %s%s%s, ResourceVersion: 0, "
-                                .formatted(resource.strategy().keyPrefix(), namespace, name.name())
-                        + "AdditionalErrorMsg: Precondition failed: UID in precondition: %s, UID in"
-                                .formatted(uid)
-                        + " object meta: "
-                        + present);
+                ("StorageError: invalid object, Code: 4, Key: %s%s%s, ResourceVersion: 0,"
+                                + " AdditionalErrorMsg: Precondition failed: UID in precondition:"
+                                + " %s, UID in object meta: %s")
+                        .formatted(
+                                resource.strategy().keyPrefix(),
+                                namespace,
+                                name.name(),
+                                uid,
+                                present));
     }
 
     /// Restores the fields that only the server may change.
@@ -270,10 +272,7 @@ final class UpdateOperation {
 
     /// The fields whose changes the generation counts.
     private static ObjectNode content(ObjectNode object) {
-        ObjectNode content = JsonNodeFactory.instance.objectNode();
-        object.properties().forEach(entry -> content.set(entry.getKey(), entry.getValue()));
-        content.remove(List.of("metadata", "status"));
-        return content;
+        return object.objectNode().<ObjectNode>setAll(object).remove(List.of("metadata", "status"));
     }
 
     /// Runs mutating admission, which may change no more than the client. Name and uid are left to

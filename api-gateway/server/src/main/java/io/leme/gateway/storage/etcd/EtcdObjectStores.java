@@ -8,14 +8,9 @@ import io.leme.gateway.storage.keyed.KeyObjectStore;
 
 /// Opens object stores that share one client. The owner of the client closes it.
 public final class EtcdObjectStores implements ObjectStores {
-    private static final String DEFAULT_PREFIX = "/registry";
 
     private final EtcdKeySpace keys;
     private final String prefix;
-
-    public EtcdObjectStores(LemeClient client) {
-        this(client, DEFAULT_PREFIX);
-    }
 
     /// @param prefix of all keys, in the place of `/registry`
     public EtcdObjectStores(LemeClient client, String prefix) {

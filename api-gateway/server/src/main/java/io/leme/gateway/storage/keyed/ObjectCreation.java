@@ -64,10 +64,8 @@ record ObjectCreation(
             return JsonText.parseStored(definition.value());
         } catch (IOException notAnObject) {
             throw ApiErrors.internal(
-                    "the value of "
-                            + definition.key()
-                            + " is not an object: "
-                            + notAnObject.getMessage());
+                    "the value of %s is not an object: %s"
+                            .formatted(definition.key(), notAnObject.getMessage()));
         }
     }
 }

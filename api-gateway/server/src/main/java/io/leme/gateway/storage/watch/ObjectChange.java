@@ -44,10 +44,6 @@ public final class ObjectChange {
         this.revision = revision;
     }
 
-    public NamespacedName name() {
-        return name;
-    }
-
     public long revision() {
         return revision;
     }

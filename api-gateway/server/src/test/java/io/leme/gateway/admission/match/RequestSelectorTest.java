@@ -2,6 +2,7 @@ package io.leme.gateway.admission.match;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionFixture;
 import io.leme.gateway.admission.AdmissionRequest;
@@ -87,7 +88,9 @@ class RequestSelectorTest extends AdmissionFixture {
                         tree("{}"),
                         tree("{}"),
                         anna.requester(),
-                        false);
+                        false,
+                        _ -> {},
+                        JsonNodeFactory.instance::objectNode);
 
         var type =
                 RequestSelector.of(holder.path("rules"), holder.path("none"), holder)
@@ -116,7 +119,9 @@ class RequestSelectorTest extends AdmissionFixture {
                         deletes ? null : tree("{}"),
                         deletes ? tree("{}") : null,
                         anna.requester(),
-                        false);
+                        false,
+                        _ -> {},
+                        JsonNodeFactory.instance::objectNode);
         return RequestSelector.of(holder.path("rules"), holder.path("none"), holder)
                 .match(request, types, lookup)
                 .isPresent();

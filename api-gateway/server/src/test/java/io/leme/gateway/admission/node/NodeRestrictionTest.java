@@ -3,13 +3,14 @@ package io.leme.gateway.admission.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.leme.gateway.admission.AdmissionFixture;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.AdmissionRequest.Operation;
 import io.leme.gateway.admission.OnlyPods;
-import io.leme.gateway.admission.Requester;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.machinery.meta.GroupVersionKind;
+import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.WriteOptions;
 import java.util.List;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /// Requests of the kubelet of `n1`. A line has a resource, an object before and after (`-` for
 /// none), and a part of the refusal, if there is one. Each object is named `n1`.
 class NodeRestrictionTest extends AdmissionFixture {
-    private static final Requester KUBELET = user("system:node:n1", "system:nodes");
+    private static final User KUBELET = user("system:node:n1", "system:nodes");
 
     private final NodeRestriction plugin = new NodeRestriction(lookup, new OnlyPods());
 
@@ -153,7 +154,7 @@ class NodeRestrictionTest extends AdmissionFixture {
         }
     }
 
-    private void admit(Requester user, String target, String before, String after) {
+    private void admit(User user, String target, String before, String after) {
         String[] path = (target + "/").split("/", -1);
         Operation write = before.equals("-") ? Operation.CREATE : Operation.UPDATE;
         plugin.mutate(
@@ -167,7 +168,9 @@ class NodeRestrictionTest extends AdmissionFixture {
                         after.equals("-") ? null : tree(expanded(after)),
                         before.equals("-") ? null : tree(expanded(before)),
                         user,
-                        false));
+                        false,
+                        _ -> {},
+                        JsonNodeFactory.instance::objectNode));
     }
 
     private static String expanded(String object) {
@@ -176,7 +179,7 @@ class NodeRestrictionTest extends AdmissionFixture {
                 .replaceFirst("^STATUS(.*)", "{'status':$1}");
     }
 
-    private static Requester user(String name, String group) {
-        return new Requester(name, "", List.of(group));
+    private static User user(String name, String group) {
+        return new User(name, "", List.of(group));
     }
 }

@@ -1,11 +1,12 @@
 package io.leme.gateway.admission.plugin;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionRequest;
-import io.leme.gateway.admission.Requester;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.GroupVersionResource;
+import io.leme.machinery.meta.User;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -39,8 +40,10 @@ final class AdmissionRequests {
                 "",
                 object,
                 before,
-                Requester.GATEWAY,
-                false);
+                User.GATEWAY,
+                false,
+                _ -> {},
+                JsonNodeFactory.instance::objectNode);
     }
 
     static ObjectNode tree(String json) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.gateway.admission.PermissionCheck;
-import io.leme.gateway.admission.Requester;
+import io.leme.machinery.meta.User;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +31,7 @@ class DeviceClaimPermissionsTest extends PluginFixture {
 
     private final class Granted implements PermissionCheck {
         @Override
-        public Answer onResource(Requester user, ResourceAccess access) {
+        public Answer onResource(User user, ResourceAccess access) {
             String asked =
                     "%s %s %s/%s"
                             .formatted(
@@ -43,7 +43,7 @@ class DeviceClaimPermissionsTest extends PluginFixture {
         }
 
         @Override
-        public Answer onPath(Requester user, String verb, String path) {
+        public Answer onPath(User user, String verb, String path) {
             return new Answer(false, "");
         }
     }
@@ -120,8 +120,8 @@ class DeviceClaimPermissionsTest extends PluginFixture {
                 "'metadata':{'labels':{'resource.kubernetes.io/admin-access':" + value + "}}");
     }
 
-    private static Requester driverOn(String node) {
-        return new Requester(
+    private static User driverOn(String node) {
+        return new User(
                 "system:serviceaccount:default:driver",
                 "",
                 List.of(),

@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionRequest;
-import io.leme.gateway.admission.Requester;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.GroupVersionResource;
+import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusCause;
 import java.time.Instant;
@@ -47,8 +48,10 @@ class NamespaceLifecycleTest {
                         "",
                         null,
                         cache.get("n"),
-                        Requester.GATEWAY,
-                        false));
+                        User.GATEWAY,
+                        false,
+                        _ -> {},
+                        JsonNodeFactory.instance::objectNode));
 
         assertThatThrownBy(() -> plugin.validate(creation))
                 .hasMessageEndingWith("being terminated");

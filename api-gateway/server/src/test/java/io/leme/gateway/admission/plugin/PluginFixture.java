@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
-import io.leme.gateway.admission.Requester;
 import io.leme.gateway.kind.BuiltInKinds;
 import io.leme.gateway.kind.EngineFixture;
 import io.leme.gateway.registry.CatalogLookup;
@@ -14,6 +13,7 @@ import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.generic.ResourceDependencies;
 import io.leme.machinery.codec.patch.PatchType;
 import io.leme.machinery.codec.schema.KindSchemas;
+import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.WriteGuard;
 import io.leme.machinery.meta.option.WriteOptions;
 import java.time.InstantSource;
@@ -56,7 +56,7 @@ abstract class PluginFixture extends EngineFixture {
         plugins.add(plugin);
     }
 
-    void actAs(Requester requester) {
+    void actAs(User requester) {
         context = new RequestContext(requester, _ -> {});
     }
 

@@ -4,14 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.ObjectLookup;
-import io.leme.gateway.admission.Requester;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.status.ApiException;
 import java.io.IOException;
 import java.util.HashMap;
@@ -287,8 +288,10 @@ class PodAdmissionTest {
                 "",
                 pod,
                 before,
-                Requester.GATEWAY,
-                false);
+                User.GATEWAY,
+                false,
+                _ -> {},
+                JsonNodeFactory.instance::objectNode);
     }
 
     private static ObjectNode pod(String spec) {

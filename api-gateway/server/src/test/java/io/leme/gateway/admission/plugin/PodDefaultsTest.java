@@ -3,15 +3,16 @@ package io.leme.gateway.admission.plugin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.AdmissionRequest.Operation;
 import io.leme.gateway.admission.ObjectLookup;
-import io.leme.gateway.admission.Requester;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.User;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /// What is filled in because of other objects, or of who asks.
 class PodDefaultsTest {
-    private static final Requester ANNA = new Requester("anna", "7", List.of("developers"));
+    private static final User ANNA = new User("anna", "7", List.of("developers"));
 
     private final List<ObjectNode> classes = new ArrayList<>();
     private final ObjectLookup lookup =
@@ -129,7 +130,9 @@ class PodDefaultsTest {
                         object,
                         before,
                         ANNA,
-                        false));
+                        false,
+                        _ -> {},
+                        JsonNodeFactory.instance::objectNode));
     }
 
     private static ObjectNode tree(String json) {

@@ -3,14 +3,15 @@ package io.leme.gateway.admission.plugin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionRequest;
-import io.leme.gateway.admission.Requester;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersion;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.ObjectMeta;
+import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
 import java.time.Instant;
 import org.junit.jupiter.api.BeforeEach;
@@ -234,8 +235,10 @@ class QuotaEvasionTest extends PluginFixture {
                         "",
                         tree("{}"),
                         null,
-                        Requester.GATEWAY,
-                        false);
+                        User.GATEWAY,
+                        false,
+                        _ -> {},
+                        JsonNodeFactory.instance::objectNode);
         var plugin = new ResourceQuotaAdmission(lookup, lookup, _ -> {}, _ -> "/fence");
 
         plugin.reserve(request);

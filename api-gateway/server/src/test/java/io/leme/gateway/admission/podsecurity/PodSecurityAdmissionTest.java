@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.admission.ClientRequests;
-import io.leme.gateway.admission.Requester;
 import io.leme.gateway.kind.BuiltInKinds;
 import io.leme.gateway.kind.EngineFixture;
 import io.leme.gateway.registry.CatalogLookup;
@@ -17,6 +16,7 @@ import io.leme.machinery.codec.patch.PatchReader;
 import io.leme.machinery.codec.patch.PatchType;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.status.ApiErrors;
@@ -50,7 +50,7 @@ class PodSecurityAdmissionTest extends EngineFixture {
     private final AtomicLong nanoTime = new AtomicLong();
     private final List<String> warnings = new ArrayList<>();
     private final RequestContext anna =
-            new RequestContext(new Requester("anna", "7", List.of("devs")), warnings::add);
+            new RequestContext(new User("anna", "7", List.of("devs")), warnings::add);
     private final ResourceCatalog guarded =
             BuiltInKinds.catalog(
                     new ResourceDependencies(

@@ -2,6 +2,7 @@ package io.leme.gateway.admission.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.ExpressionBudget;
@@ -197,7 +198,9 @@ class PolicyFailuresTest extends PolicyFixture {
                         tree("{}"),
                         null,
                         anna.requester(),
-                        false);
+                        false,
+                        _ -> {},
+                        JsonNodeFactory.instance::objectNode);
         List<String> any = List.of("*");
 
         assertThat(

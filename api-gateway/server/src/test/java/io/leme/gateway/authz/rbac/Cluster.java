@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
-import io.leme.gateway.admission.Requester;
 import io.leme.gateway.authz.Action;
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.BuiltInRules;
@@ -91,10 +90,10 @@ final class Cluster implements AutoCloseable {
     ///
     /// @param json in single quotes, without its `apiVersion`
     void create(String json) {
-        create(Requester.GATEWAY, json);
+        create(User.GATEWAY, json);
     }
 
-    void create(Requester requester, String json) {
+    void create(User requester, String json) {
         ObjectNode object = tree(json);
         object.put("apiVersion", RbacResources.GROUP + "/v1");
         resource(object.path("kind").asText())
@@ -127,7 +126,7 @@ final class Cluster implements AutoCloseable {
     }
 
     /// Sets fields at the top of a cluster-wide role or binding, and in its metadata.
-    void merge(Requester requester, String kind, String name, String json) {
+    void merge(User requester, String kind, String name, String json) {
         resource(kind)
                 .patch(
                         new RequestContext(requester, _ -> {}),

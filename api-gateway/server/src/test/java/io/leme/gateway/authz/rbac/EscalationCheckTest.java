@@ -4,7 +4,6 @@ import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.leme.gateway.admission.Requester;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.User;
@@ -18,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class EscalationCheckTest {
     private static final User JANE = User.authenticated("jane", "", List.of());
-    private static final Requester BY_JANE = new Requester(JANE.name(), "", JANE.groups());
+    private static final User BY_JANE = new User(JANE.name(), "", JANE.groups());
     private static final String ROLE =
             """
             {'kind':'Role','metadata':{'name':'%s','namespace':'default'},

@@ -43,7 +43,8 @@ class CustomResourceDefinitionRulesTest {
                                         .formatted(url));
         List<FieldError> errors = new ArrayList<>();
 
-        new CustomResourceDefinitionRules(InstantSource.system()).validate(definition, errors);
+        new CustomResourceDefinitionRules(InstantSource.system())
+                .validate(ValidatedField.root(definition, errors));
 
         assertThat(errors)
                 .filteredOn(error -> error.field().startsWith("spec.conversion"))

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.admission.Requester;
 import io.leme.gateway.authn.ServiceAccountTokens;
 import io.leme.gateway.authn.TokenKeys;
 import io.leme.gateway.authn.TokenScope;
 import io.leme.gateway.kind.EngineFixture;
 import io.leme.gateway.registry.CatalogLookup;
 import io.leme.gateway.registry.RequestContext;
+import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.option.WriteOptions;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -157,7 +157,7 @@ class TokenRequestsTest extends EngineFixture {
 
         ObjectNode answer =
                 requests.perform(
-                        new RequestContext(Requester.GATEWAY, warnings::add),
+                        new RequestContext(User.GATEWAY, warnings::add),
                         name("default", "robot"),
                         tree("{'spec':{'expirationSeconds':7201}}"),
                         WriteOptions.DEFAULT);
@@ -188,7 +188,7 @@ class TokenRequestsTest extends EngineFixture {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
             generator.initialize(256);
             KeyPair pair = generator.generateKeyPair();
-            return new TokenKeys(pair.getPrivate(), pair.getPublic());
+            return new TokenKeys(pair.getPrivate(), List.of(pair.getPublic()));
         } catch (GeneralSecurityException broken) {
             throw new AssertionError(broken);
         }

@@ -4,7 +4,6 @@ import static io.leme.gateway.server.access.ProviderServer.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.leme.gateway.admission.Requester;
 import io.leme.gateway.authz.Action;
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.Decision;
@@ -84,7 +83,7 @@ class AuthorizationFileTest {
         server.answer(_ -> answer);
         Authorizer file = open(FILE.replace("Deny", policy));
 
-        assertThat(Stream.of(STAFF, GUEST, Requester.GATEWAY.user()))
+        assertThat(Stream.of(STAFF, GUEST, User.GATEWAY))
                 .map(user -> file.decide(user, PODS).getClass().getSimpleName())
                 .containsExactly(staff, guest, "Allowed");
     }

@@ -39,7 +39,9 @@ class CachedEtcdStoreTest extends EtcdStoreContract {
     void open() {
         stores =
                 new CachedObjectStores(
-                        new EtcdObjectStores(client()), PATIENT, MemoryBudget.ofHeap());
+                        new EtcdObjectStores(client(), "/registry"),
+                        PATIENT,
+                        MemoryBudget.ofHeap());
         store = stores.open(TYPE);
     }
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class EtcdObjectStoreTest extends EtcdStoreContract {
     @Override
     protected ObjectStore store() {
-        return new EtcdObjectStores(client()).open(TYPE);
+        return new EtcdObjectStores(client(), "/registry").open(TYPE);
     }
 
     @Test

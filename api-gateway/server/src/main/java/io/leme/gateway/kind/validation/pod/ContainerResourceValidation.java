@@ -2,7 +2,6 @@ package io.leme.gateway.kind.validation.pod;
 
 import io.leme.gateway.kind.validation.ResourceNameValidation;
 import io.leme.gateway.kind.validation.ValidatedField;
-import io.leme.machinery.meta.format.Quantity;
 import java.math.BigDecimal;
 
 /// Validates resource requests and limits of containers.
@@ -30,7 +29,7 @@ final class ContainerResourceValidation {
                 }
                 continue;
             }
-            int order = number(request).compareTo(number(limit));
+            int order = request.quantity().compareTo(limit.quantity());
             if (!mayOvercommit(name) && order != 0) {
                 requests.invalid(
                         request.text(), "must be equal to " + name + " limit of " + limit.text());
@@ -49,7 +48,7 @@ final class ContainerResourceValidation {
     private static void amount(ValidatedField amount) {
         boolean standard = ResourceNameValidation.isOfContainers(amount.name());
         ResourceNameValidation.ofContainer(amount);
-        BigDecimal number = number(amount);
+        BigDecimal number = amount.quantity();
         if (number.signum() < 0) {
             amount.invalid(amount.text(), "must be greater than or equal to 0");
         }
@@ -61,11 +60,6 @@ final class ContainerResourceValidation {
 
     /// Only resources of Kubernetes itself may have requests below their limits.
     private static boolean mayOvercommit(String name) {
-        boolean own = !name.contains("/") || name.contains("kubernetes.io/");
-        return own && !name.startsWith("hugepages-");
-    }
-
-    static BigDecimal number(ValidatedField amount) {
-        return Quantity.amount(amount.text()).orElse(BigDecimal.ZERO);
+        return ResourceNameValidation.isNative(name) && !name.startsWith("hugepages-");
     }
 }

@@ -122,9 +122,7 @@ public final class ContainerStatusValidation {
         }
         Set<String> seen = new HashSet<>();
         for (ValidatedField device : status.at("resources").elements()) {
-            if (!HEALTH.contains(device.at("health").text())) {
-                device.at("health").notSupported(HEALTH);
-            }
+            device.at("health").oneOf(HEALTH);
             if (!seen.add(device.at("resourceID").text())) {
                 device.at("resourceID").duplicate();
             }

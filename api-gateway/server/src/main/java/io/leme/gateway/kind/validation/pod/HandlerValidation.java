@@ -81,9 +81,8 @@ final class HandlerValidation {
                 if (seconds < 0 || seconds > graceSeconds) {
                     action.invalid(
                             seconds,
-                            "must be non-negative and less than terminationGracePeriodSeconds ("
-                                    + graceSeconds
-                                    + ")");
+                            "must be non-negative and less than terminationGracePeriodSeconds (%s)"
+                                    .formatted(graceSeconds));
                 }
             }
             default -> IntOrPercentValidation.port(action.at("port"));

@@ -80,7 +80,7 @@ final class PodResourceValidation {
                     ValidatedField own = spec.at("resources").at(list).key(name);
                     if (applies.test(name)
                             && own.isPresent()
-                            && sum.compareTo(ContainerResourceValidation.number(own)) > 0) {
+                            && sum.compareTo(own.quantity()) > 0) {
                         own.invalid(
                                 "must be greater than or equal to aggregate container %s of %s"
                                         .formatted(list, ResourceAmounts.text(sum, own.text())));
@@ -111,10 +111,7 @@ final class PodResourceValidation {
                 resources.at("containers").with(spec.at("containers").value()).elements()) {
             for (ValidatedField own : container.at("resources").at("limits").entries()) {
                 ValidatedField most = resources.at("limits").key(own.name());
-                if (most.isPresent()
-                        && ContainerResourceValidation.number(own)
-                                        .compareTo(ContainerResourceValidation.number(most))
-                                > 0) {
+                if (most.isPresent() && own.quantity().compareTo(most.quantity()) > 0) {
                     container
                             .key(most.name())
                             .at("limits")

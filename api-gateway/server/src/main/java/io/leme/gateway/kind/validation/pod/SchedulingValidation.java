@@ -163,7 +163,7 @@ public final class SchedulingValidation {
             String name = gate.at("name").text();
             NameRules.qualifiedName(name).forEach(problem -> gate.invalid(name, problem));
             if (!seen.add(name)) {
-                new ValidatedField(gate.path(), gate.at("name").value(), gate.errors()).duplicate();
+                gate.with(gate.at("name").value()).duplicate();
             }
         }
     }
@@ -177,9 +177,7 @@ public final class SchedulingValidation {
             }
             topologyKey(constraint, false);
             ValidatedField otherwise = constraint.at("whenUnsatisfiable");
-            if (!WHEN_UNSATISFIABLE.contains(otherwise.text())) {
-                otherwise.notSupported(WHEN_UNSATISFIABLE);
-            }
+            otherwise.oneOf(WHEN_UNSATISFIABLE);
             if (constraint.at("minDomains").isPresent()
                     && !otherwise.text().equals("DoNotSchedule")) {
                 constraint

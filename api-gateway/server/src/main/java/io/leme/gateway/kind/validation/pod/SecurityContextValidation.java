@@ -28,10 +28,7 @@ final class SecurityContextValidation {
         identity(context, "runAsUser");
         identity(context, "runAsGroup");
         context.at("supplementalGroups").elements().forEach(SecurityContextValidation::identity);
-        ValidatedField change = context.at("fsGroupChangePolicy");
-        if (change.isPresent() && !List.of("Always", "OnRootMismatch").contains(change.text())) {
-            change.notSupported(List.of("Always", "OnRootMismatch"));
-        }
+        context.at("fsGroupChangePolicy").oneOfIfPresent(List.of("Always", "OnRootMismatch"));
         seccomp(context.at("seccompProfile"));
         appArmor(context.at("appArmorProfile"));
         context.at("sysctls").elements().forEach(each -> sysctl(each.at("name"), spec));
@@ -46,10 +43,8 @@ final class SecurityContextValidation {
         if (!text.isEmpty()
                 && (text.length() > MAX_SYSCTL_CHARS || !SYSCTL.matcher(text).matches())) {
             name.invalid(
-                    "must have at most "
-                            + MAX_SYSCTL_CHARS
-                            + " characters and match regex "
-                            + SYSCTL);
+                    "must have at most %s characters and match regex %s"
+                            .formatted(MAX_SYSCTL_CHARS, SYSCTL));
         }
         String dotted = text.replace('/', '.');
         if (spec.at("hostNetwork").isTrue() && dotted.startsWith("net.")) {

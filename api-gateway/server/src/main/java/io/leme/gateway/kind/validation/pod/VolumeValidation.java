@@ -108,7 +108,7 @@ public final class VolumeValidation {
                 resources.key("storage").with(resources.at("requests").at("storage").value());
         if (!storage.isPresent()) {
             storage.required("");
-        } else if (ContainerResourceValidation.number(storage).signum() <= 0) {
+        } else if (storage.quantity().signum() <= 0) {
             storage.invalid("must be greater than zero");
         }
     }

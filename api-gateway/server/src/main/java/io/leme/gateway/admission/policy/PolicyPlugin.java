@@ -1,20 +1,23 @@
 package io.leme.gateway.admission.policy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
-import io.leme.gateway.admission.Requester;
 import io.leme.gateway.admission.RuleSink;
+import io.leme.machinery.meta.User;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
-/// The policies of one kind with their bindings, in the order of their names.
+/// A plugin that holds the policies of one kind with their bindings, in the order of their names.
 ///
 /// Thread-safe: one thread for each kind of object writes, all requests read.
-final class PolicyIndex<R> {
-    private final BiFunction<String, ObjectNode, AdmissionPolicy<R>> compiler;
+public abstract sealed class PolicyPlugin<R> implements AdmissionPlugin
+        permits MutatingPolicies, ValidatingPolicies {
+    final PolicyContext context;
+    private final AdmissionPolicy.RuleCompiler<R> compiler;
     private final TreeMap<String, AdmissionPolicy<R>> policies = new TreeMap<>();
     private final TreeMap<String, PolicyBinding> bindings = new TreeMap<>();
     private volatile List<BoundPolicy<R>> bound = List.of();
@@ -22,16 +25,26 @@ final class PolicyIndex<R> {
     /// A policy with at least one binding.
     record BoundPolicy<R>(AdmissionPolicy<R> policy, List<PolicyBinding> bindings) {}
 
-    PolicyIndex(BiFunction<String, ObjectNode, AdmissionPolicy<R>> compiler) {
+    PolicyPlugin(PolicyContext context, AdmissionPolicy.RuleCompiler<R> compiler) {
+        this.context = context;
         this.compiler = compiler;
     }
 
-    RuleSink policies() {
-        return new Sink<>(policies, compiler);
+    /// Receives the policies.
+    public RuleSink policies() {
+        return new Sink<>(
+                policies,
+                (name, object) -> AdmissionPolicy.of(name, object, context.language(), compiler));
     }
 
-    RuleSink bindings() {
+    /// Receives the bindings of the policies.
+    public RuleSink bindings() {
         return new Sink<>(bindings, PolicyBinding::of);
+    }
+
+    @Override
+    public boolean handlesConnect() {
+        return true;
     }
 
     /// Keeps the objects of one kind.
@@ -47,7 +60,7 @@ final class PolicyIndex<R> {
         @Override
         public void put(String name, ObjectNode object) {
             T read = reader.apply(name, object);
-            synchronized (PolicyIndex.this) {
+            synchronized (PolicyPlugin.this) {
                 objects.put(name, read);
                 publish();
             }
@@ -55,7 +68,7 @@ final class PolicyIndex<R> {
 
         @Override
         public void remove(String name) {
-            synchronized (PolicyIndex.this) {
+            synchronized (PolicyPlugin.this) {
                 objects.remove(name);
                 publish();
             }
@@ -76,12 +89,10 @@ final class PolicyIndex<R> {
 
     /// The policies that may be about a request. None is about policies and their bindings, so that
     /// nobody can lock everyone out, nor about the gateway's own objects.
-    List<BoundPolicy<R>> of(AdmissionRequest request) {
+    List<BoundPolicy<R>> policiesFor(AdmissionRequest request) {
         List<BoundPolicy<R>> all = bound;
         boolean exempt =
-                all.isEmpty()
-                        || request.isOfPolicy()
-                        || request.requester().equals(Requester.GATEWAY);
+                all.isEmpty() || request.isOfPolicy() || request.requester().equals(User.GATEWAY);
         return exempt ? List.of() : all;
     }
 }

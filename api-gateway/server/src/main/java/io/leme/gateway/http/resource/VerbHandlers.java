@@ -1,0 +1,110 @@
+package io.leme.gateway.http.resource;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.http.Reply;
+import io.leme.gateway.http.request.NegotiatedMediaType;
+import io.leme.gateway.http.request.NegotiatedMediaType.ResponseKind;
+import io.leme.gateway.registry.DeleteResult;
+import io.leme.machinery.meta.ObjectMeta;
+import io.leme.machinery.meta.option.ListOptions;
+import io.leme.machinery.meta.status.ApiErrors;
+
+/// Handles the verbs that take few steps, for all resources; see also [PatchHandler] and
+/// [WatchHandler].
+final class VerbHandlers {
+    private final RequestBodyDecoder bodies;
+    private final ResponseEncoder responses;
+
+    VerbHandlers(RequestBodyDecoder bodies, ResponseEncoder responses) {
+        this.bodies = bodies;
+        this.responses = responses;
+    }
+
+    /// Reads an object.
+    Reply get(ResourceCall call) {
+        NegotiatedMediaType negotiated = responses.accepted(call, ResponseKind.OBJECT);
+        if (call.request().query().flag("export").orElse(false)) {
+            throw ApiErrors.badRequest(
+                    "the export parameter, deprecated since v1.14, is no longer supported");
+        }
+        String version = call.request().query().text("resourceVersion");
+        var object = call.resource().get(call.name(), call.info().subresource(), version);
+        return responses.object(call, negotiated, ResponseEncoder.OK, object);
+    }
+
+    /// Lists objects at one resource version.
+    Reply list(ResourceCall call) {
+        NegotiatedMediaType negotiated = responses.accepted(call, ResponseKind.LIST);
+        var options = ListOptions.forList(call.request().query());
+        var list = call.resource().list(call.namespace(), options);
+        return responses.list(call, negotiated, list);
+    }
+
+    /// Creates an object; responds with 201 and the stored object.
+    Reply create(ResourceCall call) {
+        boolean bare = call.definition().columns().isEmpty();
+        NegotiatedMediaType negotiated =
+                responses.accepted(call, bare ? ResponseKind.NO_METADATA : ResponseKind.OBJECT);
+        var options = RequestBodyDecoder.writeOptions(call, "CreateOptions");
+        var object = bodies.object(call, options);
+        if (!call.info().subresource().isEmpty()) {
+            String subresource = call.info().subresource();
+            ObjectNode done =
+                    call.resource().act(call.context(), call.name(), subresource, object, options);
+            return responses.tree(call, negotiated, ResponseEncoder.CREATED, done);
+        }
+        requireAuthorizedName(call.info().name(), ObjectMeta.of(object).name());
+        var created = call.resource().create(call.context(), call.namespace(), object, options);
+        return responses.object(call, negotiated, ResponseEncoder.CREATED, created);
+    }
+
+    /// A custom resource can be created at the path of an object, and the request is then
+    /// authorized for that name. kube-apiserver creates any other name there as well.
+    private static void requireAuthorizedName(String inPath, String inBody) {
+        if (!inPath.isEmpty() && !inPath.equals(inBody)) {
+            throw ApiErrors.badRequest(
+                    "the name of the object (%s) does not match the name on the URL (%s)"
+                            .formatted(inBody, inPath));
+        }
+    }
+
+    /// Replaces an object; responds with 200, or with 201 if the kind allows create on update and
+    /// the object was missing.
+    Reply update(ResourceCall call) {
+        NegotiatedMediaType negotiated = responses.accepted(call, ResponseKind.OBJECT);
+        var options = RequestBodyDecoder.writeOptions(call, "UpdateOptions");
+        var object = bodies.object(call, options);
+        var written =
+                call.resource()
+                        .update(
+                                call.context(),
+                                call.name(),
+                                call.info().subresource(),
+                                object,
+                                options);
+        return responses.written(call, negotiated, written);
+    }
+
+    /// Deletes an object, or marks it as terminating.
+    Reply delete(ResourceCall call) {
+        NegotiatedMediaType negotiated = responses.accepted(call, ResponseKind.OBJECT);
+        var options = bodies.deleteOptions(call);
+        return switch (call.resource().delete(call.context(), call.name(), options)) {
+            case DeleteResult.Gone(var status) ->
+                    responses.tree(call, negotiated, ResponseEncoder.OK, status.toJson());
+            case DeleteResult.LastState(var object) ->
+                    responses.object(call, negotiated, ResponseEncoder.OK, object);
+        };
+    }
+
+    /// Deletes the selected objects one after the other; responds with the list of them.
+    Reply deleteCollection(ResourceCall call) {
+        NegotiatedMediaType negotiated = responses.accepted(call, ResponseKind.LIST);
+        var selection = ListOptions.forList(call.request().query());
+        var options = bodies.deleteOptions(call);
+        var matched =
+                call.resource()
+                        .deleteCollection(call.context(), call.namespace(), selection, options);
+        return responses.list(call, negotiated, matched);
+    }
+}
