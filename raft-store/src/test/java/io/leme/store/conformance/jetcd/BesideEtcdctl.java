@@ -191,10 +191,7 @@ abstract class BesideEtcdctl {
 
     private String[] words(int member, String... words) {
         return Stream.concat(
-                        Stream.of(
-                                "--endpoints=" + cluster.member(member).endpoint(),
-                                "--dial-timeout=60s",
-                                "--command-timeout=60s"),
+                        Stream.of("--endpoints=" + cluster.member(member).endpoint()),
                         Stream.of(words))
                 .toArray(String[]::new);
     }

@@ -54,7 +54,9 @@ public record Tool(int exitCode, String output) {
     }
 
     private static ProcessBuilder etcdctlProcess(String... words) {
-        var line = new ArrayList<>(List.of("etcdctl"));
+        // By default it gives a login two seconds, which a busy machine can exceed.
+        var line =
+                new ArrayList<>(List.of("etcdctl", "--dial-timeout=60s", "--command-timeout=60s"));
         line.addAll(List.of(words));
         return builder(line);
     }
