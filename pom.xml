@@ -111,8 +111,10 @@
     <leme.import-control>import-control-client.xml</leme.import-control>
     <leme.root>${maven.multiModuleProjectDirectory}</leme.root>
     <!-- Tests run each piece of code a few times: the optimizing compiler would take half of all processor time, and save less.
-         Loading classes is much of the rest: they are not verified, cause no full collections, and Netty starts no Flight Recorder. -->
-    <leme.test.jvm>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -ea -Xmx2g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dio.netty.jfr.enabled=false -Dorg.apache.ratis.thirdparty.io.netty.jfr.enabled=false</leme.test.jvm>
+         Loading classes is much of the rest: they are not verified, cause no full collections, and Netty starts no Flight Recorder.
+         Without that compiler the code cache would have 48 MB, and each seventh of it that fills would cause a full collection.
+         .mvn/jvm.config, which can't have comments, does the same for Maven. Only Linux knows the option for huge pages. -->
+    <leme.test.jvm>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -ea -Xms512m -Xmx2g -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=512m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dio.netty.jfr.enabled=false -Dorg.apache.ratis.thirdparty.io.netty.jfr.enabled=false</leme.test.jvm>
     <!-- Extra arguments for the JVM of the tests, from the command line. -->
     <argLine/>
     <!-- Tags of tests to leave out, from the command line. -->

@@ -19,6 +19,7 @@
   <properties>
     <leme.module>io.leme.bench</leme.module>
     <leme.import-control>import-control-bench.xml</leme.import-control>
+    <leme.test.forks>2</leme.test.forks>
   </properties>
 
   <dependencies>

@@ -19,7 +19,7 @@
   <properties>
     <leme.module>io.leme.launcher</leme.module>
     <leme.import-control>import-control-launcher.xml</leme.import-control>
-    <leme.test.forks>2</leme.test.forks>
+    <leme.test.forks>3</leme.test.forks>
   </properties>
 
   <dependencies>
