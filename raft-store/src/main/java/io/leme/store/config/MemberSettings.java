@@ -96,11 +96,7 @@ public record MemberSettings(
     ///
     /// @param corsOrigins the origins from which browsers may send requests; empty for all
     /// @param allowedHosts the host names that requests without TLS may name; empty for all
-    public record Listeners(
-            boolean reusePort,
-            boolean reuseAddress,
-            Set<String> corsOrigins,
-            Set<String> allowedHosts) {
+    public record Listeners(boolean reusePort, Set<String> corsOrigins, Set<String> allowedHosts) {
         public Listeners {
             corsOrigins = Set.copyOf(corsOrigins);
             allowedHosts = Set.copyOf(allowedHosts);

@@ -43,9 +43,10 @@ final class UrlFlags {
     }
 
     Listeners listeners() {
+        // Only its syntax is checked, because the JDK always sets SO_REUSEADDR, as Go does.
+        var _ = values.isOn(Flag.SOCKET_REUSE_ADDRESS);
         return new Listeners(
                 values.isOn(Flag.SOCKET_REUSE_PORT),
-                values.isOn(Flag.SOCKET_REUSE_ADDRESS),
                 allowed(Flag.CORS),
                 allowed(Flag.HOST_WHITELIST));
     }

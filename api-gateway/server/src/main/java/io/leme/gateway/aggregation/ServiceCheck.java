@@ -11,7 +11,7 @@ import java.util.Optional;
 /// Checks the service that leads to an aggregated API server: it has to exist, to have the port,
 /// and to have ready endpoints.
 record ServiceCheck(ServiceEndpoints endpoints) {
-    /// What is missing; empty if a request may succeed.
+    /// The reason why the service is unavailable; empty if a request may succeed.
     Optional<Availability> fault(ServiceReference name) {
         String called = "service/%s in \"%s\"".formatted(name.name(), name.namespace());
         Optional<ObjectNode> service = endpoints.service(name);

@@ -89,8 +89,8 @@ record TokenSubjects(TokenObjects objects, InstantSource clock) {
         return meta.deletionTimestamp().filter(limit::isAfter).isPresent();
     }
 
-    /// What a token says about itself and the objects that it is bound to, as the `extra` of its
-    /// user.
+    /// The claims of a token about itself and the objects that it is bound to, as the `extra` of
+    /// its user.
     static Map<String, List<String>> extra(JsonNode payload, JsonNode claim) {
         Map<String, List<String>> extra = new TreeMap<>();
         put(extra, "credential-id", "JTI=", payload.path("jti"));

@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
 /// Threads: one lock guards everything. Watches have their own locks, which are acquired while this
 /// one is held. Only the reflector changes objects and revision.
 final class WatchCache {
-    /// What an object takes beside its text: its name, labels, and entries in maps and in the owner
-    /// graph.
+    /// The memory of an object beside its text: its name, labels, and entries in maps and in the
+    /// owner graph.
     private static final long OBJECT_BYTES = 600;
 
     private final StoredType type;

@@ -33,7 +33,7 @@ public final class CelLanguage {
 
     private static final Pattern POSITION = Pattern.compile("(?m)^(ERROR: <input>:\\d+:\\d+: )");
 
-    /// What CEL for Java adds to an error, and CEL for Go does not.
+    /// The text that CEL for Java adds to an error, and CEL for Go does not.
     private static final Pattern CANDIDATES =
             Pattern.compile("(?m)(?<=\\)') \\(candidates: .*\\)$");
 

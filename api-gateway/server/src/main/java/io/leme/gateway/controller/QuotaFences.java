@@ -27,19 +27,19 @@ public final class QuotaFences {
                     "/registry/quotafences/",
                     (_, _) -> "");
 
-    private final ObjectStore store;
+    private final ObjectStore fences;
 
     public QuotaFences(ObjectStores stores) {
-        this.store = stores.open(TYPE);
+        this.fences = stores.open(TYPE);
     }
 
     public String key(String namespace) {
-        return store.key(name(namespace));
+        return fences.key(name(namespace));
     }
 
     void write(String namespace) {
         NamespacedName name = name(namespace);
-        store.guaranteedUpdate(
+        fences.guaranteedUpdate(
                 name,
                 current ->
                         new ObjectUpdate.Decision.Write(

@@ -16,7 +16,7 @@ public final class Exchange {
     /// Kubernetes' limit for all warnings of a response.
     public static final int MAX_WARNINGS_CHARS = 4096;
 
-    /// What is left of each warning if they exceed the limit.
+    /// The length to which each warning is cut if they exceed the limit.
     public static final int CUT_WARNING_CHARS = 256;
 
     /// Python's HTTP client refuses a response with more than 100 header fields.

@@ -148,12 +148,12 @@ public final class BuiltInKinds {
 
             KindRules rules = KindRulesByName.of(kind.kind(), ofServices, dependencies.clock());
             var strategy = new TableDrivenStrategy(row, schema(kind), tables, rules);
-            ObjectStore store = open(strategy, List.of());
+            ObjectStore objects = open(strategy, List.of());
             StoredResource resource =
                     kind.kind().equals("Pod")
                             ? new StoredResource(
-                                    strategy, store, dependencies, podActions().byName())
-                            : new StoredResource(strategy, store, dependencies);
+                                    strategy, objects, dependencies, podActions().byName())
+                            : new StoredResource(strategy, objects, dependencies);
             if (kind.kind().equals("HorizontalPodAutoscaler")) {
                 AutoscalingV1Conversion view =
                         new AutoscalingV1Conversion(new ObjectDecoder(dependencies.schemas()));
@@ -215,15 +215,15 @@ public final class BuiltInKinds {
         ResourceDefinition definition = strategy.definition();
         List<SelectableField> fields = new ArrayList<>(definition.selectableFields());
         fields.addAll(alsoSelectable);
-        ObjectStore store =
+        ObjectStore objects =
                 stores.open(
                         new StoredType(
                                 definition.resource().groupResource(),
                                 definition.kind(),
                                 strategy.keyPrefix(),
                                 (object, label) -> SelectableField.text(fields, object, label)));
-        opened.put(definition.kind(), store);
-        return store;
+        opened.put(definition.kind(), objects);
+        return objects;
     }
 
     private static Optional<ObjectNode> find(

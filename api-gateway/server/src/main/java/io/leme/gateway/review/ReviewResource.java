@@ -25,7 +25,7 @@ final class ReviewResource implements Resource {
         void evaluate(RequestContext context, ObjectNode review);
     }
 
-    /// What the server alone sets in metadata.
+    /// The fields of the metadata that only the server sets.
     private static final List<String> SYSTEM_FIELDS =
             List.of(
                     "uid",

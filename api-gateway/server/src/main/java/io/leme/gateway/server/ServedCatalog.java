@@ -31,7 +31,7 @@ final class ServedCatalog implements Supplier<ResourceCatalog> {
         return all;
     }
 
-    /// What the gateway serves itself.
+    /// The resources that the gateway serves itself.
     ResourceCatalog local() {
         return local;
     }

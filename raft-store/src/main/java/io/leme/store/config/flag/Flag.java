@@ -105,7 +105,7 @@ public enum Flag {
     SOCKET_REUSE_ADDRESS(
             "socket-reuse-address",
             "false",
-            "Set SO_REUSEADDR on listening sockets.",
+            "No effect: listening sockets always have SO_REUSEADDR.",
             Shape.SWITCH),
     CORS("cors", "*", "Origins from which browsers may send requests."),
     HOST_WHITELIST("host-whitelist", "*", "Host names that HTTP requests without TLS may name."),

@@ -116,7 +116,10 @@ abstract class BesideEtcdctl {
 
     /// @return the id of its lease
     private String workOfEtcdctl() {
-        String ctl = "etcdctl " + String.join(" ", words(1)) + " ";
+        String ctl =
+                "etcdctl --dial-timeout=60s --command-timeout=60s "
+                        + String.join(" ", words(1))
+                        + " ";
         String increment =
                 ctl + "put keys/counter $((`" + ctl + "get keys/counter --print-value-only` + 1))";
         String lease = print("lease", "grant", "600").split(" ")[1];

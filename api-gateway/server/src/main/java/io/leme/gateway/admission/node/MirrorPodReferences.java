@@ -35,7 +35,7 @@ record MirrorPodReferences(KubeletRequest request) {
                     "storageos",
                     "vsphereVolume");
 
-    /// What the other types refer to, in the words of kube-apiserver.
+    /// The objects that the other types of volume refer to, in the words of kube-apiserver.
     private static final Map<String, String> OF_VOLUMES =
             Map.of(
                     "azureFile", "secrets (via azureFile volumes)",

@@ -18,7 +18,7 @@ public final class NodeRestriction implements AdmissionPlugin {
     private static final Set<String> NODE_SIGNERS =
             Set.of("kubernetes.io/kube-apiserver-client-kubelet", "kubernetes.io/kubelet-serving");
 
-    /// What a kubelet reports about a volume claim that it has resized.
+    /// The fields that a kubelet reports about a volume claim that it has resized.
     private static final List<String> RESIZE_STATUS =
             List.of("capacity", "conditions", "allocatedResources", "allocatedResourceStatuses");
 

@@ -24,7 +24,7 @@ public final class NodeResizeSupport implements AdmissionPlugin {
     private final ObjectLookup objects;
     private final Requirement requirement;
 
-    /// What a resize needs of the node.
+    /// A requirement of a resize on the node.
     private interface Requirement {
         /// @param node throws Forbidden if there is none
         void check(ObjectNode pod, ObjectNode before, Supplier<ObjectNode> node);

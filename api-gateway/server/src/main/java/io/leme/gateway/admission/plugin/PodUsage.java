@@ -131,7 +131,7 @@ public final class PodUsage {
         return granted;
     }
 
-    /// What the node has given to a container.
+    /// The resources that the node has given to a container.
     private static Map<String, BigDecimal> given(JsonNode status, String field) {
         Map<String, BigDecimal> allocated =
                 field.equals("requests")

@@ -106,7 +106,7 @@ final class PodSecurityStandards {
         return Set.copyOf(all);
     }
 
-    /// What a pod violates; empty if it is allowed.
+    /// The violations of a pod; empty if it is allowed.
     static List<Violation> violations(SecurityStandard standard, CheckedPod pod) {
         if (standard.level() == SecurityLevel.PRIVILEGED) {
             return List.of();

@@ -94,7 +94,7 @@ public final class ParameterPermissions implements AdmissionPlugin {
                         new NamespacedName("", name));
     }
 
-    /// What is not known yet may become any group or resource, so all of them are asked for.
+    /// Asks for all groups or resources where a kind is not known yet, because it may become any.
     private boolean allows(
             AdmissionRequest request,
             String verb,

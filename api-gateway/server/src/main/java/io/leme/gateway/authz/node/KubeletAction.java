@@ -14,7 +14,7 @@ record KubeletAction(String node, Action.OnResource action, Supplier<NodeGraph> 
     private static final Decision ALLOWED = new Decision.Allowed("");
     private static final String READ = "get,list,watch";
 
-    /// What every kubelet may do, whichever object it is about.
+    /// The rules that hold for every kubelet, whichever object a request is about.
     private static final List<Rule> COMMON =
             List.of(
                     rule("create,update,patch", "", "nodes,events"),

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// permissions, or the verb `escalate` on it; the author of a binding needs the permissions of its
 /// role, or the verb `bind` on it.
 public final class EscalationCheck implements AdmissionPlugin {
-    /// What the garbage collector changes, and the server itself. Anything else needs permission.
+    /// The fields that the garbage collector or the server changes. Any other needs permission.
     private static final List<String> NEUTRAL_METADATA =
             List.of("finalizers", "managedFields", "ownerReferences", "selfLink");
 

@@ -69,7 +69,7 @@ record ProxyRequest(Request request, ProxyName name, String prefix, String path)
         return "/api/v1" + scope + "/" + info.resource() + "/" + info.name() + "/proxy";
     }
 
-    /// What follows `/proxy` in the path of a request. Empty and `.` segments are dropped before
+    /// The part of a request's path after `/proxy`. Empty and `.` segments are dropped before
     /// admission, so that policies see the path that the target gets.
     static String path(RequestInfo.OfResource info) {
         String path =

@@ -34,11 +34,11 @@ public final class ArmeriaServer implements AutoCloseable {
     private static final int MAX_REQUEST_LINE = 64 * 1024;
     private static final int MAX_HEADER = 64 * 1024;
 
-    /// What a request may send before its body is read. The window of a connection has room for all
-    /// its streams, so that those that wait for memory don't block the others.
+    /// The bytes that a request may send before its body is read. The window of a connection has
+    /// room for all its streams, so that those that wait for memory don't block the others.
     private static final int WINDOW_BYTES = 64 * 1024;
 
-    /// What an idle connection takes, with its state of TLS.
+    /// The memory of an idle connection, with its state of TLS.
     private static final int CONNECTION_BYTES = 32 * 1024;
 
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(90);

@@ -32,7 +32,7 @@ final class ImpersonationCheck {
     private final User caller;
     private final ImpersonationHeaders wanted;
 
-    /// What the caller may not do.
+    /// An impersonation that the caller is denied.
     ///
     /// @param reason may be empty
     record Refusal(Action action, String reason) {}

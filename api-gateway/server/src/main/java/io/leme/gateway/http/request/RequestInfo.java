@@ -61,7 +61,7 @@ public sealed interface RequestInfo {
         }
     }
 
-    /// What routing needs to know of a resource's path, and policies do not see.
+    /// The details of a resource's path that routing needs and policies do not see.
     ///
     /// @param verbInPath whether the verb precedes the rest, as in `/api/v1/watch/pods`
     /// @param belowNamespace whether `namespaces/NAMESPACE/` precedes the resource

@@ -30,7 +30,8 @@ final class ChannelSocket implements AutoCloseable {
         this.base64 = base64;
     }
 
-    /// What the client sends on a channel. Messages of channels without an input are dropped.
+    /// The bytes that the client sends on a channel. Messages of channels without an input are
+    /// dropped.
     BytePipe in(int channel) {
         return inputs.computeIfAbsent(channel, _ -> new BytePipe(BUFFER_BYTES));
     }

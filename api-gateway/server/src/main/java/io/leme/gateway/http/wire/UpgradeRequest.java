@@ -25,7 +25,7 @@ public record UpgradeRequest(Protocol protocol, List<String> subprotocols, Strin
     /// Browsers send their token as a subprotocol, which must not reach a backend.
     private static final String TOKEN_PREFIX = "base64url.bearer.authorization.k8s.io.";
 
-    /// What a connection may switch to.
+    /// A protocol that a connection may switch to.
     public enum Protocol {
         WEBSOCKET("websocket", "Sec-WebSocket-Protocol"),
         SPDY("SPDY/3.1", "X-Stream-Protocol-Version");

@@ -188,8 +188,8 @@ public final class StructuralSchemaValidation {
                 Stream.of(schema.at("not")).filter(ValidatedField::isPresent));
     }
 
-    /// What a junctor names has to be declared outside too. Kubernetes checks that at the root
-    /// only.
+    /// A field that a junctor names has to be declared outside too. Kubernetes checks that at the
+    /// root only.
     private static void requireDeclared(ValidatedField condition, ValidatedField outside) {
         if (!outside.isPresent()) {
             outside.required("because it is defined in " + condition.path());

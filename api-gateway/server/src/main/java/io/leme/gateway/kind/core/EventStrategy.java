@@ -83,7 +83,7 @@ public final class EventStrategy implements ResourceStrategy {
         return errors;
     }
 
-    /// What was wrong with a stored event already is not reported, so that it can be counted.
+    /// Leaves out the errors that the stored event had already, so that it can still be counted.
     @Override
     public List<FieldError> validateReplacement(ObjectNode event, ObjectNode current) {
         List<FieldError> errors = problems(event);

@@ -152,7 +152,7 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
         CustomResourceDefinitionVersion stored =
                 CustomResourceDefinitionVersion.stored(definition.tree());
         GroupResource resource = stored.definition().resource().groupResource();
-        ObjectStore store =
+        ObjectStore objects =
                 stores.of(strategy(stored))
                         .withPrecondition(AdmittingDefinition.of(definition, resource));
         // Field managers may have written in versions that are no longer served.
@@ -179,7 +179,7 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
             resources.add(
                     new StoredResource(
                             strategy(version),
-                            inVersion(version, store, names),
+                            inVersion(version, objects, names),
                             new ManagedFieldsTracker(parts.schemas(), version.kind(), conversions),
                             guarded));
         }
@@ -189,15 +189,15 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
 
     private static ObjectStore inVersion(
             CustomResourceDefinitionVersion version,
-            ObjectStore store,
+            ObjectStore objects,
             VersionConversion conversion) {
         if (version.hasDefaults()) {
             return new ConvertingStore(
-                    store, new DefaultingConversion(conversion, version.openApi()));
+                    objects, new DefaultingConversion(conversion, version.openApi()));
         }
         return conversion.equals(VersionConversion.NONE)
-                ? store
-                : new ConvertingStore(store, conversion);
+                ? objects
+                : new ConvertingStore(objects, conversion);
     }
 
     /// The conversion between the served and the storage version. None is needed if all objects

@@ -23,7 +23,7 @@ final class JobStatusValidation {
 
     private JobStatusValidation() {}
 
-    /// What was wrong with the stored status already is not reported.
+    /// Leaves out the errors that the stored status had already.
     static void check(ValidatedField job, ObjectNode current) {
         List<FieldError> problems = problems(job.tree());
         if (!problems.isEmpty()) {

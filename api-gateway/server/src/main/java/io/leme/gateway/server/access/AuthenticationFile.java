@@ -38,7 +38,7 @@ public final class AuthenticationFile implements Authenticator {
             Authenticator all,
             Optional<AuthenticationResult> anonymous) {}
 
-    /// What a file says.
+    /// The content of a file.
     private record Content(
             Map<OpenIdIssuer, OpenIdClaims> issuers, Optional<AuthenticationResult> anonymous) {}
 
