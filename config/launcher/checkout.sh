@@ -10,9 +10,10 @@ layout_usage() {
   cat <<'TEXT'
 
 In this source tree:
-  test      run every check and every test, then say what was skipped and why; further
+  test      run the checks and the tests, then say what was skipped and why; further
             options go to the build, as in: leme test -pl raft-store -am
               --quick          leave out the style checks and the tests that start servers
+              --all            also run the long tests, as CI does
   build     build without tests
   dist      pack a release, with all that it needs to run on machines of this kind
   image     make a container image of the release

@@ -15,9 +15,12 @@ run_tests() {
   if [[ ${1:-} == --quick ]]; then
     shift
     goal=(-Pquick '-DexcludedGroups=process|server|fuzz|interleavings' test)
+  elif [[ ${1:-} == --all ]]; then
+    shift
+    export LEME_LONG_TESTS=true
   fi
   before=$(mktemp "$home/target/leme-test.XXXXXX")
-  (cd "$home" && ./mvnw --threads 2 "$@" "${goal[@]}") || rc=$?
+  (cd "$home" && ./mvnw --threads 3 "$@" "${goal[@]}") || rc=$?
   skipped=$(skipped_since "$before") || true
   # What passed is built, and need not be built again for a start.
   if ((rc == 0 && given == 0)); then

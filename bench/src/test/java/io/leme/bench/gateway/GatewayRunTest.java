@@ -10,11 +10,13 @@ import io.leme.bench.gateway.http.HttpProtocol;
 import io.leme.bench.report.Figure;
 import io.leme.bench.report.Results;
 import io.leme.bench.report.Sample;
+import io.leme.fixtures.LongTests;
 import io.netty.handler.codec.http.HttpMethod;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +24,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("process")
 class GatewayRunTest {
     @TempDir private Path directory;
+
+    @BeforeAll
+    static void isLong() {
+        LongTests.require();
+    }
 
     /// Two runs share a server, because its start takes most of the time.
     @Test

@@ -6,6 +6,7 @@ import io.leme.bench.ShortLivedJvm;
 import io.leme.bench.verify.cluster.StoreUnderTest;
 import io.leme.bench.verify.fault.FaultKind;
 import io.leme.bench.verify.report.CampaignReport;
+import io.leme.fixtures.LongTests;
 import io.leme.fixtures.Programs;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -56,6 +57,7 @@ class StoreRoundTest {
 
     @Test
     void aSingleMemberKeepsThemOnAFailingDiskAndAfterARestore() throws Exception {
+        LongTests.require();
         Programs.require("strace", "mkfs.ext4");
         Set<FaultKind> kinds = EnumSet.copyOf(NEED_PROGRAMS);
         kinds.add(FaultKind.SNAPSHOT);

@@ -21,6 +21,7 @@ import io.leme.client.watch.WatchListener;
 import io.leme.client.watch.WatchRequest;
 import io.leme.client.watch.Watcher;
 import io.leme.fixtures.FreePorts;
+import io.leme.fixtures.LongTests;
 import io.leme.launcher.LemeMain;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,6 +34,7 @@ import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,6 +81,11 @@ class ClusterCrashTest {
     private Process server;
     private KubernetesClient client;
     private LemeClient store;
+
+    @BeforeAll
+    static void isLong() {
+        LongTests.require();
+    }
 
     @AfterEach
     void kill() throws InterruptedException {

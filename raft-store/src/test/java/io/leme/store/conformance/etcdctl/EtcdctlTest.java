@@ -2,6 +2,7 @@ package io.leme.store.conformance.etcdctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.fixtures.LongTests;
 import io.leme.fixtures.Programs;
 import io.leme.store.conformance.differential.Difference;
 import io.leme.store.conformance.differential.KnownDifferences;
@@ -39,6 +40,9 @@ class EtcdctlTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("settings")
     void printsTheSameForEtcdAndTheStore(Setting setting) throws Exception {
+        if (setting.guarded()) {
+            LongTests.require();
+        }
         Transport transport = setting.transport(directory);
         String title = setting.toString().replaceAll("\\W+", "-");
         try (var etcd = Cluster.start(setting.plan(Program.ETCD, transport), "ctl-" + title);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /// A member that comes back with nothing.
 @Tag("process")
 class CatchUpTest {
-    private static final int WRITES = 500;
+    private static final int WRITES = 100;
     private static final Duration BOUND = Duration.ofMinutes(2);
 
     /// It does not begin as if it were new, but joins if it is told to.

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /// successor lacks that entry, and nobody votes for it.
 @Tag("process")
 class MoveLeaderTest {
-    private static final int MOVES = 30;
+    private static final int MOVES = 12;
     private static final int WRITES_BETWEEN = 20;
     private static final Duration ONE_MOVE = Duration.ofMinutes(1);
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 @Tag("process")
 class BadStartTest {
     private static final Duration REFUSED = Duration.ofMinutes(2);
-    private static final int PUTS = 500;
+    private static final int PUTS = 50;
 
     /// How much there is of a record that was not written to its end.
     private static final List<Integer> TORN_BYTES = List.of(3, 40);

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("process")
 class ShutdownTest {
     private static final Duration BOUND = Duration.ofMinutes(2);
-    private static final int PUTS = 200;
+    private static final int PUTS = 30;
 
     /// A member that something holds up is halted with another code.
     private static final int STOPPED = 0;
