@@ -64,6 +64,8 @@ public final class EmbeddedStore {
                 "--peer-trusted-ca-file=" + keys.authority(),
                 "--peer-client-cert-auth=true",
                 "--writer-identity=" + UpCertificates.GATEWAY_NAME,
+                // While the gateway loads its classes, a call can exceed the default of 300 ms.
+                "--warning-unary-request-duration=1s",
                 "--unsafe-no-fsync=" + settings.inMemory());
     }
 
