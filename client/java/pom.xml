@@ -29,6 +29,11 @@
       <groupId>io.leme</groupId>
       <artifactId>leme-wire</artifactId>
     </dependency>
+    <!-- Named here, because Maven takes the nearest version, and the generated code refuses an older one. -->
+    <dependency>
+      <groupId>com.google.protobuf</groupId>
+      <artifactId>protobuf-java</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-inprocess</artifactId>
