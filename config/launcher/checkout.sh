@@ -12,7 +12,7 @@ layout_usage() {
 In this source tree:
   test      run the checks and the tests, then say what was skipped and why; further
             options go to the build, as in: leme test -pl raft-store -am
-              --quick          leave out the style checks and the tests that start servers
+              --quick          leave out the style checks and the slow tests
               --all            also run the long tests, as CI does
   build     build without tests
   dist      pack a release, with all that it needs to run on machines of this kind

@@ -14,7 +14,8 @@ run_tests() {
   local before skipped goal=(verify) given=$# rc=0
   if [[ ${1:-} == --quick ]]; then
     shift
-    goal=(-Pquick '-DexcludedGroups=process|server|fuzz|interleavings' test)
+    # The phase of `leme build`: another one has other class paths, and would compile all again.
+    goal=(-Pquick '-DexcludedGroups=process|server|slow|fuzz|interleavings' -Dleme.test.forks=1 package)
   elif [[ ${1:-} == --all ]]; then
     shift
     export LEME_LONG_TESTS=true

@@ -14,9 +14,11 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The laws of the layers that import lists cannot say: cycles, and names written out in full.
+@Tag("slow")
 final class LayersTest {
     private static final String ROOT = "io.leme.store";
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// `models.txt` lists the searches, and docs/internals/models.md describes the models.
 ///
 /// - `leme.models=large`: makes the searches of `models-large.txt` instead
+@Tag("process")
 class ProtocolModelsTest {
     private static final boolean LARGE = "large".equals(System.getProperty("leme.models"));
     private static final Map<String, Path> VERIFIERS = new HashMap<>();

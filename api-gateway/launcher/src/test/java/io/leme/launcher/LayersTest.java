@@ -8,10 +8,12 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The rules of the gateway's layers that neither Maven nor Checkstyle's import control can
 /// express: cycles, and fully qualified names.
+@Tag("slow")
 final class LayersTest {
     private static final String META = "io.leme.machinery.meta..";
 

@@ -7,9 +7,11 @@ import io.grpc.Status;
 import io.leme.client.error.ErrorReason;
 import io.leme.client.error.StoreException;
 import io.leme.client.fake.RecordedLease;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Lease renewals against a server that drops streams, forgets leases or stops responding.
+@Tag("slow")
 class LeaseTest extends ClientTestBase {
     /// Time to live in seconds. The client renews such a lease every second.
     private static final int SHORT_TTL = 3;

@@ -14,9 +14,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Watch listeners that are slow, throw exceptions, or close their watcher.
+@Tag("slow")
 class ListenerTest extends WatcherTestBase {
     @Test
     void closeDropsPendingEvents() throws Exception {

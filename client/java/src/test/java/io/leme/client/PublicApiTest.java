@@ -17,12 +17,14 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Checks that the public API of the client consists of its own types and the JDK's.
 ///
 /// The packages below `io.leme.client.grpc` are internal, although some of their classes are
 /// public.
+@Tag("slow")
 final class PublicApiTest {
     private static final List<String> INTERNAL =
             List.of("io.grpc", "io.netty", "com.google", "io.leme.wire", "io.leme.client.grpc");

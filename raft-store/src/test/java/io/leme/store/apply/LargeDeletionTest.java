@@ -20,10 +20,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// 140 keys of 1 MB, all of one lease: more than one command may take into memory.
+@Tag("slow")
 final class LargeDeletionTest {
     private static final int KEYS = 140;
     private static final long LEASE = 5;

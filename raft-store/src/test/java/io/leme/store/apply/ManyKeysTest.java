@@ -9,9 +9,11 @@ import io.leme.store.command.Range;
 import io.leme.store.command.Result;
 import io.leme.store.error.StoreError;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 final class ManyKeysTest {
     private static final int KEYS = 150_000;
 

@@ -19,6 +19,7 @@ import java.time.InstantSource;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Tokens that are signed and remembered by nobody.
+@Tag("slow")
 class JwtTokenProviderTest {
     private static final Instant NOW = Instant.ofEpochSecond(2_000_000_000L);
     private static final Duration TTL = Duration.ofMinutes(5);

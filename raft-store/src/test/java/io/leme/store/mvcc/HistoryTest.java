@@ -12,11 +12,13 @@ import io.leme.store.command.TxnOperation;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// How much history one call gives; what it gives is the business of transcripts and the model.
+@Tag("slow")
 final class HistoryTest {
     @TempDir private Path root;
 

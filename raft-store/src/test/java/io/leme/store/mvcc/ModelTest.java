@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// every revision and the history must be the same, across compactions and restarts.
 ///
 /// `-Dmodel.rounds=N` and `-Dmodel.seed=N` run longer or elsewhere.
+@Tag("slow")
 final class ModelTest {
     @TempDir private Path root;
 

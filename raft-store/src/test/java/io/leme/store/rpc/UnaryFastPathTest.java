@@ -45,9 +45,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// gRPC's own client calls a service that does as the key of a put says.
+@Tag("slow")
 class UnaryFastPathTest {
     private static final String PUT = KVGrpc.getPutMethod().getFullMethodName();
 

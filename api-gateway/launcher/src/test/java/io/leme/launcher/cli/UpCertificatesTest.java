@@ -13,10 +13,12 @@ import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Which names the certificates of `leme up` have.
+@Tag("slow")
 class UpCertificatesTest {
     @TempDir Path folder;
 

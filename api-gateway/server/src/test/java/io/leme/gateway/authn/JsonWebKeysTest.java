@@ -8,10 +8,12 @@ import java.security.KeyPairGenerator;
 import java.security.PublicKey;
 import java.util.Base64;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Whoever reads the published keys gets the same ones.
+@Tag("slow")
 class JsonWebKeysTest {
     @ParameterizedTest
     @CsvSource({"RSA,2048,RS256,0", "EC,256,ES256,32", "EC,384,ES384,48", "EC,521,ES512,66"})

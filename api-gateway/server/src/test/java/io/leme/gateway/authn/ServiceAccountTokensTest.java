@@ -19,10 +19,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 class ServiceAccountTokensTest {
     private static final Instant NOW = Instant.parse("2026-11-23T12:00:00Z");
     private static final NamespacedName ROBOT = new NamespacedName("team", "robot");

@@ -9,10 +9,12 @@ import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 
+@Tag("slow")
 class ChainVerifierTest {
     @ParameterizedTest(name = "{1}")
     @CsvFileSource(resources = "chains.txt", delimiter = '|', quoteCharacter = '`')

@@ -19,11 +19,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Webhooks that are called for requests to the resource engine.
+@Tag("slow")
 class AdmissionWebhooksTest extends AdmissionFixture {
     private static final String CONFIG_MAPS =
             "'rules':[{'apiGroups':[''],'apiVersions':['v1'],'operations':['*'],"

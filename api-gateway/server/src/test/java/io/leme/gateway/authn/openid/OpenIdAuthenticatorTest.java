@@ -27,11 +27,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Whom the ID tokens of an issuer name, and which are accepted.
+@Tag("slow")
 class OpenIdAuthenticatorTest {
     private static final Instant NOW = Instant.parse("2026-11-23T12:00:00Z");
     private static final String ISSUER = "https://login.example.com/tenant";

@@ -35,6 +35,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Clients that stop in the middle of a request or a response give their memory back.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class StalledClientsTest {
     private static final int MB = 1 << 20;
     private static final byte[] LARGE = new byte[40 * MB];
