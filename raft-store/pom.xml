@@ -19,7 +19,7 @@
   <properties>
     <leme.module>io.leme.store</leme.module>
     <leme.import-control>import-control-store.xml</leme.import-control>
-    <leme.test.forks>4</leme.test.forks>
+    <leme.test.forks>3</leme.test.forks>
     <!-- The tests of Ratis mostly wait. They come first, while other modules have work for the processors. -->
     <surefire.runOrder>reversealphabetical</surefire.runOrder>
   </properties>

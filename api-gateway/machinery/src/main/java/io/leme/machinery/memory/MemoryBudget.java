@@ -4,6 +4,7 @@ import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 /// Divides the gateway's memory among cached objects, the history of changes, and requests.
 ///
@@ -21,8 +22,13 @@ public final class MemoryBudget {
     private final RequestPool requests;
 
     public MemoryBudget(long totalBytes) {
+        this(totalBytes, System::nanoTime);
+    }
+
+    /// @param nanoTime measures how long requests wait and clients stall
+    public MemoryBudget(long totalBytes, LongSupplier nanoTime) {
         this.totalBytes = totalBytes;
-        this.requests = new RequestPool(this::requestLimitBytes, LONGEST_WAIT, System::nanoTime);
+        this.requests = new RequestPool(this::requestLimitBytes, LONGEST_WAIT, nanoTime);
     }
 
     /// The budget of this JVM. It leaves an eighth of the heap to the garbage collector, and a

@@ -49,7 +49,9 @@ class StalledClientsTest {
     private static final int MB = 1 << 20;
     private static final byte[] LARGE = new byte[40 * MB];
 
-    private final MemoryBudget budget = new MemoryBudget(16 * MB);
+    /// Its clock stands still, so that no request is refused only because the machine is slow.
+    private final MemoryBudget budget = new MemoryBudget(16 * MB, () -> 0);
+
     private final BlockingQueue<Reservation> started = new LinkedBlockingQueue<>();
     private SSLContext tls;
     private ArmeriaServer server;
