@@ -12,6 +12,8 @@ import io.leme.store.ratis.config.RatisSettings.PeerListeners;
 import io.leme.store.ratis.config.RatisSettings.PeerTls;
 import io.leme.store.ratis.config.RatisSettings.Retention;
 import io.leme.store.ratis.config.RatisSettings.Timing;
+import io.leme.store.ratis.fixture.LinesState;
+import io.leme.store.ratis.fixture.Relay;
 import io.leme.store.ratis.log.Directories;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.consensus.EntryLog.Outcome;
 import io.leme.store.ratis.Cluster.Node;
+import io.leme.store.ratis.fixture.Relay;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -10,6 +10,7 @@ import io.leme.store.ratis.config.RatisSettings.Member;
 import io.leme.store.ratis.config.RatisSettings.PeerTls;
 import io.leme.store.ratis.config.RatisSettings.Retention;
 import io.leme.store.ratis.config.RatisSettingsFixture;
+import io.leme.store.ratis.fixture.Certificates;
 import io.leme.store.ratis.peer.PeerChannels;
 import io.leme.store.ratis.peer.PeerTraffic;
 import io.leme.store.ratis.transport.PeerEventLoop;

@@ -3,8 +3,8 @@ package io.leme.launcher.process;
 import java.util.List;
 
 /// An application of a hundred objects: twelve services of eight objects each, and what they share.
-final class ApplicationManifest {
-    static final int OBJECTS = 100;
+public final class ApplicationManifest {
+    public static final int OBJECTS = 100;
 
     private static final int SERVICES = 12;
 
@@ -120,12 +120,12 @@ final class ApplicationManifest {
     private ApplicationManifest() {}
 
     /// The definition of its own kind.
-    static String definition() {
+    public static String definition() {
         return SHARED.getFirst();
     }
 
     /// All of it, in an order in which it can be created once its own kind is served.
-    static String text() {
+    public static String text() {
         var text = new StringBuilder(String.join("---\n", SHARED));
         for (int number = 0; number < SERVICES; number++) {
             for (String object : SERVICE) {

@@ -8,4 +8,4 @@ import java.lang.annotation.Target;
 /// Marks a class of tests that would disturb others on the gateway that they share.
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
-@interface GatewayOfItsOwn {}
+public @interface GatewayOfItsOwn {}

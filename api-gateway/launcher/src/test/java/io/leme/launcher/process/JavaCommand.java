@@ -8,12 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// The command that starts a main class as a process, with the class path of this test run.
-final class JavaCommand {
+public final class JavaCommand {
     private static final AotCache CACHE = new AotCache(new UpTraining());
 
     private JavaCommand() {}
 
-    static List<String> of(Class<?> main, String... arguments) {
+    public static List<String> of(Class<?> main, String... arguments) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(ServerJvm.OPTIONS);

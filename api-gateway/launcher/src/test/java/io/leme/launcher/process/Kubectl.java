@@ -14,35 +14,35 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /// The real `kubectl`, with a home and caches of its own.
-final class Kubectl {
+public final class Kubectl {
     private static final long LONGEST_SECONDS = 240;
 
     private final String program;
     private final Path folder;
     private final Path kubeconfig;
 
-    Kubectl(Path folder, Path kubeconfig) {
+    public Kubectl(Path folder, Path kubeconfig) {
         this("kubectl", folder, kubeconfig);
     }
 
     /// @param program a name on the path, or a file
-    Kubectl(String program, Path folder, Path kubeconfig) {
+    public Kubectl(String program, Path folder, Path kubeconfig) {
         this.program = program;
         this.folder = folder;
         this.kubeconfig = kubeconfig;
     }
 
     /// What a command printed.
-    record Result(int code, String output) {}
+    public record Result(int code, String output) {}
 
     /// Runs a command to its end; both of its output streams are one.
     ///
     /// @param line words separated by blanks, none of which are needed within one
-    Result run(String line) throws IOException, InterruptedException {
+    public Result run(String line) throws IOException, InterruptedException {
         return run(List.of(line.split(" ")), Map.of());
     }
 
-    Result run(List<String> words, Map<String, String> environment)
+    public Result run(List<String> words, Map<String, String> environment)
             throws IOException, InterruptedException {
         Path output = Files.createTempFile(folder, "kubectl", ".out");
         Process process = start(words, environment, output);
@@ -67,7 +67,7 @@ final class Kubectl {
     }
 
     /// Starts a command that goes on.
-    Process start(String line, Path output) throws IOException {
+    public Process start(String line, Path output) throws IOException {
         return start(List.of(line.split(" ")), Map.of(), output);
     }
 

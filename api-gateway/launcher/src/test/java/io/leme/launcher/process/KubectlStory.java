@@ -15,7 +15,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Lives through a transcript with `kubectl`.
-final class KubectlStory implements AutoCloseable {
+public final class KubectlStory implements AutoCloseable {
     /// Whoever edits something paints it green.
     private static final Map<String, String> EDITOR = Map.of("KUBE_EDITOR", "sed -i s/red/green/");
 
@@ -27,14 +27,14 @@ final class KubectlStory implements AutoCloseable {
 
     /// @param folder the commands run in
     /// @param names what stands for them in the transcript, and is added to
-    KubectlStory(Kubectl kubectl, Path folder, Map<String, String> names) {
+    public KubectlStory(Kubectl kubectl, Path folder, Map<String, String> names) {
         this.kubectl = kubectl;
         this.folder = folder;
         this.names = new HashMap<>(names);
         this.backgroundOutput = folder.resolve("background.out");
     }
 
-    void tell(Transcript transcript) throws IOException, InterruptedException {
+    public void tell(Transcript transcript) throws IOException, InterruptedException {
         for (Transcript.Step step : transcript.steps()) {
             String text = named(step.text());
             List<String> lines = step.lines().stream().map(this::named).toList();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 /// Gives tests the gateway that they share: it is started for the first class that asks for one,
 /// and ends after the last test of all. Each class keeps to a namespace of its own there, and
 /// removes the kinds that it has defined. A class marked [GatewayOfItsOwn] gets another one.
-final class SharedGateway implements BeforeAllCallback, ParameterResolver {
+public final class SharedGateway implements BeforeAllCallback, ParameterResolver {
     /// What ends with the tests.
     private record Started(Path folder, TestGateway gateway) implements AutoCloseable {
         static Started start() {

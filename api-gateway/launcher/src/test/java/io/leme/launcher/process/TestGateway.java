@@ -31,7 +31,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /// A gateway in this process on a real etcd, that can be stopped and started again at its address.
-final class TestGateway implements AutoCloseable {
+public final class TestGateway implements AutoCloseable {
     private final EtcdProcess etcd;
     private final IdentityFiles admin;
     private final ServerSettings settings;
@@ -71,13 +71,13 @@ final class TestGateway implements AutoCloseable {
     }
 
     /// @param folder for everything; empty
-    static TestGateway start(Path folder) throws IOException {
+    public static TestGateway start(Path folder) throws IOException {
         return start(folder, FreePorts.take(), ApiSettings.STANDARD);
     }
 
     /// @param folder for everything; empty
     /// @param port 0 for any; a restart takes another one then
-    static TestGateway start(Path folder, int port, ApiSettings api) throws IOException {
+    public static TestGateway start(Path folder, int port, ApiSettings api) throws IOException {
         PkiDirectory keys =
                 PkiDirectory.open(folder.resolve("pki"), Clock.systemUTC(), new SecureRandom());
         return new TestGateway(EtcdProcess.start(folder), keys, port, api);
@@ -89,14 +89,14 @@ final class TestGateway implements AutoCloseable {
         return fixed == 0 ? server.address().getPort() : fixed;
     }
 
-    String url() {
+    public String url() {
         return "https://127.0.0.1:" + port();
     }
 
     /// A kubeconfig of the administrator, as text.
     ///
     /// @param namespace of commands that name none
-    String kubeconfig(String namespace) {
+    public String kubeconfig(String namespace) {
         return """
         apiVersion: v1
         kind: Config
@@ -112,7 +112,7 @@ final class TestGateway implements AutoCloseable {
     }
 
     /// A client of the administrator's in a new namespace, for the caller to close.
-    KubernetesClient fabric8(String namespace) {
+    public KubernetesClient fabric8(String namespace) {
         KubernetesClient client =
                 new KubernetesClientBuilder()
                         .withConfig(Config.fromKubeconfig(kubeconfig(namespace)))
@@ -132,11 +132,11 @@ final class TestGateway implements AutoCloseable {
         return authority;
     }
 
-    IdentityFiles admin() {
+    public IdentityFiles admin() {
         return admin;
     }
 
-    void restart() throws IOException {
+    public void restart() throws IOException {
         server.close();
         server = GatewayServer.start(settings);
     }
@@ -157,7 +157,7 @@ final class TestGateway implements AutoCloseable {
     }
 
     /// Kills the store and starts it again with its data.
-    void restartStore() throws IOException, InterruptedException {
+    public void restartStore() throws IOException, InterruptedException {
         etcd.restart();
     }
 

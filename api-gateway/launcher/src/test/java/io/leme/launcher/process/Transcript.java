@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 ///
 /// In an expected line `...` stands for anything, `<age>` for a duration and two blanks for one or
 /// more of them; a line of dots alone stands for any lines. Empty lines do not count.
-record Transcript(List<Step> steps) {
+public record Transcript(List<Step> steps) {
     private static final Pattern EXIT = Pattern.compile("exit (\\d+)");
     private static final String ANY = "...";
     private static final Pattern WILD = Pattern.compile("\\.\\.\\.|<age>| {2,}");
@@ -35,8 +35,8 @@ record Transcript(List<Step> steps) {
     /// What a program has to print, and its exit code.
     ///
     /// @param ended whether it has to have ended
-    record Expected(int code, boolean ended, List<String> lines) {
-        static Expected of(List<String> lines) {
+    public record Expected(int code, boolean ended, List<String> lines) {
+        public static Expected of(List<String> lines) {
             List<String> left = new ArrayList<>(lines);
             for (String end : left.isEmpty() ? List.<String>of() : ends(left)) {
                 Matcher exit = EXIT.matcher(end);
@@ -53,7 +53,7 @@ record Transcript(List<Step> steps) {
         }
 
         /// Whether this is what was printed.
-        boolean fits(String output) {
+        public boolean fits(String output) {
             List<String> actual = output.lines().filter(line -> !line.isBlank()).toList();
             int next = 0;
             int gap = -1;
@@ -94,7 +94,7 @@ record Transcript(List<Step> steps) {
         }
     }
 
-    static Transcript parse(String text) {
+    public static Transcript parse(String text) {
         List<Step> steps = new ArrayList<>();
         for (String paragraph : text.split("\n\n+")) {
             List<String> lines = paragraph.lines().dropWhile(line -> line.startsWith("#")).toList();

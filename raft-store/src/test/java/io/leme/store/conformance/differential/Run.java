@@ -1,6 +1,9 @@
 package io.leme.store.conformance.differential;
 
 import com.google.protobuf.Message;
+import io.leme.store.conformance.differential.step.Known;
+import io.leme.store.conformance.differential.step.Step;
+import io.leme.store.conformance.differential.step.StepGenerator;
 import io.leme.store.conformance.process.Answer;
 import io.leme.store.conformance.process.Member;
 import io.leme.wire.rpc.CompactionRequest;

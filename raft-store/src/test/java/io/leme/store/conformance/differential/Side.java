@@ -3,6 +3,7 @@ package io.leme.store.conformance.differential;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.leme.fixtures.Eventually;
+import io.leme.store.conformance.differential.step.Step;
 import io.leme.store.conformance.process.Answer;
 import io.leme.store.conformance.process.Member;
 import io.leme.store.conformance.process.WireStream;

@@ -2,6 +2,8 @@ package io.leme.store.conformance.differential;
 
 import com.google.protobuf.Message;
 import io.leme.fixtures.Eventually;
+import io.leme.store.conformance.differential.step.Known;
+import io.leme.store.conformance.differential.step.Step;
 import io.leme.wire.kv.Event;
 import io.leme.wire.rpc.WatchResponse;
 import java.time.Duration;

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.store.consensus.EntryLog.Outcome;
 import io.leme.store.ratis.Cluster;
-import io.leme.store.ratis.LinesState;
 import io.leme.store.ratis.RatisNode;
 import io.leme.store.ratis.append.RatisLog;
 import io.leme.store.ratis.config.RatisSettings;
 import io.leme.store.ratis.config.RatisSettingsFixture;
+import io.leme.store.ratis.fixture.LinesState;
 import io.leme.store.ratis.transport.PeerEventLoop;
 import java.io.IOException;
 import java.nio.file.Path;
