@@ -88,7 +88,7 @@ class RpcCoverageTest {
                         System.getProperty("leme.root"),
                         "raft-store/src/test/java/io/leme/store/conformance/differential");
         var names = new TreeSet<String>();
-        try (Stream<Path> files = Files.list(sources)) {
+        try (Stream<Path> files = Files.walk(sources).filter(Files::isRegularFile)) {
             for (Path file : files.toList()) {
                 CALL.matcher(Files.readString(file))
                         .results()
