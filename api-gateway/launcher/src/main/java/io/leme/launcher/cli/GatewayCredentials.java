@@ -79,7 +79,7 @@ final class GatewayCredentials {
 
     /// The names of this machine, and those by which pods reach the service `kubernetes`.
     private List<String> serverNames() {
-        var services = new ServiceNetwork(settings.api().serviceNetwork());
+        var services = new ServiceNetwork(settings.api().services().network());
         List<String> names =
                 new ArrayList<>(
                         UpCertificates.withServiceNames(

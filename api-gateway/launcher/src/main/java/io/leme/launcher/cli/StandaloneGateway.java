@@ -66,8 +66,7 @@ public final class StandaloneGateway {
         }
     }
 
-    private static ServerSettings settings(
-            GatewaySettings settings, GatewayCredentials credentials) {
+    static ServerSettings settings(GatewaySettings settings, GatewayCredentials credentials) {
         return new ServerSettings(
                 new InetSocketAddress(settings.host(), settings.port()),
                 settings.store(),
@@ -75,6 +74,9 @@ public final class StandaloneGateway {
                 credentials.trust(),
                 settings.controllers(),
                 settings.api(),
-                settings.kubelets());
+                settings.kubelets(),
+                settings.storage(),
+                settings.serving(),
+                settings.audit());
     }
 }

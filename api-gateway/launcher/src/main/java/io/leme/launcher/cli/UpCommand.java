@@ -1,8 +1,11 @@
 package io.leme.launcher.cli;
 
 import io.leme.common.lifecycle.Closer;
+import io.leme.gateway.config.AuditSettings;
 import io.leme.gateway.config.KeyPairFiles;
 import io.leme.gateway.config.ServerSettings;
+import io.leme.gateway.config.ServingSettings;
+import io.leme.gateway.config.StorageSettings;
 import io.leme.gateway.config.StoreAccess;
 import io.leme.gateway.config.TokenKeyFiles;
 import io.leme.gateway.config.TrustSettings;
@@ -181,7 +184,10 @@ public final class UpCommand implements CommandRunner.Command {
                         Optional.of(proxy.settings())),
                 settings.controllers(),
                 settings.api(),
-                KubeletSettings.ofCluster(() -> keyPair(UpCertificates.kubeletClient(folder))));
+                KubeletSettings.ofCluster(() -> keyPair(UpCertificates.kubeletClient(folder))),
+                StorageSettings.STANDARD,
+                ServingSettings.STANDARD,
+                AuditSettings.NONE);
     }
 
     static KeyPairFiles keyPair(IdentityFiles files) {

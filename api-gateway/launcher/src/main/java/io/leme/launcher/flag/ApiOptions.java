@@ -2,56 +2,30 @@ package io.leme.launcher.flag;
 
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.ApiSettings.TokenNames;
-import io.leme.gateway.config.BuiltInPlugin;
 import io.leme.gateway.config.access.AnonymousAccess;
 import io.leme.gateway.config.access.AuthorizationMode;
 import io.leme.gateway.config.access.AuthorizationSettings;
 import io.leme.launcher.flag.option.Option;
 import io.leme.launcher.flag.option.OptionValues;
 import io.leme.machinery.meta.format.IpAddress;
-import io.leme.machinery.meta.format.IpNetwork;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /// The options of `leme gateway` about what its API allows and provides.
 final class ApiOptions {
-    /// As in kube-apiserver: more addresses are refused, because nobody needs them.
-    private static final int SHORTEST_PREFIX = 12;
-
-    private static final int LONGEST_PREFIX = 30;
-
     private static final Option ADVERTISED =
             new Option(
                     "--advertise-address",
                     "IP",
                     "Address by which pods and nodes reach the gateway (default: derived from"
                             + " --bind-address).");
-    private static final Option SERVICES =
-            new Option(
-                    "--service-cluster-ip-range",
-                    "CIDR",
-                    ApiSettings.DEFAULT_SERVICE_NETWORK,
-                    "IPv4 network of the services' addresses.");
     private static final Option ANONYMOUS =
             Option.ofSwitch(
                     "--anonymous-auth",
                     "",
                     "Whether requests without credentials are the user system:anonymous, or refused"
                             + " (default: they may read health and version).");
-    private static final Option ENABLED =
-            new Option(
-                    "--enable-admission-plugins",
-                    "NAME[,NAME...]",
-                    "Admission plugins to switch on besides those that are on by default.");
-    private static final Option DISABLED =
-            new Option(
-                    "--disable-admission-plugins",
-                    "NAME[,NAME...]",
-                    "Admission plugins to switch off.");
-    private static final Option PRIVILEGED =
-            Option.ofSwitch("--allow-privileged", "true", "Whether containers may be privileged.");
-
     private static final Option ENDPOINTS =
             Option.ofSwitch(
                     "--enable-aggregator-routing",
@@ -76,17 +50,7 @@ final class ApiOptions {
     /// Those that `leme up` has too.
     static final List<Option> ROUTING = List.of(ENDPOINTS, DNS_FIRST);
 
-    static final List<Option> ALL =
-            List.of(
-                    ADVERTISED,
-                    SERVICES,
-                    ANONYMOUS,
-                    ENABLED,
-                    DISABLED,
-                    PRIVILEGED,
-                    ENDPOINTS,
-                    DNS_FIRST,
-                    RULE_AGE);
+    static final List<Option> ALL = List.of(ADVERTISED, ANONYMOUS, ENDPOINTS, DNS_FIRST, RULE_AGE);
 
     private ApiOptions() {}
 
@@ -96,11 +60,11 @@ final class ApiOptions {
         TokenNames tokens = TokenOptions.names(values, problems);
         return new ApiSettings(
                 advertisedAddress(values, problems),
-                serviceNetwork(values.list(SERVICES), problems, notices),
+                ServiceOptions.settings(values, checks, notices),
                 authorization,
                 anonymous(values, authorization, notices),
-                BuiltInPlugin.parse(values.list(ENABLED), values.list(DISABLED), problems, notices),
-                values.isOn(PRIVILEGED),
+                AdmissionOptions.settings(values, checks, notices),
+                ReleaseOptions.settings(values, checks, notices),
                 tokens,
                 TokenOptions.bootstrap(values),
                 AccessOptions.providers(values, checks, tokens.issuers()),
@@ -130,27 +94,6 @@ final class ApiOptions {
             problems.add(ADVERTISED.name() + ": " + text + " is not an IP address");
         }
         return address.filter(each -> !each.address().isAnyLocalAddress()).map(IpAddress::toString);
-    }
-
-    /// The first network has to be IPv4. A second one would be for IPv6 addresses, which services
-    /// don't get.
-    private static IpNetwork serviceNetwork(
-            List<String> texts, List<String> problems, List<String> notices) {
-        String first = texts.isEmpty() ? "" : texts.getFirst();
-        Optional<IpNetwork> network =
-                IpNetwork.parse(first)
-                        .filter(each -> each.address().family() == 4)
-                        .filter(each -> each.prefixLength() >= SHORTEST_PREFIX)
-                        .filter(each -> each.prefixLength() <= LONGEST_PREFIX);
-        if (network.isEmpty()) {
-            problems.add(
-                    "%s: '%s' is not an IPv4 network with a prefix of %d to %d bits"
-                            .formatted(SERVICES.name(), first, SHORTEST_PREFIX, LONGEST_PREFIX));
-        }
-        if (texts.size() > 1) {
-            notices.add(SERVICES.name() + ": services get addresses of " + first + " only");
-        }
-        return network.map(IpNetwork::masked).orElse(ApiSettings.STANDARD.serviceNetwork());
     }
 
     /// As in kube-apiserver, `AlwaysAllow` never applies to anonymous callers.

@@ -1,6 +1,7 @@
 package io.leme.launcher.flag;
 
 import io.leme.gateway.config.ApiSettings;
+import io.leme.gateway.config.StorageSettings;
 import io.leme.launcher.flag.option.Option;
 import io.leme.launcher.flag.option.OptionHelpText;
 import io.leme.launcher.flag.option.OptionValues;
@@ -24,8 +25,14 @@ final class GatewayOptions {
     static final List<Option> ALL =
             Stream.of(
                             StoreOptions.ALL,
+                            EncryptionOptions.ALL,
                             PortOptions.ALL,
+                            RequestOptions.ALL,
                             ApiOptions.ALL,
+                            ReleaseOptions.ALL,
+                            ServiceOptions.ALL,
+                            AdmissionOptions.ALL,
+                            AuditOptions.ALL,
                             AccessOptions.ALL,
                             TokenOptions.ALL,
                             OpenIdOptions.ALL,
@@ -72,6 +79,9 @@ final class GatewayOptions {
                 ServingOptions.controllers(values, checks),
                 api,
                 KubeletOptions.settings(values, checks),
+                new StorageSettings(EncryptionOptions.settings(values, checks, notices)),
+                RequestOptions.settings(values, checks, notices),
+                AuditOptions.settings(values, checks, notices),
                 values.number(VERBOSITY) >= DEBUG_VERBOSITY,
                 notices);
     }

@@ -1,9 +1,12 @@
 package io.leme.launcher.flag;
 
 import io.leme.gateway.config.ApiSettings;
+import io.leme.gateway.config.AuditSettings;
 import io.leme.gateway.config.BuiltInController;
 import io.leme.gateway.config.FrontProxySettings;
 import io.leme.gateway.config.KeyPairFiles;
+import io.leme.gateway.config.ServingSettings;
+import io.leme.gateway.config.StorageSettings;
 import io.leme.gateway.config.StoreAccess;
 import io.leme.gateway.config.TokenKeyFiles;
 import io.leme.gateway.config.access.KubeletSettings;
@@ -30,6 +33,9 @@ import java.util.Set;
 /// @param dataDirectory holds the generated keys and certificates
 /// @param api what the API allows and provides
 /// @param kubelets how the gateway connects to them
+/// @param storage how objects are stored
+/// @param serving settings of the port and of the requests on it
+/// @param audit what is audited
 /// @param debug whether to log more
 /// @param notices lines for the log
 public record GatewaySettings(
@@ -46,6 +52,9 @@ public record GatewaySettings(
         Set<BuiltInController> controllers,
         ApiSettings api,
         KubeletSettings kubelets,
+        StorageSettings storage,
+        ServingSettings serving,
+        AuditSettings audit,
         boolean debug,
         List<String> notices) {
     public GatewaySettings {

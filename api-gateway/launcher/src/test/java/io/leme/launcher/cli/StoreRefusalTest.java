@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.leme.client.error.StoreException;
 import io.leme.fixtures.FreePorts;
 import io.leme.gateway.config.ApiSettings;
+import io.leme.gateway.config.AuditSettings;
 import io.leme.gateway.config.ServerSettings;
+import io.leme.gateway.config.ServingSettings;
+import io.leme.gateway.config.StorageSettings;
 import io.leme.gateway.config.StoreAccess;
 import io.leme.gateway.config.TokenKeyFiles;
 import io.leme.gateway.config.TrustSettings;
@@ -129,7 +132,10 @@ class StoreRefusalTest {
                         trust,
                         Set.of(),
                         ApiSettings.STANDARD,
-                        KubeletSettings.STANDARD);
+                        KubeletSettings.STANDARD,
+                        StorageSettings.STANDARD,
+                        ServingSettings.STANDARD,
+                        AuditSettings.NONE);
         try (var gateway = GatewayServer.open(settings, schemas)) {
             return catchThrowable(gateway::serve);
         }

@@ -245,7 +245,7 @@ class GatewayOptionsTest {
         List<ApiSettings> commands = List.of(gateway(STORE).api(), upApi(), upApi("--nodes=1"));
 
         assertThat(commands)
-                .allMatch(api -> api.admission().contains(BuiltInPlugin.NODE_RESTRICTION))
+                .allMatch(api -> api.admission().plugins().contains(BuiltInPlugin.NODE_RESTRICTION))
                 .map(ApiSettings::authorization)
                 .containsExactly(
                         AuthorizationSettings.ByFlags.STANDARD,
@@ -262,7 +262,7 @@ class GatewayOptionsTest {
         GatewaySettings settings =
                 gateway(STORE, "--service-cluster-ip-range=10.96.0.1/12,fd00::/108");
 
-        assertThat(settings.api().serviceNetwork()).hasToString("10.96.0.0/12");
+        assertThat(settings.api().services().network()).hasToString("10.96.0.0/12");
         assertThat(settings.notices())
                 .containsExactly(
                         "--service-cluster-ip-range: services get addresses of 10.96.0.1/12 only");
@@ -304,7 +304,7 @@ class GatewayOptionsTest {
                         "--disable-admission-plugins=ServiceAccount,NamespaceLifecycle,PodSecurity",
                         "--enable-admission-plugins=AlwaysDeny,LimitRanger,EventRateLimit");
 
-        assertThat(settings.api().admission())
+        assertThat(settings.api().admission().plugins())
                 .contains(
                         BuiltInPlugin.LIMIT_RANGER,
                         BuiltInPlugin.ALWAYS_DENY,
@@ -326,13 +326,15 @@ class GatewayOptionsTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "=1", "=t", "=T", "=true", "=TRUE", "=True"})
     void aSwitchIsOnInEverySpellingOfGo(String value) {
-        assertThat(gateway(STORE, "--allow-privileged" + value).api().privilegedPods()).isTrue();
+        assertThat(gateway(STORE, "--allow-privileged" + value).api().admission().privilegedPods())
+                .isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"=0", "=f", "=F", "=false", "=FALSE", "=False"})
     void aSwitchIsOffInEverySpellingOfGo(String value) {
-        assertThat(gateway(STORE, "--allow-privileged" + value).api().privilegedPods()).isFalse();
+        assertThat(gateway(STORE, "--allow-privileged" + value).api().admission().privilegedPods())
+                .isFalse();
     }
 
     @Test

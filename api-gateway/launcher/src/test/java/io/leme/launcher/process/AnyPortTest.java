@@ -25,11 +25,11 @@ class AnyPortTest {
         ApiSettings advertising =
                 new ApiSettings(
                         Optional.of(ADDRESS),
-                        standard.serviceNetwork(),
+                        standard.services(),
                         standard.authorization(),
                         standard.anonymous(),
                         standard.admission(),
-                        standard.privilegedPods(),
+                        standard.release(),
                         standard.tokens(),
                         standard.bootstrapTokens(),
                         standard.providers(),

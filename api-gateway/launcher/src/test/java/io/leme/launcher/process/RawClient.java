@@ -10,8 +10,8 @@ import java.net.http.HttpResponse;
 import javax.net.ssl.SSLContext;
 
 /// Sends requests as they are to the API server of a kubeconfig.
-record RawClient(String url, HttpClient http) implements AutoCloseable {
-    static RawClient of(String kubeconfig) throws Exception {
+public record RawClient(String url, HttpClient http) implements AutoCloseable {
+    public static RawClient of(String kubeconfig) throws Exception {
         Config config = Config.fromKubeconfig(kubeconfig);
         SSLContext tls =
                 SSLUtils.sslContext(SSLUtils.keyManagers(config), SSLUtils.trustManagers(config));
@@ -21,7 +21,7 @@ record RawClient(String url, HttpClient http) implements AutoCloseable {
     }
 
     /// @param headers names and values in turn
-    HttpResponse<String> send(String method, String path, String body, String... headers)
+    public HttpResponse<String> send(String method, String path, String body, String... headers)
             throws IOException, InterruptedException {
         var request =
                 HttpRequest.newBuilder(URI.create(url + path))

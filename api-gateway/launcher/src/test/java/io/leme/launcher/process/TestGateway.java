@@ -7,9 +7,12 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.leme.fixtures.EtcdProcess;
 import io.leme.fixtures.FreePorts;
 import io.leme.gateway.config.ApiSettings;
+import io.leme.gateway.config.AuditSettings;
 import io.leme.gateway.config.BuiltInController;
 import io.leme.gateway.config.KeyPairFiles;
 import io.leme.gateway.config.ServerSettings;
+import io.leme.gateway.config.ServingSettings;
+import io.leme.gateway.config.StorageSettings;
 import io.leme.gateway.config.StoreAccess;
 import io.leme.gateway.config.TokenKeyFiles;
 import io.leme.gateway.config.TrustSettings;
@@ -66,7 +69,10 @@ public final class TestGateway implements AutoCloseable {
                                 Optional.empty()),
                         EnumSet.allOf(BuiltInController.class),
                         api,
-                        KubeletSettings.STANDARD);
+                        KubeletSettings.STANDARD,
+                        StorageSettings.STANDARD,
+                        ServingSettings.STANDARD,
+                        AuditSettings.NONE);
         this.server = GatewayServer.start(settings);
     }
 

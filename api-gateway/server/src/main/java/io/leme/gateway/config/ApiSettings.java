@@ -3,21 +3,19 @@ package io.leme.gateway.config;
 import io.leme.gateway.config.access.AnonymousAccess;
 import io.leme.gateway.config.access.AuthorizationSettings;
 import io.leme.gateway.config.access.IdentityProviders;
-import io.leme.machinery.meta.format.IpNetwork;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /// The settings of the API, besides its controllers.
 ///
 /// @param advertisedAddress by which pods and nodes reach the gateway; empty to derive it from the
 ///   address that it listens on
-/// @param serviceNetwork IPv4 network of the services' addresses
+/// @param services their addresses and ports
 /// @param authorization how actions are allowed
 /// @param anonymous what requests without credentials may do
 /// @param admission plugins that run before writes
-/// @param privilegedPods whether containers may be privileged
+/// @param release of Kubernetes
 /// @param tokens names in service account tokens
 /// @param bootstrapTokens whether nodes may join by bootstrap tokens
 /// @param providers servers of others that vouch for users
@@ -26,37 +24,32 @@ import java.util.Set;
 ///   store; zero for no limit
 public record ApiSettings(
         Optional<String> advertisedAddress,
-        IpNetwork serviceNetwork,
+        ServiceSettings services,
         AuthorizationSettings authorization,
         AnonymousAccess anonymous,
-        Set<BuiltInPlugin> admission,
-        boolean privilegedPods,
+        AdmissionSettings admission,
+        ReleaseSettings release,
         TokenNames tokens,
         boolean bootstrapTokens,
         IdentityProviders providers,
         ServiceRouting routing,
         Duration maxRuleAge) {
     public static final Duration DEFAULT_MAX_RULE_AGE = Duration.ofSeconds(10);
-    public static final String DEFAULT_SERVICE_NETWORK = "10.96.0.0/16";
 
     /// The settings of a gateway that is told nothing else.
     public static final ApiSettings STANDARD =
             new ApiSettings(
                     Optional.empty(),
-                    IpNetwork.parse(DEFAULT_SERVICE_NETWORK).orElseThrow(),
+                    ServiceSettings.STANDARD,
                     AuthorizationSettings.ByFlags.STANDARD,
                     AnonymousAccess.HEALTH_AND_VERSION,
-                    BuiltInPlugin.STANDARD,
-                    true,
+                    AdmissionSettings.STANDARD,
+                    ReleaseSettings.STANDARD,
                     new TokenNames(List.of(), List.of(), Optional.empty(), Optional.empty()),
                     false,
                     IdentityProviders.NONE,
                     ServiceRouting.CLUSTER_IP,
                     DEFAULT_MAX_RULE_AGE);
-
-    public ApiSettings {
-        admission = Set.copyOf(admission);
-    }
 
     /// The settings of `leme up`, whose callers without credentials are `system:anonymous` and
     /// whose nodes may join by bootstrap tokens, as in clusters that kubeadm creates.
@@ -65,11 +58,11 @@ public record ApiSettings(
     public static ApiSettings ofCluster(boolean simulated, ServiceRouting routing) {
         return new ApiSettings(
                 STANDARD.advertisedAddress,
-                STANDARD.serviceNetwork,
+                STANDARD.services,
                 simulated ? new AuthorizationSettings.OfSimulation() : STANDARD.authorization,
                 AnonymousAccess.BY_ROLES,
                 STANDARD.admission,
-                STANDARD.privilegedPods,
+                STANDARD.release,
                 STANDARD.tokens,
                 true,
                 STANDARD.providers,

@@ -13,6 +13,9 @@ import java.util.Set;
 /// @param controllers built-in controllers that run in this gateway
 /// @param api what the API allows and provides
 /// @param kubelets how the gateway connects to them
+/// @param storage how objects are stored
+/// @param serving settings of the port and of the requests on it
+/// @param audit what is audited
 public record ServerSettings(
         InetSocketAddress listen,
         StoreAccess store,
@@ -20,7 +23,10 @@ public record ServerSettings(
         TrustSettings trust,
         Set<BuiltInController> controllers,
         ApiSettings api,
-        KubeletSettings kubelets) {
+        KubeletSettings kubelets,
+        StorageSettings storage,
+        ServingSettings serving,
+        AuditSettings audit) {
     public ServerSettings {
         controllers = Set.copyOf(controllers);
     }

@@ -10,8 +10,7 @@ import io.leme.gateway.kind.core.LeaseStrategy;
 import io.leme.gateway.kind.core.NamespaceStrategy;
 import io.leme.gateway.kind.core.SecretStrategy;
 import io.leme.gateway.kind.core.ServiceAccountStrategy;
-import io.leme.gateway.kind.network.AllocationStore;
-import io.leme.gateway.kind.network.ServiceAllocator;
+import io.leme.gateway.kind.network.ServiceAllocators;
 import io.leme.gateway.kind.network.ServiceNetwork;
 import io.leme.gateway.kind.network.ServiceRules;
 import io.leme.gateway.kind.rules.KindRules;
@@ -31,7 +30,6 @@ import io.leme.gateway.storage.StoredType;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.ObjectDecoder;
 import io.leme.machinery.codec.schema.ObjectSchema;
-import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.NamespacedName;
 import java.util.ArrayList;
@@ -44,26 +42,6 @@ import java.util.Optional;
 /// Connects the built-in kinds with their stores: those that have a strategy class, and those that
 /// the table of kinds describes.
 public final class BuiltInKinds {
-    private static final GroupVersionKind ADDRESS =
-            new GroupVersionKind("networking.k8s.io", "v1", "IPAddress");
-    private static final GroupVersionKind PORT = new GroupVersionKind("", "v1", "RangeAllocation");
-    private static final Map<String, String> ADDRESS_LABELS =
-            Map.of(
-                    "ipaddress.kubernetes.io/ip-family", "IPv4",
-                    "ipaddress.kubernetes.io/managed-by", "ipallocator.k8s.io");
-    private static final StoredType TAKEN_ADDRESSES =
-            new StoredType(
-                    new GroupResource("networking.k8s.io", "ipaddresses"),
-                    ADDRESS,
-                    "/registry/ipaddresses/",
-                    (_, _) -> "");
-    private static final StoredType TAKEN_PORTS =
-            new StoredType(
-                    new GroupResource("", "rangeallocations"),
-                    PORT,
-                    "/registry/ranges/servicenodeports/",
-                    (_, _) -> "");
-
     private final ResourceDependencies dependencies;
     private final ObjectStores stores;
     private final Map<GroupVersionKind, ObjectStore> opened = new HashMap<>();
@@ -142,7 +120,9 @@ public final class BuiltInKinds {
 
     private void addTableKinds() {
         TableDrivenStrategy.Tables tables = TableDrivenStrategy.Tables.load();
-        var ofServices = new ServiceRules(allocation());
+        var ofServices =
+                new ServiceRules(
+                        ServiceAllocators.open(services, stores, this::serviceStore, dependencies));
         for (KindRow row : KindTable.load()) {
             GroupVersionKind kind = row.definition().kind();
 
@@ -183,26 +163,6 @@ public final class BuiltInKinds {
                 .filter(each -> each.definition().resource().resource().equals(plural))
                 .findFirst()
                 .orElseThrow();
-    }
-
-    /// An allocated address is an object of the served kind `IPAddress`; an allocated port is one
-    /// of a kind that is not served.
-    private ServiceAllocator allocation() {
-        return new ServiceAllocator(
-                services,
-                new AllocationStore(
-                        stores.open(TAKEN_ADDRESSES),
-                        ADDRESS,
-                        ADDRESS_LABELS,
-                        this::serviceStore,
-                        dependencies.clock()),
-                new AllocationStore(
-                        stores.open(TAKEN_PORTS),
-                        PORT,
-                        Map.of(),
-                        this::serviceStore,
-                        dependencies.clock()),
-                dependencies.random());
     }
 
     private ObjectStore serviceStore() {

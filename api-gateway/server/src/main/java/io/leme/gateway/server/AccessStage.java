@@ -51,8 +51,8 @@ record AccessStage(
         var random = new SecureRandom();
         var rules = closer.add(new AdmissionRules(lookup, types, authorizer, services, random));
         AdmissionWiring.Chains admission =
-                new AdmissionWiring(api.admission(), lookup, authorizer)
-                        .chains(api.privilegedPods(), rules, quotas, random);
+                new AdmissionWiring(api.admission().plugins(), lookup, authorizer)
+                        .chains(api.admission().privilegedPods(), rules, quotas, random);
         return new AccessStage(
                 catalog, authentication, authorization, rules, admission, quotas, services);
     }

@@ -1,6 +1,7 @@
 package io.leme.gateway.server;
 
 import io.leme.client.error.StoreException;
+import io.leme.gateway.audit.AuditTrail;
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.TrustSettings;
@@ -19,7 +20,8 @@ record ApiWiring(
         StorageStage storage,
         AccessStage access,
         RegistryStage registry,
-        ControllerStage controllers)
+        ControllerStage controllers,
+        AuditTrail audit)
         implements AutoCloseable {
     /// Pause between two checks whether the caches are filled.
     private static final Duration CACHE_WAIT = Duration.ofMillis(10);
@@ -53,9 +55,10 @@ record ApiWiring(
         TrustSettings trust = settings.trust();
         var listen = new InetSocketAddress(settings.listen().getAddress(), port);
         var address = new AdvertisedAddress(listen, api.advertisedAddress());
-        var network = new ServiceNetwork(api.serviceNetwork());
+        var network = new ServiceNetwork(api.services().network());
 
-        var storage = StorageStage.open(settings.store(), context);
+        AuditTrail audit = AuditWiring.open(settings.audit(), context);
+        var storage = StorageStage.open(settings, context);
         var access = AccessStage.open(storage, trust, api, listen, context);
         var registry = RegistryStage.open(storage, access, network, context);
         var controllers =
@@ -67,7 +70,7 @@ record ApiWiring(
                                 trust,
                                 context.closer())
                         .start(address, api.maxRuleAge());
-        return new ApiWiring(context, address, storage, access, registry, controllers);
+        return new ApiWiring(context, address, storage, access, registry, controllers, audit);
     }
 
     /// Waits until the bootstrap roles exist, every kind has been read into the cache, and writes

@@ -1,7 +1,6 @@
 package io.leme.gateway.server;
 
 import io.leme.common.lifecycle.Closer;
-import io.leme.gateway.audit.LogAuditTrail;
 import io.leme.gateway.cache.CachedObjectStores;
 import io.leme.gateway.config.KeyPairFiles;
 import io.leme.gateway.config.ServerSettings;
@@ -146,7 +145,8 @@ public final class GatewayServer implements AutoCloseable {
             throws IOException, InterruptedException {
         starting = Thread.currentThread();
         try {
-            var context = new WiringContext(schemas, memory, clock, new Closer());
+            var context =
+                    new WiringContext(schemas, memory, clock, new RequestMetrics(), new Closer());
             return serve(
                     closer.add(ApiWiring.open(settings, address().getPort(), context)), extend);
         } catch (IOException | RuntimeException e) {
@@ -164,7 +164,7 @@ public final class GatewayServer implements AutoCloseable {
         CachedObjectStores caches = api.storage().caches();
         ServedCatalog catalog = api.registry().catalog();
         closer.add(PeriodicTask.start("memory", MEMORY_SWEEP_INTERVAL, () -> sweep(caches)));
-        var metrics = new RequestMetrics();
+        RequestMetrics metrics = api.context().metrics();
         metrics.bind(new MemoryMetrics(memory, caches::historyBytes));
         var flows =
                 new FlowControl(
@@ -202,7 +202,7 @@ public final class GatewayServer implements AutoCloseable {
                         api.access().authorizer(),
                         api.controllers().freshness(),
                         flows,
-                        new LogAuditTrail(),
+                        api.audit(),
                         deadlines,
                         Clock.systemUTC()),
                 metrics,

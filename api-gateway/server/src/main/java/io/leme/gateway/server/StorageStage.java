@@ -3,6 +3,7 @@ package io.leme.gateway.server;
 import io.leme.common.lifecycle.Closer;
 import io.leme.gateway.cache.CacheSettings;
 import io.leme.gateway.cache.CachedObjectStores;
+import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.StoreAccess;
 import io.leme.gateway.storage.etcd.Compactor;
 import io.leme.gateway.storage.etcd.EtcdObjectStores;
@@ -14,7 +15,9 @@ import io.leme.gateway.storage.etcd.EtcdObjectStores;
 record StorageStage(
         StoreConnection connection, StoreRetry retry, CachedObjectStores caches, long openedNanos) {
     /// Waits for the store, without a time limit.
-    static StorageStage open(StoreAccess store, WiringContext context) throws InterruptedException {
+    static StorageStage open(ServerSettings settings, WiringContext context)
+            throws InterruptedException {
+        StoreAccess store = settings.store();
         Closer closer = context.closer();
         StoreConnection connection = closer.add(StoreConnection.to(store));
         var retry = new StoreRetry(String.join(",", store.endpoints()));

@@ -1,6 +1,7 @@
 package io.leme.gateway.server;
 
 import io.leme.common.lifecycle.Closer;
+import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.memory.MemoryBudget;
 import java.time.InstantSource;
@@ -8,6 +9,11 @@ import java.time.InstantSource;
 /// The parts that exist before the first stage, and that all stages share.
 ///
 /// @param clock of the timestamps in objects
+/// @param metrics in which all parts register theirs
 /// @param closer receives all that a stage starts
 record WiringContext(
-        KindSchemas schemas, MemoryBudget memory, InstantSource clock, Closer closer) {}
+        KindSchemas schemas,
+        MemoryBudget memory,
+        InstantSource clock,
+        RequestMetrics metrics,
+        Closer closer) {}

@@ -112,6 +112,11 @@ public final class RequestMetrics {
         memory.bindTo(registry);
     }
 
+    /// For the other classes of metrics, which are scraped with these.
+    MeterRegistry registry() {
+        return registry;
+    }
+
     /// The metrics of priority and fairness, which are scraped with these.
     public FlowMetrics flows() {
         return flows;

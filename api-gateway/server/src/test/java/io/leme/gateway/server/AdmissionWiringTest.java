@@ -15,7 +15,6 @@ import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.Decision;
 import io.leme.gateway.authz.PrivilegedGroupAuthorizer;
 import io.leme.gateway.authz.Rule;
-import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.BuiltInPlugin;
 import io.leme.gateway.controller.QuotaFences;
 import io.leme.gateway.controller.ResourceQuotaController;
@@ -162,7 +161,7 @@ class AdmissionWiringTest extends EngineFixture {
 
     @Test
     void aPolicyMayRefuseAConnection() {
-        AdmissionChain chain = install(ApiSettings.STANDARD.admission());
+        AdmissionChain chain = install(BuiltInPlugin.STANDARD);
         createRule(
                 "validatingadmissionpolicies",
                 "'matchConstraints':{'resourceRules':[{'apiGroups':[''],'apiVersions':['v1'],"
@@ -194,7 +193,7 @@ class AdmissionWiringTest extends EngineFixture {
 
     @Test
     void aPolicyCannotChooseTheRequesterOfASigningRequest() {
-        AdmissionChain chain = install(ApiSettings.STANDARD.admission());
+        AdmissionChain chain = install(BuiltInPlugin.STANDARD);
         createRule(
                 "mutatingadmissionpolicies",
                 """

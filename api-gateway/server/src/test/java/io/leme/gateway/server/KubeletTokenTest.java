@@ -10,7 +10,7 @@ import io.leme.gateway.authz.Action;
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.Decision;
 import io.leme.gateway.authz.Rule;
-import io.leme.gateway.config.ApiSettings;
+import io.leme.gateway.config.ServiceSettings;
 import io.leme.gateway.kind.BuiltInKinds;
 import io.leme.gateway.kind.EngineFixture;
 import io.leme.gateway.kind.network.ServiceNetwork;
@@ -215,7 +215,7 @@ class KubeletTokenTest extends EngineFixture {
                 BuiltInKinds.serve(
                                 dependencies,
                                 stores,
-                                new ServiceNetwork(ApiSettings.STANDARD.serviceNetwork()),
+                                new ServiceNetwork(ServiceSettings.STANDARD.network()),
                                 Map.of("token", issue))
                         .catalog()
                         .find(new GroupVersionResource("", "v1", "serviceaccounts"))

@@ -2,9 +2,12 @@ package io.leme.launcher.process.tenant;
 
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.ApiSettings.ServiceRouting;
+import io.leme.gateway.config.AuditSettings;
 import io.leme.gateway.config.BuiltInController;
 import io.leme.gateway.config.KeyPairFiles;
 import io.leme.gateway.config.ServerSettings;
+import io.leme.gateway.config.ServingSettings;
+import io.leme.gateway.config.StorageSettings;
 import io.leme.gateway.config.StoreAccess;
 import io.leme.gateway.config.TokenKeyFiles;
 import io.leme.gateway.config.TrustSettings;
@@ -55,7 +58,10 @@ record TenantGateway(GatewayServer server, TenantClient client) implements AutoC
                                         Optional.empty()),
                                 EnumSet.allOf(BuiltInController.class),
                                 ApiSettings.ofCluster(false, ServiceRouting.CLUSTER_IP),
-                                KubeletSettings.STANDARD));
+                                KubeletSettings.STANDARD,
+                                StorageSettings.STANDARD,
+                                ServingSettings.STANDARD,
+                                AuditSettings.NONE));
         return new TenantGateway(
                 server,
                 new TenantClient(

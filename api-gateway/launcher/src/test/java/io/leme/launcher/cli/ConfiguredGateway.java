@@ -1,0 +1,79 @@
+package io.leme.launcher.cli;
+
+import io.leme.common.lifecycle.Closer;
+import io.leme.gateway.server.GatewayServer;
+import io.leme.launcher.flag.GatewaySettings;
+import io.leme.launcher.process.RawClient;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A gateway in this process that is configured by the flags of `leme gateway`.
+public final class ConfiguredGateway implements AutoCloseable {
+    private final Closer closer = new Closer();
+    private final GatewaySettings settings;
+    private final String url;
+    private @Nullable RawClient client;
+
+    /// @param folder its data directory; a later gateway with the same one has the same keys
+    /// @param store endpoint of the store, such as that of a [TestStore]
+    public ConfiguredGateway(Path folder, String store, String... flags) throws Exception {
+        List<String> all =
+                new ArrayList<>(
+                        List.of(
+                                "--etcd-servers=" + store,
+                                "--data-dir=" + folder,
+                                "--secure-port=0"));
+        all.addAll(List.of(flags));
+        settings = ((GatewaySettings.Request.Start) GatewaySettings.parse(all)).settings();
+        try {
+            NamedFiles.check(settings);
+            GatewayCredentials credentials = GatewayCredentials.prepare(settings, closer);
+            GatewayServer server =
+                    closer.add(
+                            GatewayServer.start(StandaloneGateway.settings(settings, credentials)));
+            url = "https://127.0.0.1:" + server.address().getPort();
+            credentials.renew(url);
+        } catch (IOException | RuntimeException e) {
+            closer.close();
+            throw e;
+        }
+    }
+
+    public String url() {
+        return url;
+    }
+
+    /// The kubeconfig of the administrator. There is none if flags name the server's certificate or
+    /// the authority of clients.
+    public Path kubeconfig() {
+        return settings.dataDirectory().resolve("kubeconfig");
+    }
+
+    /// Sends JSON as the administrator; the body of a `PATCH` is a merge patch.
+    public HttpResponse<String> send(String method, String path, String body) throws Exception {
+        String type = method.equals("PATCH") ? "application/merge-patch+json" : "application/json";
+        return client().send(method, path, body, "Content-Type", type);
+    }
+
+    public HttpResponse<String> get(String path) throws Exception {
+        return send("GET", path, "");
+    }
+
+    /// A client of the administrator, which is closed with the gateway.
+    public synchronized RawClient client() throws Exception {
+        if (client == null) {
+            client = closer.add(RawClient.of(Files.readString(kubeconfig())));
+        }
+        return client;
+    }
+
+    @Override
+    public void close() {
+        closer.close();
+    }
+}
