@@ -1,0 +1,8 @@
+/// What any part of the gateway may add to the audit event of the request that it works on.
+///
+/// Written by authenticators, admission plugins and handlers. The gateway's `audit` package reads
+/// it.
+@NullMarked
+package io.leme.machinery.audit;
+
+import org.jspecify.annotations.NullMarked;
