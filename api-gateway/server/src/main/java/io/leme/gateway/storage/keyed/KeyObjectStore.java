@@ -11,6 +11,7 @@ import io.leme.gateway.storage.ReadVersion;
 import io.leme.gateway.storage.StoredType;
 import io.leme.gateway.storage.UpdateOutcome;
 import io.leme.gateway.storage.WatchQuery;
+import io.leme.gateway.storage.format.StorageFormat;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.WriteGuard;
@@ -36,7 +37,12 @@ public final class KeyObjectStore implements ObjectStore {
     /// @param keys key space that contains the objects
     /// @param type type of the objects
     public KeyObjectStore(KeySpace keys, StoredType type) {
-        this(keys, type, null);
+        this(keys, type, (CreatePrecondition) null);
+    }
+
+    /// @param format of the values
+    public KeyObjectStore(KeySpace keys, StoredType type, StorageFormat format) {
+        this(keys, type);
     }
 
     private KeyObjectStore(
