@@ -35,6 +35,10 @@ final class AdmissionRules implements AutoCloseable {
     private final ValidatingWebhooks validatingWebhooks;
     private final List<ResourceInformer> informers = new CopyOnWriteArrayList<>();
 
+    AdmissionRules(AdmissionWiring.Inputs inputs, CatalogTypes types, ServiceResolver services) {
+        this(inputs.lookup(), types, inputs.authorizer(), services, inputs.random());
+    }
+
     /// @param random for uids; thread-safe
     AdmissionRules(
             CatalogLookup lookup,

@@ -38,12 +38,16 @@ import io.leme.gateway.admission.podsecurity.PodSecurityAdmission;
 import io.leme.gateway.admission.warning.ObjectWarnings;
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.rbac.EscalationCheck;
+import io.leme.gateway.config.AdmissionSettings;
 import io.leme.gateway.config.BuiltInPlugin;
+import io.leme.gateway.config.ReleaseSettings;
 import io.leme.gateway.controller.NamespaceProvisioner;
 import io.leme.gateway.controller.ResourceQuotaController;
 import io.leme.gateway.registry.CatalogLookup;
 import io.leme.gateway.registry.Resource;
+import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.machinery.meta.GroupVersionKind;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,6 +62,7 @@ final class AdmissionWiring {
     /// Pause between two look-ups of a service account that is about to be created.
     private static final Duration ACCOUNT_WAIT = Duration.ofMillis(100);
 
+    private final Inputs inputs;
     private final Set<BuiltInPlugin> enabled;
     private final CatalogLookup lookup;
     private final AuthorizerCheck permissions;
@@ -69,10 +74,40 @@ final class AdmissionWiring {
     /// @param reviews the chain of token and access reviews
     record Chains(AdmissionGate gate, AdmissionChain writes, AdmissionChain reviews) {}
 
+    /// What the plugins are made from.
+    ///
+    /// @param random for names and uids; thread-safe
+    record Inputs(
+            AdmissionSettings settings,
+            ReleaseSettings release,
+            CatalogLookup lookup,
+            Authorizer authorizer,
+            RequestMetrics metrics,
+            RandomGenerator random) {}
+
+    AdmissionWiring(Inputs inputs) {
+        this.inputs = inputs;
+        this.enabled = inputs.settings().plugins();
+        this.lookup = inputs.lookup();
+        this.permissions = new AuthorizerCheck(inputs.authorizer());
+    }
+
     AdmissionWiring(Set<BuiltInPlugin> enabled, CatalogLookup lookup, Authorizer authorizer) {
-        this.enabled = enabled;
-        this.lookup = lookup;
-        this.permissions = new AuthorizerCheck(authorizer);
+        this(
+                new Inputs(
+                        new AdmissionSettings(enabled, true),
+                        ReleaseSettings.STANDARD,
+                        lookup,
+                        authorizer,
+                        new RequestMetrics(),
+                        new SecureRandom()));
+    }
+
+    /// Called once.
+    ///
+    /// @param rules the webhooks and policies of the users
+    Chains chains(AdmissionRules rules, ResourceQuotaController quotas) {
+        return chains(inputs.settings().privilegedPods(), rules, quotas, inputs.random());
     }
 
     /// Called once.
