@@ -119,11 +119,12 @@ public final class BuiltInKinds {
     }
 
     private void addTableKinds() {
-        TableDrivenStrategy.Tables tables = TableDrivenStrategy.Tables.load();
+        TableDrivenStrategy.Tables tables =
+                TableDrivenStrategy.Tables.load(dependencies.features());
         var ofServices =
                 new ServiceRules(
                         ServiceAllocators.open(services, stores, this::serviceStore, dependencies));
-        for (KindRow row : KindTable.load()) {
+        for (KindRow row : KindTable.load(dependencies.features())) {
             GroupVersionKind kind = row.definition().kind();
 
             KindRules rules = KindRulesByName.of(kind.kind(), ofServices, dependencies.clock());

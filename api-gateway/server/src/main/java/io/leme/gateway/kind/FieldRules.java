@@ -8,6 +8,7 @@ import io.leme.machinery.codec.schema.FieldSchema;
 import io.leme.machinery.codec.schema.FieldType;
 import io.leme.machinery.codec.schema.ObjectSchema;
 import io.leme.machinery.meta.BundledText;
+import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.meta.status.FieldError;
 import io.leme.machinery.meta.status.FieldErrors;
 import java.util.ArrayList;
@@ -27,8 +28,8 @@ final class FieldRules {
 
     private FieldRules() {}
 
-    static FieldRules load() {
-        return parse(BundledText.read(FieldRules.class, TABLE));
+    static FieldRules load(Features features) {
+        return parse(features.select(BundledText.read(FieldRules.class, TABLE)));
     }
 
     static FieldRules parse(String table) {

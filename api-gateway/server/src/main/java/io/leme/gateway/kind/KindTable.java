@@ -2,6 +2,7 @@ package io.leme.gateway.kind;
 
 import io.leme.machinery.meta.BundledText;
 import io.leme.machinery.meta.GroupVersion;
+import io.leme.machinery.meta.release.Features;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -11,8 +12,8 @@ final class KindTable {
 
     private KindTable() {}
 
-    static List<KindRow> load() {
-        return parse(BundledText.read(KindTable.class, TABLE));
+    static List<KindRow> load(Features features) {
+        return parse(features.select(BundledText.read(KindTable.class, TABLE)));
     }
 
     /// @throws IllegalArgumentException for an invalid line

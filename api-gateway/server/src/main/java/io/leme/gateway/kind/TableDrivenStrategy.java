@@ -14,6 +14,7 @@ import io.leme.gateway.registry.SubresourceView;
 import io.leme.machinery.codec.defaults.Defaulting;
 import io.leme.machinery.codec.schema.ObjectSchema;
 import io.leme.machinery.meta.WriteGuard;
+import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.meta.status.FieldError;
 import io.leme.machinery.meta.status.FieldErrors;
 import io.leme.machinery.view.PodView;
@@ -37,9 +38,12 @@ final class TableDrivenStrategy implements ResourceStrategy {
     private final Optional<SubresourceView> scale;
 
     /// The tables shared by all kinds.
-    record Tables(Defaulting defaults, FieldRules rules) {
-        static Tables load() {
-            return new Tables(Defaulting.load(), FieldRules.load());
+    record Tables(Defaulting defaults, FieldRules rules, GatedFields gated) {
+        static Tables load(Features features) {
+            return new Tables(
+                    Defaulting.load(features),
+                    FieldRules.load(features),
+                    GatedFields.load(features));
         }
     }
 
@@ -80,6 +84,7 @@ final class TableDrivenStrategy implements ResourceStrategy {
             object.putObject(STATUS);
             tables.defaults().apply(object, schema);
         }
+        tables.gated().drop(object, null, schema);
         rules.prepareForCreate(object);
     }
 
@@ -100,6 +105,7 @@ final class TableDrivenStrategy implements ResourceStrategy {
         } else if (hasStatus && !subresource.equals(PodActions.BIND)) {
             SubresourceWrites.copy(current, object, STATUS);
         }
+        tables.gated().drop(object, current, schema);
         rules.prepareForUpdate(object, current, subresource);
     }
 

@@ -5,6 +5,7 @@ import io.leme.machinery.codec.schema.ObjectSchema;
 import io.leme.machinery.codec.schema.StructureVisitor;
 import io.leme.machinery.codec.schema.ZeroValues;
 import io.leme.machinery.meta.BundledText;
+import io.leme.machinery.meta.release.Features;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,8 +24,8 @@ public final class Defaulting {
     private Defaulting() {}
 
     /// Reads the table that is built into this program.
-    public static Defaulting load() {
-        return parse(BundledText.read(Defaulting.class, TABLE));
+    public static Defaulting load(Features features) {
+        return parse(features.select(BundledText.read(Defaulting.class, TABLE)));
     }
 
     static Defaulting parse(String table) {

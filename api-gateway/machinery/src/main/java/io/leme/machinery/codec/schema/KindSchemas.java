@@ -1,6 +1,7 @@
 package io.leme.machinery.codec.schema;
 
 import io.leme.machinery.meta.GroupVersionKind;
+import io.leme.machinery.meta.release.Features;
 import java.util.Map;
 import java.util.Optional;
 
@@ -9,10 +10,22 @@ import java.util.Optional;
 /// Threads: any. The custom schemas are replaced as a whole.
 public final class KindSchemas implements SchemaCatalog {
     private final ProtobufSchemas builtIn;
+    private final Features features;
     private volatile Map<GroupVersionKind, ObjectSchema> custom = Map.of();
 
+    /// For the newest release with its defaults.
     public KindSchemas(ProtobufSchemas builtIn) {
+        this(builtIn, Features.STANDARD);
+    }
+
+    public KindSchemas(ProtobufSchemas builtIn, Features features) {
         this.builtIn = builtIn;
+        this.features = features;
+    }
+
+    /// The release and the gates that decide which of the kinds and fields are in use.
+    public Features features() {
+        return features;
     }
 
     public ProtobufSchemas builtIn() {

@@ -3,6 +3,7 @@ package io.leme.gateway.registry.generic;
 import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.machinery.codec.schema.KindSchemas;
+import io.leme.machinery.meta.release.Features;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,11 @@ public record ResourceDependencies(
         AdmissionChain admission,
         InstantSource clock,
         RandomGenerator random) {
+    /// The release that is served, with its feature gates.
+    public Features features() {
+        return schemas.features();
+    }
+
     /// The same dependencies with an admission plugin that runs before all others.
     public ResourceDependencies withFirstPlugin(AdmissionPlugin first) {
         List<AdmissionPlugin> plugins = new ArrayList<>(List.of(first));
