@@ -1,0 +1,53 @@
+package io.leme.gateway.telemetry;
+
+import java.util.function.Supplier;
+
+/// What the inner parts of the gateway tell the metrics about the request of the current thread.
+/// Outside of a measured request the static methods record nothing.
+///
+/// Confined to the thread that handles the request.
+public final class RequestMeasurement {
+    private static final ScopedValue<RequestMeasurement> CURRENT = ScopedValue.newInstance();
+
+    private long excludedNanos;
+    private boolean admitted;
+    private boolean terminated;
+
+    /// Runs work whose time the server does not answer for, such as the call of a webhook.
+    public static <T> T excluding(Supplier<T> work) {
+        long start = System.nanoTime();
+        try {
+            return work.get();
+        } finally {
+            if (CURRENT.isBound()) {
+                CURRENT.get().excludedNanos += System.nanoTime() - start;
+            }
+        }
+    }
+
+    /// The request has passed the limits of concurrency, and is in flight until it is answered.
+    public static void markAdmitted() {
+        if (CURRENT.isBound()) {
+            CURRENT.get().admitted = true;
+        }
+    }
+
+    /// The server ends the request to protect itself: it is one too many, or has taken too long.
+    public static void markTerminated() {
+        if (CURRENT.isBound()) {
+            CURRENT.get().terminated = true;
+        }
+    }
+
+    boolean isAdmitted() {
+        return admitted;
+    }
+
+    boolean isTerminated() {
+        return terminated;
+    }
+
+    long excludedNanos() {
+        return excludedNanos;
+    }
+}
