@@ -1,5 +1,6 @@
 package io.leme.machinery.memory;
 
+import io.leme.machinery.audit.AuditAnnotations;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -44,7 +45,9 @@ public final class RequestMemory {
             return work.get();
         }
         Reservation reservation = CURRENT.get();
-        return reservation.inTurn(() -> onPlatformThread(() -> with(reservation, work)));
+        AuditAnnotations annotations = AuditAnnotations.current();
+        return reservation.inTurn(
+                () -> onPlatformThread(() -> with(reservation, () -> annotations.around(work))));
     }
 
     /// Passes interrupts on, and always waits for the end, because the work uses the reservation.

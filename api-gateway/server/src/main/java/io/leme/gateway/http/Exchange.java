@@ -2,6 +2,7 @@ package io.leme.gateway.http;
 
 import io.leme.gateway.http.request.RequestInfo;
 import io.leme.machinery.meta.User;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,6 +32,7 @@ public final class Exchange {
     private boolean served;
     private int cutWarningsChars;
     private Runnable createCheck = () -> {};
+    private Optional<Duration> watchTimeout = Optional.empty();
 
     public Exchange(Request request) {
         this.request = request;
@@ -113,6 +115,15 @@ public final class Exchange {
     /// @throws io.leme.machinery.meta.status.ApiException Forbidden
     public void requireCreateAllowed() {
         createCheck.run();
+    }
+
+    /// The lifetime of a watch that asks for none; set by the deadline filter.
+    public Optional<Duration> watchTimeout() {
+        return watchTimeout;
+    }
+
+    public void setWatchTimeout(Duration timeout) {
+        watchTimeout = Optional.of(timeout);
     }
 
     public void setCreateCheck(Runnable check) {

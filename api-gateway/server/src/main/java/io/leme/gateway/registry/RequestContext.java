@@ -13,11 +13,21 @@ import java.util.function.Consumer;
 ///   Forbidden when the requester may not create it
 /// @param alias the resource of the URL, if that stands for the action of a subresource, as
 ///   `bindings` does; admission sees it in place of the subresource
+/// @param origin decides where the request is audited
 public record RequestContext(
         User requester,
         Consumer<String> warnings,
         Runnable creation,
-        Optional<GroupVersionResource> alias) {
+        Optional<GroupVersionResource> alias,
+        Origin origin) {
+    /// Who has begun a request, which decides where it is audited.
+    public enum Origin {
+        /// A caller whose transport audits it.
+        TRANSPORT,
+        /// The gateway itself, which calls the resource directly. The resource audits it.
+        DIRECT
+    }
+
     /// For writes of the gateway itself; their warnings are dropped.
     public static final RequestContext GATEWAY = new RequestContext(User.GATEWAY, warning -> {});
 
@@ -28,18 +38,27 @@ public record RequestContext(
         return new RequestContext(User.serviceAccount("kube-system", name), warning -> {});
     }
 
-    /// A request whose requester may create every object that it may update.
+    /// A write of the gateway itself, whose requester may create every object that it may update.
     public RequestContext(User requester, Consumer<String> warnings) {
-        this(requester, warnings, () -> {});
+        this(requester, warnings, () -> {}, Optional.empty(), Origin.DIRECT);
     }
 
-    /// A request for the resource that handles it.
+    /// A request that has arrived by a transport, for the resource that handles it.
     public RequestContext(User requester, Consumer<String> warnings, Runnable creation) {
-        this(requester, warnings, creation, Optional.empty());
+        this(requester, warnings, creation, Optional.empty(), Origin.TRANSPORT);
     }
 
     /// The same request, which has named an action by a resource of its own.
     public RequestContext through(GroupVersionResource resource) {
-        return new RequestContext(requester, warnings, creation, Optional.of(resource));
+        return new RequestContext(requester, warnings, creation, Optional.of(resource), origin);
+    }
+
+    /// The same request, whose audit has begun.
+    public RequestContext audited() {
+        return new RequestContext(requester, warnings, creation, alias, Origin.TRANSPORT);
+    }
+
+    public boolean isDirect() {
+        return origin == Origin.DIRECT;
     }
 }

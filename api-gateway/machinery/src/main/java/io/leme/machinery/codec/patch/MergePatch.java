@@ -4,11 +4,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
+import java.util.Optional;
 
 /// A JSON merge patch (RFC 7386): objects are merged, null removes, everything else replaces.
 ///
 /// @param patch not to be changed
 record MergePatch(ObjectNode patch) implements ObjectPatch {
+    @Override
+    public Optional<JsonNode> document() {
+        return Optional.of(patch);
+    }
+
     @Override
     public ObjectNode apply(ObjectNode current) {
         ObjectNode result = current.deepCopy();

@@ -1,6 +1,8 @@
 package io.leme.machinery.codec.patch;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Optional;
 
 /// A parsed patch, which can be applied any number of times.
 public interface ObjectPatch {
@@ -10,6 +12,11 @@ public interface ObjectPatch {
     /// @throws io.leme.machinery.meta.status.ApiException BadRequest or RequestEntityTooLarge when
     ///   the patch itself is invalid or too large
     ObjectNode apply(ObjectNode current);
+
+    /// The patch as a client would send it; empty if it has no such form.
+    default Optional<JsonNode> document() {
+        return Optional.empty();
+    }
 
     /// The value in errors about a patched object: the object, or the patch if Kubernetes shows
     /// that.

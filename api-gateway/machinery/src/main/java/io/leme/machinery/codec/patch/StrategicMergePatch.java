@@ -14,6 +14,7 @@ import io.leme.machinery.meta.status.GoText;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,11 @@ record StrategicMergePatch(ObjectNode patch, ObjectSchema schema) implements Obj
 
     /// The type in the patch is ignored, as in Kubernetes: clients patch `scale` with the kind of
     /// the workload.
+    @Override
+    public Optional<JsonNode> document() {
+        return Optional.of(patch);
+    }
+
     @Override
     public ObjectNode apply(ObjectNode current) {
         ObjectNode change = patch.deepCopy();
