@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 /// the standard configuration until [#configure] is called.
 ///
 /// Threads: any.
-public final class FlowControl {
+public final class FlowControl implements RequestLimiter {
     /// kube-apiserver's `--max-requests-inflight` plus `--max-mutating-requests-inflight`.
     public static final int STANDARD_SEATS = 600;
 
@@ -89,10 +89,7 @@ public final class FlowControl {
                         .toList());
     }
 
-    /// Runs a request on the calling thread as soon as it has a seat.
-    ///
-    /// @param classified called first
-    /// @return empty if the request is refused
+    @Override
     public <T> Optional<T> run(
             User user, Action action, Consumer<Classification> classified, Supplier<T> request) {
         Route route = classify(user, action);

@@ -125,7 +125,8 @@ public final class GatewayServer implements AutoCloseable {
                         exchange -> handler.get().handle(exchange),
                         memory);
         LOG.info("The gateway listens on {}", port.address());
-        return new GatewayServer(settings, schemas, checks, handler, port, memory);
+        var served = new KindSchemas(schemas.builtIn(), settings.api().release().features());
+        return new GatewayServer(settings, served, checks, handler, port, memory);
     }
 
     /// Waits for the store, serves all requests, and returns when the gateway is ready.
@@ -146,7 +147,13 @@ public final class GatewayServer implements AutoCloseable {
         starting = Thread.currentThread();
         try {
             var context =
-                    new WiringContext(schemas, memory, clock, new RequestMetrics(), new Closer());
+                    new WiringContext(
+                            schemas,
+                            memory,
+                            clock,
+                            new RequestMetrics(),
+                            checks.lifecycle(),
+                            new Closer());
             return serve(
                     closer.add(ApiWiring.open(settings, address().getPort(), context)), extend);
         } catch (IOException | RuntimeException e) {
@@ -222,6 +229,7 @@ public final class GatewayServer implements AutoCloseable {
         if (waiting != null) {
             waiting.interrupt();
         }
+        checks.lifecycle().beginShutdown();
         renewal.close();
         try {
             port.close();

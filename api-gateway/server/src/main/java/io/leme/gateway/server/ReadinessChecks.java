@@ -1,9 +1,11 @@
 package io.leme.gateway.server;
 
 import io.leme.gateway.http.probe.HealthCheck;
+import io.leme.gateway.server.serving.Lifecycle;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The checks of `/readyz`, `/healthz` and `/livez`, with the names that kube-apiserver gives them.
@@ -13,7 +15,12 @@ import org.jspecify.annotations.Nullable;
 final class ReadinessChecks {
     private static final String HOOK = "poststarthook/";
 
+    private final Lifecycle lifecycle = new Lifecycle();
     private volatile @Nullable ApiWiring api;
+
+    Lifecycle lifecycle() {
+        return lifecycle;
+    }
 
     /// Sets the component that the checks inspect.
     void attach(ApiWiring opened) {
@@ -32,6 +39,10 @@ final class ReadinessChecks {
     /// The checks of `/readyz`. The system namespaces and priority classes are created before
     /// `attach` is called, so their checks always pass from then on.
     List<HealthCheck> all() {
+        return Stream.concat(own().stream(), lifecycle.checks().stream()).toList();
+    }
+
+    private List<HealthCheck> own() {
         return List.of(
                 HealthCheck.PING,
                 check("etcd", ApiWiring::storeFault),

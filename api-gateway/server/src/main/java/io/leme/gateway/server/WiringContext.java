@@ -1,6 +1,7 @@
 package io.leme.gateway.server;
 
 import io.leme.common.lifecycle.Closer;
+import io.leme.gateway.server.serving.Lifecycle;
 import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.memory.MemoryBudget;
@@ -10,10 +11,12 @@ import java.time.InstantSource;
 ///
 /// @param clock of the timestamps in objects
 /// @param metrics in which all parts register theirs
+/// @param lifecycle receives health checks and shutdown hooks
 /// @param closer receives all that a stage starts
 record WiringContext(
         KindSchemas schemas,
         MemoryBudget memory,
         InstantSource clock,
         RequestMetrics metrics,
+        Lifecycle lifecycle,
         Closer closer) {}

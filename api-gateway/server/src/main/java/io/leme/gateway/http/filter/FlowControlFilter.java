@@ -1,6 +1,7 @@
 package io.leme.gateway.http.filter;
 
 import io.leme.gateway.flow.FlowControl;
+import io.leme.gateway.flow.RequestLimiter;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
@@ -14,9 +15,9 @@ final class FlowControlFilter implements Filter {
             Reply.text(429, "Too many requests, please try again later.\n")
                     .with("retry-after", "1");
 
-    private final FlowControl flows;
+    private final RequestLimiter flows;
 
-    FlowControlFilter(FlowControl flows) {
+    FlowControlFilter(RequestLimiter flows) {
         this.flows = flows;
     }
 

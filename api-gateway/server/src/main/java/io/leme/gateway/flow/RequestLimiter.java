@@ -1,0 +1,20 @@
+package io.leme.gateway.flow;
+
+import io.leme.gateway.authz.Action;
+import io.leme.machinery.meta.User;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/// Limits the requests that run at the same time.
+public interface RequestLimiter {
+    /// Runs a request on the calling thread as soon as the limits allow it.
+    ///
+    /// @param classified called first, if the limiter has flow schemas
+    /// @return empty if the request is refused
+    <T> Optional<T> run(
+            User user,
+            Action action,
+            Consumer<FlowControl.Classification> classified,
+            Supplier<T> request);
+}
