@@ -23,10 +23,18 @@ public final class ReviewWebhook {
     private final WebhookClient client;
     private final String version;
     private final Duration timeout;
+    private final Duration firstPause;
 
     /// @param version of the reviews, `v1` or `v1beta1`
     /// @param timeout for all attempts together
     public ReviewWebhook(WebhookClient client, String version, Duration timeout) {
+        this(client, version, timeout, FIRST_PAUSE);
+    }
+
+    /// @param firstPause before the second attempt; later ones are longer
+    public ReviewWebhook(
+            WebhookClient client, String version, Duration timeout, Duration firstPause) {
+        this.firstPause = firstPause;
         this.client = client;
         this.version = version;
         this.timeout = timeout;
@@ -58,7 +66,7 @@ public final class ReviewWebhook {
     private ObjectNode post(ObjectNode review) throws WebhookCallException, InterruptedException {
         long start = System.nanoTime();
         Duration left = timeout;
-        Duration pause = FIRST_PAUSE;
+        Duration pause = firstPause;
         for (int attempt = 1; ; attempt++) {
             try {
                 return client.post(review, "", left);

@@ -22,6 +22,7 @@ import java.util.Optional;
 
 /// Posts reviews to one webhook over HTTPS.
 public final class WebhookClient {
+    private static final int HTTPS = 443;
     private static final int OK = 200;
     private static final int LAST_SUCCESS = 206;
     private static final int TOO_MANY_REQUESTS = 429;
@@ -36,8 +37,9 @@ public final class WebhookClient {
     private final AuthorizationHeader authorization;
     private final long maxAnswerBytes;
 
+    /// Gives the HTTP client for a call.
     @FunctionalInterface
-    private interface Connector {
+    public interface Connector {
         HttpClient client() throws GeneralSecurityException, IOException;
     }
 
@@ -56,12 +58,17 @@ public final class WebhookClient {
 
     /// A webhook with an HTTP client of its own.
     ///
+    /// @param namesServer whether the client asks for another name than the host of the URL
     /// @param maxAnswerBytes of one answer
     public WebhookClient(
-            HttpClient client, String url, AuthorizationHeader authorization, long maxAnswerBytes) {
-        this.connector = () -> client;
+            Connector connector,
+            String url,
+            boolean namesServer,
+            AuthorizationHeader authorization,
+            long maxAnswerBytes) {
+        this.connector = connector;
         this.address = withoutDoubledSlashes(url);
-        this.route = HttpRequest::newBuilder;
+        this.route = namesServer ? WebhookClient::toAddressOfHost : HttpRequest::newBuilder;
         this.authorization = authorization;
         this.maxAnswerBytes = maxAnswerBytes;
     }
@@ -77,7 +84,7 @@ public final class WebhookClient {
                         .filter(JsonNode::isObject)
                         .map(ServiceReference::of);
         String path = clientConfig.at("/service/path").asText("").replaceFirst("^/", "");
-        this.connector = () -> connections.client(authority, service);
+
         this.address =
                 service.map(each -> "https://" + each.authority() + "/" + path)
                         .orElseGet(
@@ -87,7 +94,9 @@ public final class WebhookClient {
                         ? WebhookClient::toUrl
                         : target ->
                                 toService(target, connections.services().resolve(service.get()));
-        this.authorization = () -> "";
+        WebhookUser user = connections.user(address);
+        this.connector = () -> connections.client(authority, service, user.identity().get());
+        this.authorization = user.authorization();
         this.maxAnswerBytes = maxAnswerBytes;
     }
 
@@ -107,6 +116,13 @@ public final class WebhookClient {
         } catch (IllegalArgumentException _) {
             return false;
         }
+    }
+
+    /// The JDK asks for the name that its client was given only if the URL has none.
+    private static HttpRequest.Builder toAddressOfHost(URI target) throws IOException {
+        int port = target.getPort() < 0 ? HTTPS : target.getPort();
+        return toService(
+                target, new InetSocketAddress(InetAddress.getByName(target.getHost()), port));
     }
 
     private static HttpRequest.Builder toService(URI target, InetSocketAddress address) {
@@ -143,6 +159,29 @@ public final class WebhookClient {
     ///   status of success
     public ObjectNode post(ObjectNode review, String query, Duration timeout)
             throws WebhookCallException, InterruptedException {
+        byte[] answer =
+                exchange(
+                        HttpRequest.BodyPublishers.ofByteArray(JsonText.compact(review)),
+                        query,
+                        timeout);
+        try {
+            return JsonText.parseStored(answer);
+        } catch (IOException broken) {
+            throw new WebhookCallException("its answer is no JSON object", broken);
+        }
+    }
+
+    /// Posts JSON to a webhook whose answer has no content.
+    ///
+    /// @param query appended to the address; may be empty
+    /// @throws WebhookCallException if there is no answer with a status of success in time
+    public void deliver(HttpRequest.BodyPublisher json, String query, Duration timeout)
+            throws WebhookCallException, InterruptedException {
+        var _ = exchange(json, query, timeout);
+    }
+
+    private byte[] exchange(HttpRequest.BodyPublisher json, String query, Duration timeout)
+            throws WebhookCallException, InterruptedException {
         String target = query.isEmpty() ? address : address + "?" + query;
         HttpResponse<byte[]> answer;
         try {
@@ -151,7 +190,7 @@ public final class WebhookClient {
                             .timeout(timeout)
                             .header("content-type", "application/json")
                             .header("accept", "application/json")
-                            .POST(HttpRequest.BodyPublishers.ofByteArray(JsonText.compact(review)));
+                            .POST(json);
             String credentials = authorization.value();
             if (!credentials.isEmpty()) {
                 request.header("authorization", credentials);
@@ -187,7 +226,7 @@ public final class WebhookClient {
         }
     }
 
-    private static ObjectNode read(HttpResponse<byte[]> answer) throws WebhookCallException {
+    private static byte[] read(HttpResponse<byte[]> answer) throws WebhookCallException {
         if (answer.statusCode() < OK || answer.statusCode() > LAST_SUCCESS) {
             throw new WebhookCallException(
                     answer.statusCode() == NOT_FOUND
@@ -196,13 +235,10 @@ public final class WebhookClient {
                                     + text(answer.body())
                                     + "\") has prevented the request from succeeding: status "
                                     + answer.statusCode(),
-                    isTemporary(answer));
+                    isTemporary(answer),
+                    answer.statusCode());
         }
-        try {
-            return JsonText.parseStored(answer.body());
-        } catch (IOException broken) {
-            throw new WebhookCallException("its answer is no JSON object", broken);
-        }
+        return answer.body();
     }
 
     /// Whether kube-apiserver would send a review again.

@@ -1,7 +1,9 @@
 package io.leme.gateway.webhook;
 
 import io.leme.machinery.pki.ClientTls;
+import io.leme.machinery.pki.Identity;
 import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -11,9 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
-/// The HTTP clients of all webhooks: one for each `caBundle` and service, because the authorities
-/// that a client trusts and the name that it asks for are fixed. Those that were not used for the
-/// longest time are closed when there are more than [#MAX_CLIENTS].
+/// The HTTP clients of all webhooks: one for each `caBundle`, service and client certificate,
+/// because these are fixed in a client. Those that were not used for the longest time are closed
+/// when there are more than [#MAX_CLIENTS].
 ///
 /// Thread-safe.
 public final class WebhookConnections {
@@ -23,12 +25,32 @@ public final class WebhookConnections {
     private static final float LOAD = 0.75f;
 
     private final ServiceResolver services;
+    private final WebhookCredentials credentials;
     private final Map<Key, HttpClient> clients = new LinkedHashMap<>(MAX_CLIENTS, LOAD, true);
 
-    private record Key(String caBundle, Optional<ServiceReference> service) {}
+    private record Key(
+            String caBundle, Optional<ServiceReference> service, Optional<Identity> identity) {}
 
+    /// For webhooks that get no credentials.
     public WebhookConnections(ServiceResolver services) {
+        this(services, WebhookCredentials.NONE);
+    }
+
+    public WebhookConnections(ServiceResolver services, WebhookCredentials credentials) {
         this.services = services;
+        this.credentials = credentials;
+    }
+
+    /// The credentials for a URL. They are sent over TLS only.
+    WebhookUser user(String url) {
+        try {
+            URI target = URI.create(url);
+            return "https".equals(target.getScheme()) && target.getHost() != null
+                    ? credentials.of(target.getHost(), target.getPort())
+                    : WebhookUser.ANONYMOUS;
+        } catch (IllegalArgumentException _) {
+            return WebhookUser.ANONYMOUS;
+        }
     }
 
     ServiceResolver services() {
@@ -37,9 +59,10 @@ public final class WebhookConnections {
 
     /// @param caBundle PEM in base64; if it is empty, the platform's trust store verifies servers
     /// @param service empty for webhooks with a URL
-    synchronized HttpClient client(String caBundle, Optional<ServiceReference> service)
+    synchronized HttpClient client(
+            String caBundle, Optional<ServiceReference> service, Optional<Identity> identity)
             throws GeneralSecurityException, IOException {
-        var key = new Key(caBundle, service);
+        var key = new Key(caBundle, service, identity);
         HttpClient known = clients.get(key);
         if (known != null) {
             return known;
@@ -47,8 +70,7 @@ public final class WebhookConnections {
 
         SSLContext tls =
                 ClientTls.trusting(
-                        ClientTls.bundle(Base64.getMimeDecoder().decode(caBundle)),
-                        Optional.empty());
+                        ClientTls.bundle(Base64.getMimeDecoder().decode(caBundle)), identity);
         // As in kube-apiserver, concurrent calls of a service have a connection each, so that they
         // are spread over its pods.
         HttpClient made =

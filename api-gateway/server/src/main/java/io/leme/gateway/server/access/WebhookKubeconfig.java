@@ -4,38 +4,35 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.leme.gateway.config.access.WebhookSettings;
 import io.leme.gateway.webhook.ReviewWebhook;
 import io.leme.gateway.webhook.WebhookClient;
+import io.leme.gateway.webhook.WebhookCredentials;
+import io.leme.gateway.webhook.WebhookUser;
 import io.leme.machinery.pki.ClientTls;
 import io.leme.machinery.pki.Identity;
 import io.leme.machinery.pki.PemFiles;
-import io.leme.machinery.pki.PkiException;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.http.HttpClient;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.util.Base64;
+import java.security.cert.X509Certificate;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiFunction;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.Set;
+import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SNIServerName;
 import javax.net.ssl.SSLContext;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import javax.net.ssl.SSLParameters;
+import org.jspecify.annotations.Nullable;
 
 /// Creates the client of a webhook from the current context of a kubeconfig. Its cluster is the
 /// webhook, its user is the gateway, and its paths are relative to itself.
 public final class WebhookKubeconfig {
     private static final long MAX_ANSWER_BYTES = 1 << 20;
-    private static final Logger LOG = LoggerFactory.getLogger(WebhookKubeconfig.class);
-
-    /// The HTTP client refuses other texts with an error that quotes them.
-    private static final Pattern TOKEN = Pattern.compile("\\p{Print}+");
-
-    private static final String NO_TOKEN = "must be one line of printable ASCII";
 
     private final Path file;
     private final ConfigField cluster;
@@ -56,9 +53,35 @@ public final class WebhookKubeconfig {
                 read(settings.kubeconfig()), settings.version(), ReviewWebhook.MAX_TIMEOUT);
     }
 
-    static WebhookClient read(Path file) {
+    /// @throws AccessFileException if the kubeconfig can't be used
+    public static WebhookClient read(Path file) {
         return new WebhookKubeconfig(file, ConfigField.parse(file, ReloadedFile.read(file)))
                 .client();
+    }
+
+    /// All users of a kubeconfig, for admission webhooks. That of the current context is shown to
+    /// the webhooks that no name matches.
+    ///
+    /// @throws AccessFileException if one can't be used
+    static WebhookCredentials credentials(Path file) {
+        ConfigField top = ConfigField.parse(file, ReloadedFile.read(file)).object();
+        Map<String, WebhookUser> users = new HashMap<>();
+        Set<String> names = new HashSet<>();
+        for (ConfigField each : top.at("users").elements()) {
+            users.put(
+                    each.at("name").uniqueText(names),
+                    new KubeconfigUser(file, each.at("user").object()).read(true));
+        }
+        String current = top.at("current-context").text();
+        WebhookUser fallback =
+                top.at("contexts").elements().stream()
+                        .filter(each -> each.at("name").text().equals(current))
+                        .map(each -> users.get(each.at("context").at("user").text()))
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElse(WebhookUser.ANONYMOUS);
+        top.requireValid();
+        return new WebhookCredentials(users, fallback);
     }
 
     private static ConfigField named(ConfigField top, String kind, ConfigField name) {
@@ -74,33 +97,22 @@ public final class WebhookKubeconfig {
     }
 
     private WebhookClient client() {
-        Stream.of(
-                        cluster.at("proxy-url"),
-                        cluster.at("tls-server-name"),
-                        user.at("exec"),
-                        user.at("auth-provider"),
-                        user.at("as"))
-                .filter(ConfigField::isPresent)
-                .forEach(each -> each.forbidden("not supported"));
+        if (cluster.at("proxy-url").isPresent()) {
+            cluster.at("proxy-url").forbidden("not supported");
+        }
         String server = server();
-        // As in Kubernetes, credentials are sent over TLS only.
         boolean secure = server.startsWith("https:");
-        WebhookClient.AuthorizationHeader authorization = secure ? authorization() : () -> "";
+        WebhookUser credentials = new KubeconfigUser(file, user).read(secure);
+        List<SNIServerName> names = secure ? serverNames() : List.of();
+        var connector = new Connector(credentials, authorities(), names, secure);
+        cluster.requireValid();
         try {
-            SSLContext tls = tls();
-            cluster.requireValid();
-            HttpClient client =
-                    HttpClient.newBuilder()
-                            .sslContext(tls)
-                            .version(
-                                    secure
-                                            ? HttpClient.Version.HTTP_2
-                                            : HttpClient.Version.HTTP_1_1)
-                            .build();
-            return new WebhookClient(client, server, authorization, MAX_ANSWER_BYTES);
+            var _ = connector.client();
         } catch (GeneralSecurityException | IOException e) {
             throw new AccessFileException(file, e);
         }
+        return new WebhookClient(
+                connector, server, !names.isEmpty(), credentials.authorization(), MAX_ANSWER_BYTES);
     }
 
     /// The URL without a name and a password, which are not sent and must not appear in errors.
@@ -123,104 +135,72 @@ public final class WebhookKubeconfig {
         return "";
     }
 
-    private SSLContext tls() throws GeneralSecurityException, IOException {
-        var authorities = pem(cluster, "certificate-authority", PemFiles::certificates);
+    /// Empty if the server is not to be verified.
+    private Optional<List<X509Certificate>> authorities() {
+        var authorities =
+                KubeconfigUser.pem(file, cluster, "certificate-authority", PemFiles::certificates);
         ConfigField insecure = cluster.at("insecure-skip-tls-verify");
         if (!insecure.flag(false)) {
-            return ClientTls.trusting(authorities.orElse(List.of()), identity());
+            return Optional.of(authorities.orElse(List.of()));
         }
         if (authorities.isPresent()) {
             insecure.forbidden("not allowed with a certificate authority");
         }
-        return ClientTls.trustingAll(identity());
-    }
-
-    private Optional<Identity> identity() {
-        var chain = pem(user, "client-certificate", PemFiles::certificates);
-        var key = pem(user, "client-key", PemFiles::privateKey);
-        Optional<Identity> identity = chain.flatMap(all -> key.map(own -> new Identity(all, own)));
-        if (chain.isPresent() && identity.filter(Identity::isPair).isEmpty()) {
-            user.at("client-key").required("the key of the client certificate");
-        }
-        return identity;
-    }
-
-    /// Reads the field `NAME-data` or the file in the field `NAME`.
-    private <T> Optional<T> pem(
-            ConfigField parent, String name, BiFunction<String, String, T> parser) {
-        ConfigField data = parent.at(name + "-data");
-        ConfigField field = data.hasText() ? data : parent.at(name);
-        if (data.hasText() && parent.at(name).hasText()) {
-            data.forbidden("may not be specified together with " + name);
-            return Optional.empty();
-        }
-        try {
-            if (data.hasText()) {
-                byte[] text = Base64.getMimeDecoder().decode(data.text());
-                return Optional.of(parser.apply("it", new String(text, StandardCharsets.UTF_8)));
-            }
-            return path(field).map(each -> parser.apply(each.toString(), ReloadedFile.read(each)));
-        } catch (PkiException | AccessFileException unusable) {
-            field.invalidWithoutValue(String.valueOf(unusable.getMessage()));
-        } catch (IllegalArgumentException _) {
-            field.invalidWithoutValue("is not Base64");
-        }
         return Optional.empty();
     }
 
-    private WebhookClient.AuthorizationHeader authorization() {
-        if (user.at("token").hasText()
-                && (user.at("username").hasText() || user.at("password").hasText())) {
-            user.at("token").forbidden("may not be specified together with username or password");
-        }
-        Optional<Path> tokenFile = path(user.at("tokenFile"));
-        if (tokenFile.isPresent()) {
-            return rotated(tokenFile.get());
-        }
-        String token = user.at("token").text().strip();
-        if (!token.isEmpty()) {
-            if (!TOKEN.matcher(token).matches()) {
-                user.at("token").invalidWithoutValue(NO_TOKEN);
-            }
-            return () -> "Bearer " + token;
-        }
-        String name = user.at("username").text();
-        byte[] basic = (name + ":" + user.at("password").text()).getBytes(StandardCharsets.UTF_8);
-        return () -> name.isEmpty() ? "" : "Basic " + Base64.getEncoder().encodeToString(basic);
-    }
-
-    /// A file with a token is read for each call, because such tokens are rotated. While it has
-    /// none, the last one is sent, as in Kubernetes.
-    private WebhookClient.AuthorizationHeader rotated(Path tokenFile) {
-        var last = new AtomicReference<>("");
+    private List<SNIServerName> serverNames() {
+        ConfigField name = cluster.at("tls-server-name");
         try {
-            last.set(token(tokenFile));
-        } catch (AccessFileException unusable) {
-            user.at("tokenFile").invalidWithoutValue(String.valueOf(unusable.getMessage()));
+            return name.hasText() ? List.of(new SNIHostName(name.text())) : List.of();
+        } catch (IllegalArgumentException _) {
+            name.invalid("must be a host name");
+            return List.of();
         }
-        return () -> {
-            try {
-                last.set(token(tokenFile));
-            } catch (AccessFileException unusable) {
-                LOG.debug("The previous token stays in use: {}", unusable.getMessage());
+    }
+
+    /// The HTTP client for the present certificate of the gateway.
+    private static final class Connector implements WebhookClient.Connector {
+        private final WebhookUser user;
+        private final Optional<List<X509Certificate>> authorities;
+        private final List<SNIServerName> names;
+        private final HttpClient.Version version;
+        private Optional<Identity> shown = Optional.empty();
+        private @Nullable HttpClient client;
+
+        /// @param authorities empty to verify no server
+        Connector(
+                WebhookUser user,
+                Optional<List<X509Certificate>> authorities,
+                List<SNIServerName> names,
+                boolean secure) {
+            this.user = user;
+            this.authorities = authorities;
+            this.names = names;
+            this.version = secure ? HttpClient.Version.HTTP_2 : HttpClient.Version.HTTP_1_1;
+        }
+
+        @Override
+        public synchronized HttpClient client() throws GeneralSecurityException, IOException {
+            Optional<Identity> identity = user.identity().get();
+            if (client == null || !identity.equals(shown)) {
+                SSLContext tls =
+                        authorities.isPresent()
+                                ? ClientTls.trusting(authorities.get(), identity)
+                                : ClientTls.trustingAll(identity);
+                SSLParameters parameters = tls.getDefaultSSLParameters();
+                if (!names.isEmpty()) {
+                    parameters.setServerNames(names);
+                }
+                client =
+                        HttpClient.newBuilder()
+                                .sslContext(tls)
+                                .sslParameters(parameters)
+                                .version(version)
+                                .build();
+                shown = identity;
             }
-            return "Bearer " + last.get();
-        };
-    }
-
-    private static String token(Path tokenFile) {
-        String token = ReloadedFile.read(tokenFile).strip();
-        if (!TOKEN.matcher(token).matches()) {
-            throw new AccessFileException(tokenFile, NO_TOKEN);
+            return client;
         }
-        return token;
-    }
-
-    private Optional<Path> path(ConfigField field) {
-        if (field.text().contains("\0")) {
-            field.invalid("is no path");
-            return Optional.empty();
-        }
-        return field.hasText() ? Optional.of(file.resolveSibling(field.text())) : Optional.empty();
     }
 }

@@ -1,0 +1,13 @@
+package io.leme.gateway.webhook;
+
+import io.leme.machinery.pki.Identity;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// The credentials that the gateway shows to a webhook.
+///
+/// @param identity the client certificate, which may be rotated
+public record WebhookUser(
+        Supplier<Optional<Identity>> identity, WebhookClient.AuthorizationHeader authorization) {
+    public static final WebhookUser ANONYMOUS = new WebhookUser(Optional::empty, () -> "");
+}
