@@ -7,6 +7,8 @@ import io.leme.gateway.storage.StoredType;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersionKind;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// Opens the records of the allocated addresses and ports.
@@ -32,6 +34,16 @@ public final class ServiceAllocators {
                     (_, _) -> "");
 
     private ServiceAllocators() {}
+
+    /// @param served finds the store of a served kind; not called before the first request
+    public static ServiceAllocator open(
+            ServiceNetwork services,
+            ObjectStores stores,
+            Function<GroupVersionKind, Optional<ObjectStore>> served,
+            ResourceDependencies dependencies) {
+        var kind = new GroupVersionKind("", "v1", "Service");
+        return open(services, stores, () -> served.apply(kind).orElseThrow(), dependencies);
+    }
 
     /// An allocated address is an object of the served kind `IPAddress`; an allocated port is one
     /// of a kind that is not served.
