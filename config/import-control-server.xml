@@ -24,7 +24,33 @@
     <allow pkg="io.leme.gateway"/>
   </subpackage>
 
+  <!-- Encryption at rest. Only `kms` speaks gRPC, to a plugin on a Unix socket. -->
+  <subpackage name="encryption">
+    <allow pkg="javax.crypto"/>
+    <allow pkg="org.bouncycastle"/>
+    <allow pkg="io.leme.gateway.storage" exact-match="true"/>
+    <allow class="io.leme.gateway.storage.ValueTransformer.Plain"/>
+    <allow pkg="io.leme.gateway.telemetry"/>
+    <allow pkg="io.leme.gateway.encryption"/>
+
+    <subpackage name="kms">
+      <allow pkg="com.google.common.cache"/>
+      <allow pkg="com.google.protobuf"/>
+      <allow pkg="io.grpc"/>
+      <allow pkg="io.netty"/>
+      <allow pkg="io.leme.wire.kms"/>
+    </subpackage>
+  </subpackage>
+
+  <subpackage name="audit">
+    <allow pkg="io.leme.gateway.audit"/>
+    <allow pkg="io.leme.gateway.config"/>
+    <allow pkg="io.leme.gateway.telemetry"/>
+    <allow pkg="io.leme.gateway.webhook"/>
+  </subpackage>
+
   <subpackage name="inprocess">
+    <allow pkg="io.leme.gateway.audit"/>
     <allow pkg="io.leme.gateway.admission"/>
     <allow pkg="io.leme.gateway.authz"/>
     <allow class="io.leme.gateway.http.filter.AuthorizationFilter"/>
@@ -142,6 +168,7 @@
     <!-- Patterns of schemas are Go's. -->
     <subpackage name="custom">
       <allow pkg="com.google.re2j"/>
+      <allow class="io.leme.gateway.config.Activity"/>
       <allow pkg="io.leme.gateway.webhook"/>
     </subpackage>
   </subpackage>

@@ -1,11 +1,17 @@
 package io.leme.launcher.cli;
 
+import io.leme.client.LemeClient;
+import io.leme.common.lifecycle.Closer;
 import io.leme.gateway.server.AdvertisedAddress;
 import io.leme.gateway.server.StartupException;
+import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.store.StoreServer;
 import io.leme.store.config.StoreSettings;
+import io.leme.store.server.BackupImport;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -31,6 +37,9 @@ public final class EmbeddedStore {
             throw new IllegalStateException("flags that ask for no start");
         }
 
+        if (settings.from().isPresent()) {
+            importBackup(settings.from().get(), settings.data(), storeSettings);
+        }
         StoreServer store = StoreServer.start(storeSettings, EmbeddedStore::halt);
         try {
             store.ready().get();
@@ -41,6 +50,38 @@ public final class EmbeddedStore {
         } catch (InterruptedException e) {
             store.close();
             throw e;
+        }
+    }
+
+    /// The marker comes first, so that no later start takes the copy for a cluster of its own.
+    private static void importBackup(Path file, UpDataDirectory data, StoreSettings store)
+            throws IOException {
+        if (Files.exists(data.store())) {
+            throw new StartupException(
+                    ("--from: %s has a store already; name a new directory, or leave out"
+                                    + " --from to open that store")
+                            .formatted(data.root()));
+        }
+        Files.writeString(data.backupMarker(), file + "\n");
+        try {
+            BackupImport.run(store, file);
+        } catch (IOException e) {
+            Files.delete(data.backupMarker());
+            throw new StartupException("--from: " + e.getMessage(), e);
+        }
+    }
+
+    /// Renews the leases that the store has now, so that the events of a backup don't expire.
+    static void keepLeases(StoreServer store, Closer closer) {
+        LemeClient client =
+                closer.add(
+                        LemeClient.builder()
+                                .endpoints(store.openInProcess(UpCertificates.GATEWAY_NAME))
+                                .build());
+        for (long id : client.leases().leases()) {
+            closer.add(
+                    client.leases()
+                            .keepAlive(id, cause -> LOG.debug("Lease {} has ended", id, cause)));
         }
     }
 

@@ -1,8 +1,11 @@
 package io.leme.launcher.cli;
 
+import io.leme.gateway.config.Activity;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.simulation.config.SimulationSettings;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
 /// The text that `leme up` prints when it is ready: addresses, files and the next commands.
 final class UpBanner {
@@ -38,10 +41,25 @@ final class UpBanner {
                         data.kubeconfig(),
                         data.root(),
                         settings.inMemory() ? " (in memory, deleted at the end)" : "",
-                        settings.cluster().map(UpBanner::nodes).orElse(""),
+                        settings.cluster().map(UpBanner::nodes).orElse("")
+                                + limits(settings.api().activity()),
                         launcher(),
                         dataDirectoryFlag,
                         settings.cluster().isPresent() ? "nodes" : "namespaces");
+    }
+
+    private static String limits(Activity activity) {
+        List<String> limits = new ArrayList<>();
+        if (!activity.writable()) {
+            limits.add("read-only");
+        }
+        if (!activity.maintains()) {
+            limits.add("no controller runs");
+        }
+        if (!activity.callsServers()) {
+            limits.add("no webhook or other server is called");
+        }
+        return limits.isEmpty() ? "" : "\n  limits          " + String.join(", ", limits);
     }
 
     private static String nodes(SimulationSettings cluster) {

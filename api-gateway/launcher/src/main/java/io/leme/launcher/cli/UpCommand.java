@@ -1,7 +1,6 @@
 package io.leme.launcher.cli;
 
 import io.leme.common.lifecycle.Closer;
-import io.leme.gateway.config.AuditSettings;
 import io.leme.gateway.config.KeyPairFiles;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.ServingSettings;
@@ -35,6 +34,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.slf4j.LoggerFactory;
 
 /// `leme up`: runs a single-member store and the gateway in this process until it is stopped.
 public final class UpCommand implements CommandRunner.Command {
@@ -43,8 +44,15 @@ public final class UpCommand implements CommandRunner.Command {
 
     private final PrintStream out;
     private final PrintStream progressTo;
+    private final Consumer<Closer> owner;
 
     public UpCommand(PrintStream out, PrintStream progressTo) {
+        this(out, progressTo, ShutdownHook::register);
+    }
+
+    /// @param owner closes what was started, when it is to stop
+    UpCommand(PrintStream out, PrintStream progressTo, Consumer<Closer> owner) {
+        this.owner = owner;
         this.out = out;
         this.progressTo = progressTo;
     }
@@ -54,6 +62,7 @@ public final class UpCommand implements CommandRunner.Command {
         switch (UpSettings.parse(arguments)) {
             case UpSettings.Request.Print(String text) -> out.print(text);
             case UpSettings.Request.Start(UpSettings settings) -> {
+                settings.notices().forEach(LoggerFactory.getLogger(UpCommand.class)::warn);
                 start(settings, SystemdNotifier.ofProcess());
                 if (settings.exitsWithInput()) {
                     StandardInput.exitAtItsEnd();
@@ -83,9 +92,7 @@ public final class UpCommand implements CommandRunner.Command {
 
             FrontProxyKeys proxy = FrontProxyKeys.in(settings.data().keys());
 
-            progress.stage("starting the store");
-            var store = EmbeddedStore.start(settings, keys, url(settings, settings.clientPort()));
-            closer.add(store);
+            StoreServer store = startStore(settings, keys, progress, closer);
             systemd.watch(store::stall);
             progress.stage("starting the gateway");
             var gateway =
@@ -108,7 +115,7 @@ public final class UpCommand implements CommandRunner.Command {
                                 proxy.renew();
                                 kubeconfig.writeTo(settings.data().kubeconfig());
                             }));
-            ShutdownHook.register(closer);
+            owner.accept(closer);
             serve(gateway, settings, progress);
             // Scripts take a new kubeconfig as the sign that requests are served.
             endpoints.writeTo(settings.data());
@@ -120,6 +127,19 @@ public final class UpCommand implements CommandRunner.Command {
             closer.close();
             throw e;
         }
+    }
+
+    private static StoreServer startStore(
+            UpSettings settings, UpCertificates keys, StartupProgress progress, Closer closer)
+            throws IOException, InterruptedException {
+        progress.stage(settings.from().isPresent() ? "reading the backup" : "starting the store");
+        var store =
+                closer.add(
+                        EmbeddedStore.start(settings, keys, url(settings, settings.clientPort())));
+        if (!settings.api().activity().maintains()) {
+            EmbeddedStore.keepLeases(store, closer);
+        }
+        return store;
     }
 
     private static void serve(GatewayServer gateway, UpSettings settings, StartupProgress progress)
@@ -170,7 +190,7 @@ public final class UpCommand implements CommandRunner.Command {
                         List.of(store.openInProcess(UpCertificates.GATEWAY_NAME)),
                         Optional.empty(),
                         Optional.empty(),
-                        StoreAccess.DEFAULT_PREFIX),
+                        settings.gateway().prefix()),
                 keyPair(keys.server()),
                 new TrustSettings(
                         Optional.of(
@@ -185,9 +205,9 @@ public final class UpCommand implements CommandRunner.Command {
                 settings.controllers(),
                 settings.api(),
                 KubeletSettings.ofCluster(() -> keyPair(UpCertificates.kubeletClient(folder))),
-                StorageSettings.STANDARD,
+                StorageSettings.encrypted(settings.gateway().encryption()),
                 ServingSettings.STANDARD,
-                AuditSettings.NONE);
+                settings.gateway().audit());
     }
 
     static KeyPairFiles keyPair(IdentityFiles files) {

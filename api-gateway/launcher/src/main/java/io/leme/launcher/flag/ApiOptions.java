@@ -1,5 +1,6 @@
 package io.leme.launcher.flag;
 
+import io.leme.gateway.config.Activity;
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.ApiSettings.TokenNames;
 import io.leme.gateway.config.access.AnonymousAccess;
@@ -69,7 +70,8 @@ final class ApiOptions {
                 TokenOptions.bootstrap(values),
                 AccessOptions.providers(values, checks, tokens.issuers()),
                 routing(values),
-                maxRuleAge(values, problems));
+                maxRuleAge(values, problems),
+                ServingOptions.activity(values, checks, Activity.Upkeep.UNLESS_TAKEN_OVER, true));
     }
 
     private static Duration maxRuleAge(OptionValues values, List<String> problems) {

@@ -1,7 +1,6 @@
 package io.leme.launcher.flag;
 
 import io.leme.gateway.config.ApiSettings;
-import io.leme.gateway.config.StorageSettings;
 import io.leme.launcher.flag.option.Option;
 import io.leme.launcher.flag.option.OptionHelpText;
 import io.leme.launcher.flag.option.OptionValues;
@@ -79,7 +78,7 @@ final class GatewayOptions {
                 ServingOptions.controllers(values, checks),
                 api,
                 KubeletOptions.settings(values, checks),
-                new StorageSettings(EncryptionOptions.settings(values, checks, notices)),
+                StoreOptions.storage(values, checks, notices),
                 RequestOptions.settings(values, checks, notices),
                 AuditOptions.settings(values, checks, notices),
                 values.number(VERBOSITY) >= DEBUG_VERBOSITY,

@@ -1,5 +1,6 @@
 package io.leme.launcher.flag;
 
+import io.leme.gateway.config.Activity;
 import io.leme.gateway.config.BuiltInController;
 import io.leme.launcher.flag.option.Option;
 import io.leme.launcher.flag.option.OptionValues;
@@ -25,10 +26,14 @@ final class ServingOptions {
                     "Built-in controllers to run, as kube-controller-manager names them; * is all,"
                             + " -NAME is without that one.");
 
-    /// Those that `leme gateway` has too.
-    static final List<Option> CALLERS_AND_CONTROLLERS = List.of(TOKENS, CONTROLLERS);
+    private static final Option READ_ONLY =
+            Option.ofSwitch(
+                    "--read-only", "false", "Refuse all writes, and change nothing in the store.");
 
-    static final List<Option> ALL = List.of(LISTEN, TOKENS, CONTROLLERS);
+    /// Those that `leme gateway` has too.
+    static final List<Option> CALLERS_AND_CONTROLLERS = List.of(TOKENS, CONTROLLERS, READ_ONLY);
+
+    static final List<Option> ALL = List.of(LISTEN, TOKENS, CONTROLLERS, READ_ONLY);
 
     private ServingOptions() {}
 
@@ -38,6 +43,20 @@ final class ServingOptions {
 
     static Optional<Path> tokens(OptionValues values, FlagChecks checks) {
         return checks.file(TOKENS.name(), values.path(TOKENS));
+    }
+
+    /// @param upkeep that applies unless `--controllers` or `--read-only` is given
+    static Activity activity(
+            OptionValues values, FlagChecks checks, Activity.Upkeep upkeep, boolean callsServers) {
+        boolean chosen = values.isGiven(CONTROLLERS);
+        if (!values.isOn(READ_ONLY)) {
+            return new Activity(true, chosen ? Activity.Upkeep.ALWAYS : upkeep, callsServers);
+        }
+        if (chosen) {
+            checks.problems()
+                    .add(READ_ONLY.name() + " and " + CONTROLLERS.name() + " exclude each other");
+        }
+        return new Activity(false, Activity.Upkeep.NONE, callsServers);
     }
 
     static Set<BuiltInController> controllers(OptionValues values, FlagChecks checks) {

@@ -1,12 +1,23 @@
 package io.leme.launcher.flag;
 
+import io.leme.gateway.config.StorageSettings;
 import io.leme.gateway.config.StoreAccess;
 import io.leme.launcher.flag.option.Option;
 import io.leme.launcher.flag.option.OptionValues;
+import io.leme.machinery.meta.GroupResource;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// The options of `leme gateway` about its store.
 final class StoreOptions {
+    private static final String JSON = "application/json";
+    private static final String PROTOBUF = "application/vnd.kubernetes.protobuf";
+    private static final Pattern OVERRIDE = Pattern.compile("([^/#]*)/([^/#]+)#([^#]+)");
+
     private static final Option SERVERS =
             new Option(
                             "--etcd-servers",
@@ -25,14 +36,56 @@ final class StoreOptions {
                     .orNamed("--store-cert");
     private static final Option KEY =
             new Option("--etcd-keyfile", "FILE", "Key of --etcd-certfile.").orNamed("--store-key");
-    private static final Option PREFIX =
+    static final Option PREFIX =
             new Option(
                     "--etcd-prefix",
                     "PREFIX",
                     StoreAccess.DEFAULT_PREFIX,
                     "Prefix of all keys in the store.");
 
-    static final List<Option> ALL = List.of(SERVERS, AUTHORITY, CERTIFICATE, KEY, PREFIX);
+    private static final Option OVERRIDES =
+            new Option(
+                    "--etcd-servers-overrides",
+                    "GROUP/RESOURCE#URL[;URL...][,...]",
+                    "Stores of their own for some resources, such as /events#https://HOST:PORT.");
+    private static final Option MEDIA_TYPE =
+            new Option(
+                    "--storage-media-type",
+                    "TYPE",
+                    JSON,
+                    "How built-in kinds are written; or " + PROTOBUF + ". Both are read.");
+    private static final Option EVENT_TTL =
+            new Option(
+                    "--event-ttl",
+                    "DURATION",
+                    "1h",
+                    "How long an event lasts after its last change; 0s is no limit.");
+    private static final Option LEASE_REUSE =
+            new Option(
+                    "--lease-reuse-duration-seconds",
+                    "SECONDS",
+                    "60",
+                    "How long further events share the lease of the store that an"
+                            + " earlier one got.");
+    private static final Option COMPACTION =
+            new Option(
+                    "--etcd-compaction-interval",
+                    "DURATION",
+                    "5m",
+                    "Interval at which the history of the store is compacted; 0s is never.");
+
+    static final List<Option> ALL =
+            List.of(
+                    SERVERS,
+                    AUTHORITY,
+                    CERTIFICATE,
+                    KEY,
+                    PREFIX,
+                    OVERRIDES,
+                    MEDIA_TYPE,
+                    EVENT_TTL,
+                    LEASE_REUSE,
+                    COMPACTION);
 
     private StoreOptions() {}
 
@@ -46,12 +99,57 @@ final class StoreOptions {
                 endpoints,
                 checks.file(values.nameOf(AUTHORITY), values.path(AUTHORITY)),
                 checks.keyPair(values, CERTIFICATE, KEY),
-                prefix(values.text(PREFIX)));
+                prefix(values));
+    }
+
+    static StorageSettings storage(OptionValues values, FlagChecks checks, List<String> notices) {
+        String mediaType = values.text(MEDIA_TYPE);
+        if (!mediaType.equals(JSON) && !mediaType.equals(PROTOBUF)) {
+            checks.problems()
+                    .add(
+                            "%s: %s is neither %s nor %s"
+                                    .formatted(MEDIA_TYPE.name(), mediaType, JSON, PROTOBUF));
+        }
+        return new StorageSettings(
+                EncryptionOptions.settings(values, checks, notices),
+                mediaType.equals(PROTOBUF),
+                overrides(values, checks),
+                notNegative(EVENT_TTL, values.duration(EVENT_TTL), checks),
+                notNegative(LEASE_REUSE, Duration.ofSeconds(values.number(LEASE_REUSE)), checks),
+                notNegative(COMPACTION, values.duration(COMPACTION), checks));
+    }
+
+    private static Duration notNegative(Option option, Duration value, FlagChecks checks) {
+        if (value.isNegative()) {
+            checks.problems().add(option.name() + " must not be negative");
+        }
+        return value;
+    }
+
+    private static Map<GroupResource, List<String>> overrides(
+            OptionValues values, FlagChecks checks) {
+        Map<GroupResource, List<String>> overrides = new HashMap<>();
+        for (String each : values.list(OVERRIDES)) {
+            Matcher parts = OVERRIDE.matcher(each);
+            if (!parts.matches()) {
+                checks.problems()
+                        .add(
+                                OVERRIDES.name()
+                                        + ": "
+                                        + each
+                                        + " is not of the form GROUP/RESOURCE#URL;URL");
+                continue;
+            }
+            List<String> endpoints = List.of(parts.group(3).split(";", -1));
+            checks.endpoints(OVERRIDES.name(), endpoints);
+            overrides.put(new GroupResource(parts.group(1), parts.group(2)), endpoints);
+        }
+        return overrides;
     }
 
     /// As in kube-apiserver, the slash before it may be missing, and one after it is ignored.
-    private static String prefix(String text) {
-        String bare = text.replaceAll("^/+|/+$", "");
+    static String prefix(OptionValues values) {
+        String bare = values.text(PREFIX).replaceAll("^/+|/+$", "");
         return bare.isEmpty() ? "" : "/" + bare;
     }
 }

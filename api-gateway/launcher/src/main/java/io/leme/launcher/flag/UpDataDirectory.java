@@ -28,6 +28,11 @@ public record UpDataDirectory(Path root) {
         return root.resolve("store");
     }
 
+    /// Exists if the store was made from a backup.
+    public Path backupMarker() {
+        return root.resolve("from-backup");
+    }
+
     /// Kubeconfig for `kubectl`.
     public Path kubeconfig() {
         return root.resolve("kubeconfig");

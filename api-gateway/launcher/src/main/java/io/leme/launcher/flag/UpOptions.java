@@ -1,8 +1,12 @@
 package io.leme.launcher.flag;
 
+import io.leme.gateway.config.Activity;
+import io.leme.gateway.config.ApiSettings;
 import io.leme.launcher.flag.option.Option;
 import io.leme.launcher.flag.option.OptionHelpText;
 import io.leme.launcher.flag.option.OptionValues;
+import io.leme.simulation.config.SimulationSettings;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +40,20 @@ final class UpOptions {
                     "For tests: end when standard input ends, as it does when the starting process"
                             + " dies.");
 
+    private static final Option FROM =
+            new Option(
+                    "--from",
+                    "FILE",
+                    "Serve a copy of a cluster's backup, a snapshot of etcd or Leme. No"
+                            + " controller runs unless --controllers or --nodes is given. The"
+                            + " copy is in memory unless --data-dir is given.");
+    private static final Option CALL_SERVERS =
+            Option.ofSwitch(
+                    "--call-servers",
+                    "false",
+                    "Connect to the webhooks, aggregated API servers and kubelets that"
+                            + " a backup names.");
+
     static final List<Option> ALL =
             Stream.of(
                             List.of(
@@ -44,10 +62,16 @@ final class UpOptions {
                                     CLIENT_PORT,
                                     PEER_PORT,
                                     IN_MEMORY,
-                                    EXIT_ON_STDIN_CLOSE),
+                                    EXIT_ON_STDIN_CLOSE,
+                                    FROM,
+                                    CALL_SERVERS,
+                                    StoreOptions.PREFIX),
                             SimulationOptions.ALL,
                             ServingOptions.ALL,
-                            ApiOptions.ROUTING)
+                            ApiOptions.ROUTING,
+                            ReleaseOptions.ALL,
+                            EncryptionOptions.ALL,
+                            AuditOptions.ALL)
                     .flatMap(List::stream)
                     .toList();
 
@@ -64,15 +88,28 @@ final class UpOptions {
                 ALL);
     }
 
-    static UpSettings settings(OptionValues values, FlagChecks checks) {
+    /// @param notices receives what the operator should know
+    static UpSettings settings(OptionValues values, FlagChecks checks, List<String> notices) {
         Optional<Path> directory = values.path(DATA_DIR);
         boolean inMemory = values.isOn(IN_MEMORY);
         if (inMemory && directory.isPresent()) {
             checks.problems()
                     .add(IN_MEMORY.name() + " and " + DATA_DIR.name() + " exclude each other");
         }
+        Optional<Path> from = checks.file(FROM.name(), values.path(FROM));
+        inMemory |= from.isPresent() && directory.isEmpty();
+        UpDataDirectory data = UpDataDirectory.at(directory);
+        boolean backup = from.isPresent() || (!inMemory && Files.exists(data.backupMarker()));
+        Optional<SimulationSettings> cluster =
+                SimulationOptions.settings(values, checks.problems());
+        var gateway =
+                new UpSettings.Gateway(
+                        api(values, checks, backup, cluster.isPresent(), notices),
+                        StoreOptions.prefix(values),
+                        EncryptionOptions.settings(values, checks, notices),
+                        AuditOptions.settings(values, checks, notices));
         return new UpSettings(
-                UpDataDirectory.at(directory),
+                data,
                 directory.isPresent(),
                 ServingOptions.host(values),
                 checks.port(CLIENT_PORT.name(), values.number(CLIENT_PORT)),
@@ -82,7 +119,30 @@ final class UpOptions {
                 ServingOptions.controllers(values, checks),
                 inMemory,
                 values.isOn(EXIT_ON_STDIN_CLOSE),
-                SimulationOptions.settings(values, checks.problems()),
-                ApiOptions.routing(values));
+                cluster,
+                from,
+                gateway,
+                notices);
+    }
+
+    /// @param backup whether the store holds the backup of another cluster
+    private static ApiSettings api(
+            OptionValues values,
+            FlagChecks checks,
+            boolean backup,
+            boolean simulated,
+            List<String> notices) {
+        Activity.Upkeep upkeep =
+                backup && !simulated ? Activity.Upkeep.NONE : Activity.Upkeep.ALWAYS;
+        Activity activity =
+                ServingOptions.activity(
+                        values, checks, upkeep, !backup || values.isOn(CALL_SERVERS));
+        if (simulated && !activity.writable()) {
+            checks.problems().add("--read-only and --nodes exclude each other");
+        }
+        ApiSettings.ServiceRouting routing = ApiOptions.routing(values);
+        ApiSettings api =
+                backup ? ApiSettings.ofBackup(routing) : ApiSettings.ofCluster(simulated, routing);
+        return api.with(ReleaseOptions.settings(values, checks, notices), activity);
     }
 }

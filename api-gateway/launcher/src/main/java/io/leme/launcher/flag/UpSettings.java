@@ -1,7 +1,9 @@
 package io.leme.launcher.flag;
 
 import io.leme.gateway.config.ApiSettings;
+import io.leme.gateway.config.AuditSettings;
 import io.leme.gateway.config.BuiltInController;
+import io.leme.gateway.config.EncryptionSettings;
 import io.leme.launcher.flag.option.OptionValues;
 import io.leme.simulation.config.SimulationSettings;
 import java.nio.file.Path;
@@ -24,7 +26,9 @@ import java.util.Set;
 /// @param inMemory whether the data is in memory and ends with the process
 /// @param exitsWithInput whether the process ends with its standard input
 /// @param cluster controllers, scheduler and simulated nodes; empty to run none
-/// @param routing to the services of webhooks and aggregated API servers
+/// @param from backup of which the store is made; empty to go on with the data directory
+/// @param gateway its further settings
+/// @param notices lines for the log
 public record UpSettings(
         UpDataDirectory data,
         boolean dataDirectoryGiven,
@@ -37,13 +41,22 @@ public record UpSettings(
         boolean inMemory,
         boolean exitsWithInput,
         Optional<SimulationSettings> cluster,
-        ApiSettings.ServiceRouting routing) {
+        Optional<Path> from,
+        Gateway gateway,
+        List<String> notices) {
     public UpSettings {
         controllers = Set.copyOf(controllers);
+        notices = List.copyOf(notices);
     }
 
+    /// The settings that `leme gateway` has too.
+    ///
+    /// @param prefix of all keys in the store
+    public record Gateway(
+            ApiSettings api, String prefix, EncryptionSettings encryption, AuditSettings audit) {}
+
     public ApiSettings api() {
-        return ApiSettings.ofCluster(cluster.isPresent(), routing);
+        return gateway.api();
     }
 
     /// These settings with another data directory, which `leme env` has to be told, and another
@@ -61,7 +74,9 @@ public record UpSettings(
                 inMemory,
                 exitsWithInput,
                 cluster,
-                routing);
+                from,
+                gateway,
+                notices);
     }
 
     /// The request of a command line.
@@ -83,7 +98,8 @@ public record UpSettings(
             return new Request.Print(UpOptions.help());
         }
 
-        UpSettings settings = UpOptions.settings(values, new FlagChecks(problems));
+        UpSettings settings =
+                UpOptions.settings(values, new FlagChecks(problems), new ArrayList<>());
         if (!problems.isEmpty()) {
             throw new CommandLineException(problems);
         }

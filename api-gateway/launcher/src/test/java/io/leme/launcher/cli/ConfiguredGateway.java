@@ -1,5 +1,7 @@
 package io.leme.launcher.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.leme.common.lifecycle.Closer;
 import io.leme.gateway.server.GatewayServer;
 import io.leme.launcher.flag.GatewaySettings;
@@ -58,6 +60,12 @@ public final class ConfiguredGateway implements AutoCloseable {
     public HttpResponse<String> send(String method, String path, String body) throws Exception {
         String type = method.equals("PATCH") ? "application/merge-patch+json" : "application/json";
         return client().send(method, path, body, "Content-Type", type);
+    }
+
+    /// Posts an object, and fails unless it was created.
+    public void create(String path, String object) throws Exception {
+        HttpResponse<String> response = send("POST", path, object);
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(201);
     }
 
     public HttpResponse<String> get(String path) throws Exception {

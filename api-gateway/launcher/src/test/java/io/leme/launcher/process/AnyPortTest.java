@@ -34,7 +34,8 @@ class AnyPortTest {
                         standard.bootstrapTokens(),
                         standard.providers(),
                         standard.routing(),
-                        standard.maxRuleAge());
+                        standard.maxRuleAge(),
+                        standard.activity());
         try (TestGateway gateway = TestGateway.start(folder, 0, advertising)) {
             assertEndpoint(gateway);
 

@@ -22,6 +22,7 @@ import java.util.Optional;
 /// @param routing to the services of webhooks and aggregated API servers
 /// @param maxRuleAge how long cached roles and policies are used without a confirmation by the
 ///   store; zero for no limit
+/// @param activity what the gateway does besides answering reads
 public record ApiSettings(
         Optional<String> advertisedAddress,
         ServiceSettings services,
@@ -33,7 +34,8 @@ public record ApiSettings(
         boolean bootstrapTokens,
         IdentityProviders providers,
         ServiceRouting routing,
-        Duration maxRuleAge) {
+        Duration maxRuleAge,
+        Activity activity) {
     public static final Duration DEFAULT_MAX_RULE_AGE = Duration.ofSeconds(10);
 
     /// The settings of a gateway that is told nothing else.
@@ -49,7 +51,8 @@ public record ApiSettings(
                     false,
                     IdentityProviders.NONE,
                     ServiceRouting.CLUSTER_IP,
-                    DEFAULT_MAX_RULE_AGE);
+                    DEFAULT_MAX_RULE_AGE,
+                    Activity.STANDARD);
 
     /// The settings of `leme up`, whose callers without credentials are `system:anonymous` and
     /// whose nodes may join by bootstrap tokens, as in clusters that kubeadm creates.
@@ -67,7 +70,43 @@ public record ApiSettings(
                 true,
                 STANDARD.providers,
                 routing,
-                STANDARD.maxRuleAge);
+                STANDARD.maxRuleAge,
+                STANDARD.activity);
+    }
+
+    /// The same settings for another release, or with less activity.
+    public ApiSettings with(ReleaseSettings served, Activity allowed) {
+        return new ApiSettings(
+                advertisedAddress,
+                services,
+                authorization,
+                anonymous,
+                admission,
+                served,
+                tokens,
+                bootstrapTokens,
+                providers,
+                routing,
+                maxRuleAge,
+                allowed);
+    }
+
+    /// The settings for the backup of a cluster. Its bootstrap tokens and its roles for anonymous
+    /// callers let nobody in, because they were not made for this server.
+    public static ApiSettings ofBackup(ServiceRouting routing) {
+        return new ApiSettings(
+                STANDARD.advertisedAddress,
+                STANDARD.services,
+                STANDARD.authorization,
+                STANDARD.anonymous,
+                STANDARD.admission,
+                STANDARD.release,
+                STANDARD.tokens,
+                false,
+                STANDARD.providers,
+                routing,
+                STANDARD.maxRuleAge,
+                STANDARD.activity);
     }
 
     /// The names in service account tokens.

@@ -1,6 +1,48 @@
 package io.leme.gateway.config;
 
-/// How objects are stored.
-public record StorageSettings(EncryptionSettings encryption) {
-    public static final StorageSettings STANDARD = new StorageSettings(EncryptionSettings.NONE);
+import io.leme.machinery.meta.GroupResource;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// How and where objects are stored.
+///
+/// @param protobuf whether built-in kinds are written as protobuf, and not as JSON
+/// @param overrides the endpoints of the stores of some resources; the resource `*` stands for all
+///   of its group
+/// @param eventTtl how long an event lasts after its last change; zero for no limit
+/// @param leaseReuse how long further events get the lease of an earlier one
+/// @param compactionInterval zero if the gateway does not compact
+public record StorageSettings(
+        EncryptionSettings encryption,
+        boolean protobuf,
+        Map<GroupResource, List<String>> overrides,
+        Duration eventTtl,
+        Duration leaseReuse,
+        Duration compactionInterval) {
+    public static final StorageSettings STANDARD = encrypted(EncryptionSettings.NONE);
+
+    public StorageSettings {
+        overrides = Map.copyOf(overrides);
+    }
+
+    /// The defaults, with this encryption.
+    public static StorageSettings encrypted(EncryptionSettings encryption) {
+        return new StorageSettings(
+                encryption,
+                false,
+                Map.of(),
+                Duration.ofHours(1),
+                Duration.ofMinutes(1),
+                Duration.ofMinutes(5));
+    }
+
+    /// The endpoints of the store of a resource; empty for the main store.
+    public Optional<List<String>> overrideOf(GroupResource resource) {
+        return Optional.ofNullable(overrides.get(resource))
+                .or(() ->
+                        Optional.ofNullable(
+                                overrides.get(new GroupResource(resource.group(), "*"))));
+    }
 }

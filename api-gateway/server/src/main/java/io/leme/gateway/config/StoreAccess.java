@@ -20,4 +20,9 @@ public record StoreAccess(
     public StoreAccess {
         endpoints = List.copyOf(endpoints);
     }
+
+    /// Another store, with the same credentials and prefix.
+    public StoreAccess at(List<String> others) {
+        return new StoreAccess(others, authority, identity, prefix);
+    }
 }

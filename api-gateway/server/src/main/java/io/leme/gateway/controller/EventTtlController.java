@@ -20,13 +20,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// Deletes events an hour after they were last observed. kube-apiserver attaches leases to them
-/// instead.
+/// Deletes events that were last observed longer ago than their time to live. Most events expire by
+/// their lease in the store. This is for those that an earlier release has written without one, and
+/// for the clock of a simulated cluster, which runs ahead of the store's.
 ///
 /// Threads. One thread sweeps once a minute. Several gateways may do so at once, because each
 /// delete has the uid and the resourceVersion of its event as a precondition.
 public final class EventTtlController {
-    static final Duration LIFETIME = Duration.ofHours(1);
 
     private static final Duration PERIOD = Duration.ofMinutes(1);
     private static final List<String> TIMES =
@@ -38,22 +38,24 @@ public final class EventTtlController {
 
     private final Resource events;
     private final InstantSource clock;
+    private final Duration ttl;
 
-    EventTtlController(ResourceCatalog catalog, InstantSource clock) {
+    EventTtlController(ResourceCatalog catalog, InstantSource clock, Duration ttl) {
+        this.ttl = ttl;
         this.events = catalog.find(new GroupVersionResource("", "v1", "events")).orElseThrow();
         this.clock = clock;
     }
 
     /// Runs until the result is closed.
-    public static PeriodicTask start(ResourceCatalog catalog, InstantSource clock) {
+    public static PeriodicTask start(ResourceCatalog catalog, InstantSource clock, Duration ttl) {
         return PeriodicTask.start(
-                "event-expiry", PERIOD, new EventTtlController(catalog, clock)::sweep);
+                "event-expiry", PERIOD, new EventTtlController(catalog, clock, ttl)::sweep);
     }
 
     /// Deletes the events that have expired.
     void sweep() {
         Instant now = clock.instant();
-        Instant limit = now.minus(LIFETIME);
+        Instant limit = now.minus(ttl);
         var slice = new TimeSlice();
         for (ApiObject event : events.list("", ListOptions.ALL).items()) {
             slice.check();

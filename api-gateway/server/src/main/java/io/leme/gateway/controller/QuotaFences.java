@@ -20,9 +20,11 @@ public final class QuotaFences {
     /// Has to be the same in all gateways of a store.
     private static final int KEYS = 256;
 
+    public static final GroupResource RESOURCE = new GroupResource("", "quotafences");
+
     private static final StoredType TYPE =
             new StoredType(
-                    new GroupResource("", "quotafences"),
+                    RESOURCE,
                     new GroupVersionKind("", "v1", "QuotaFence"),
                     "/registry/quotafences/",
                     (_, _) -> "");

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.machinery.meta.GroupVersionResource;
+import io.leme.machinery.meta.NamespacedName;
 import java.util.List;
 
 /// Creates the objects that every cluster has: the system namespaces and the two system priority
@@ -16,6 +17,8 @@ public final class SystemObjectsBootstrap {
             new GroupVersionResource("scheduling.k8s.io", "v1", "priorityclasses");
     private static final List<String> NAMES =
             List.of("default", "kube-system", "kube-public", "kube-node-lease");
+    private static final String FOR_NODES = "system-node-critical";
+    private static final String FOR_NODES_TEXT = "For pods that their node can't do without.";
     private static final int CLUSTER_CRITICAL = 2_000_000_000;
     private static final int NODE_CRITICAL = 2_000_001_000;
 
@@ -32,10 +35,21 @@ public final class SystemObjectsBootstrap {
                 "system-cluster-critical",
                 CLUSTER_CRITICAL,
                 "For pods that the cluster can't do without, on whichever node.");
-        ensurePriority(
-                "system-node-critical",
-                NODE_CRITICAL,
-                "For pods that their node can't do without.");
+        ensurePriority(FOR_NODES, NODE_CRITICAL, FOR_NODES_TEXT);
+    }
+
+    /// Whether another API server has founded the cluster, and a controller manager has been its
+    /// leader. The first shows in the description of a priority class, which only the founder
+    /// writes.
+    public boolean isTakenOver() {
+        var leases = new GroupVersionResource("coordination.k8s.io", "v1", "leases");
+        return ensuring.exists(leases, new NamespacedName("kube-system", "kube-controller-manager"))
+                && !ensuring.resource(PRIORITIES)
+                        .get(new NamespacedName("", FOR_NODES), "")
+                        .view()
+                        .path("description")
+                        .asText()
+                        .equals(FOR_NODES_TEXT);
     }
 
     private void ensurePriority(String name, int value, String description) {

@@ -4,28 +4,35 @@ import io.leme.common.lifecycle.Closer;
 import io.leme.gateway.aggregation.ClusterServices;
 import io.leme.gateway.authn.Authenticator;
 import io.leme.gateway.authz.Authorizer;
+import io.leme.gateway.config.AdmissionSettings;
 import io.leme.gateway.config.ApiSettings;
+import io.leme.gateway.config.BuiltInPlugin;
 import io.leme.gateway.config.TrustSettings;
 import io.leme.gateway.controller.QuotaFences;
 import io.leme.gateway.controller.ResourceQuotaController;
 import io.leme.gateway.registry.CatalogLookup;
 import io.leme.gateway.registry.CatalogTypes;
+import io.leme.gateway.server.access.ActivityLimits;
 import io.leme.gateway.webhook.ServiceResolver;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
+import java.util.HashSet;
 import java.util.Random;
+import java.util.Set;
 
 /// The second stage: authentication, authorization and admission. It has read no object yet, so no
 /// role allows anything, and the gate of admission is closed.
 ///
 /// @param catalog through which this stage reads objects
+/// @param authorizer of requests
 /// @param quotas not started yet; admission asks it to recount
 /// @param services finds the services of webhooks and of aggregated API servers
 record AccessStage(
         DeferredCatalog catalog,
         AuthenticationWiring authentication,
         AuthorizationWiring authorization,
+        Authorizer authorizer,
         AdmissionRules rules,
         AdmissionWiring.Chains admission,
         ResourceQuotaController quotas,
@@ -48,13 +55,35 @@ record AccessStage(
         Authorizer authorizer = authorization.authorizer();
         ServiceResolver services = services(api.routing(), listen, lookup);
         var types = new CatalogTypes(catalog, context.schemas());
-        var random = new SecureRandom();
-        var rules = closer.add(new AdmissionRules(lookup, types, authorizer, services, random));
-        AdmissionWiring.Chains admission =
-                new AdmissionWiring(api.admission().plugins(), lookup, authorizer)
-                        .chains(api.admission().privilegedPods(), rules, quotas, random);
+        var inputs =
+                new AdmissionWiring.Inputs(
+                        admission(api),
+                        api.release(),
+                        lookup,
+                        authorizer,
+                        context.metrics(),
+                        new SecureRandom());
+        var rules = closer.add(new AdmissionRules(inputs, types, services));
+        AdmissionWiring.Chains admission = new AdmissionWiring(inputs).chains(rules, quotas);
         return new AccessStage(
-                catalog, authentication, authorization, rules, admission, quotas, services);
+                catalog,
+                authentication,
+                authorization,
+                ActivityLimits.around(api.activity(), authorizer),
+                rules,
+                admission,
+                quotas,
+                services);
+    }
+
+    private static AdmissionSettings admission(ApiSettings api) {
+        if (api.activity().callsServers()) {
+            return api.admission();
+        }
+        Set<BuiltInPlugin> plugins = new HashSet<>(api.admission().plugins());
+        plugins.remove(BuiltInPlugin.MUTATING_WEBHOOK);
+        plugins.remove(BuiltInPlugin.VALIDATING_WEBHOOK);
+        return new AdmissionSettings(plugins, api.admission().privilegedPods());
     }
 
     private static ServiceResolver services(
@@ -70,9 +99,5 @@ record AccessStage(
 
     Authenticator authenticator() {
         return authentication.authenticator();
-    }
-
-    Authorizer authorizer() {
-        return authorization.authorizer();
     }
 }

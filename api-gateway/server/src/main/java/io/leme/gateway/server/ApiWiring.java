@@ -2,6 +2,7 @@ package io.leme.gateway.server;
 
 import io.leme.client.error.StoreException;
 import io.leme.gateway.audit.AuditTrail;
+import io.leme.gateway.authz.rbac.BootstrapRoles;
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.TrustSettings;
@@ -62,28 +63,24 @@ record ApiWiring(
         var access = AccessStage.open(storage, trust, api, listen, context);
         var registry = RegistryStage.open(storage, access, network, context);
         var controllers =
-                new ControllerStage.Starter(
-                                storage,
-                                access,
-                                registry,
-                                settings.controllers(),
-                                trust,
-                                context.closer())
-                        .start(address, api.maxRuleAge());
+                new ControllerStage.Starter(storage, access, registry, settings, context)
+                        .start(address);
         return new ApiWiring(context, address, storage, access, registry, controllers, audit);
     }
 
     /// Waits until the bootstrap roles exist, every kind has been read into the cache, and writes
     /// are admitted.
     void awaitReady() throws InterruptedException {
-        controllers.roles().awaitDone();
+        if (controllers.roles().isPresent()) {
+            controllers.roles().get().awaitDone();
+        }
         while (cacheFault().or(this::admissionFault).isPresent()) {
             Thread.sleep(CACHE_WAIT);
         }
     }
 
     Optional<String> storeFault() {
-        return storage.connection().fault();
+        return storage.fault();
     }
 
     Optional<String> cacheFault() {
@@ -98,7 +95,9 @@ record ApiWiring(
     }
 
     Optional<String> rolesFault() {
-        return unless(controllers.roles().isDone(), "the standard roles are being made");
+        return unless(
+                controllers.roles().map(BootstrapRoles::isDone).orElse(true),
+                "the standard roles are being made");
     }
 
     private static Optional<String> unless(boolean done, String fault) {

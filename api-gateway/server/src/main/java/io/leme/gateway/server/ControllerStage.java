@@ -4,8 +4,10 @@ import io.leme.common.lifecycle.Closer;
 import io.leme.gateway.admission.AdmissionGate;
 import io.leme.gateway.aggregation.RemoteServers;
 import io.leme.gateway.authz.rbac.BootstrapRoles;
+import io.leme.gateway.config.Activity;
 import io.leme.gateway.config.BuiltInController;
 import io.leme.gateway.config.FrontProxySettings;
+import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.TrustSettings;
 import io.leme.gateway.controller.AuthenticationConfigMaps;
 import io.leme.gateway.controller.EventTtlController;
@@ -16,6 +18,7 @@ import io.leme.gateway.controller.NamespaceControllerSettings;
 import io.leme.gateway.controller.PolicyStatusController;
 import io.leme.gateway.controller.ReadyNodeController;
 import io.leme.gateway.controller.StorageProtectionController;
+import io.leme.gateway.controller.SystemObjectsBootstrap;
 import io.leme.gateway.controller.garbage.GarbageCollector;
 import io.leme.gateway.http.filter.RuleFreshness;
 import io.leme.gateway.kind.custom.CustomResourceDefinitionController;
@@ -33,46 +36,94 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The last stage: the controllers of every gateway, and the informers of the rules that open the
 /// gate of admission.
 ///
 /// @param freshness holds up requests while the cached rules are too old
-/// @param roles creates the standard roles
+/// @param roles creates the standard roles; empty if the gateway changes nothing by itself
 /// @param remote the aggregated API servers
-record ControllerStage(RuleFreshness freshness, BootstrapRoles roles, RemoteServers remote) {
+record ControllerStage(
+        RuleFreshness freshness, Optional<BootstrapRoles> roles, RemoteServers remote) {
+    private static final Logger LOG = LoggerFactory.getLogger(ControllerStage.class);
     private static final Duration FIRST_READ = Duration.ofSeconds(3);
 
     /// Starts the stage.
-    ///
-    /// @param enabled the optional controllers that run
-    record Starter(
-            StorageStage storage,
-            AccessStage access,
-            RegistryStage registry,
-            Set<BuiltInController> enabled,
-            TrustSettings trust,
-            Closer closer) {
-        /// @param maxRuleAge zero for no limit
-        ControllerStage start(AdvertisedAddress address, Duration maxRuleAge)
+    static final class Starter {
+        private final StorageStage storage;
+        private final AccessStage access;
+        private final RegistryStage registry;
+        private final ServerSettings settings;
+        private final Activity activity;
+        private final TrustSettings trust;
+        private final Closer closer;
+
+        /// Whether the work of a controller manager is left undone.
+        private final boolean withoutControllers;
+
+        /// The optional controllers that run.
+        private final Set<BuiltInController> enabled;
+
+        /// Creates the objects that every cluster has.
+        Starter(
+                StorageStage storage,
+                AccessStage access,
+                RegistryStage registry,
+                ServerSettings settings,
+                WiringContext context)
                 throws InterruptedException {
-            publishGateway(address);
+            this.storage = storage;
+            this.access = access;
+            this.registry = registry;
+            this.settings = settings;
+            this.activity = settings.api().activity();
+            this.trust = settings.trust();
+            this.closer = context.closer();
+            var system = new SystemObjectsBootstrap(registry.builtIn().catalog());
+            if (activity.maintains()) {
+                storage.retry().untilDone(system::run);
+            }
+            boolean takenOver =
+                    activity.upkeep() == Activity.Upkeep.UNLESS_TAKEN_OVER && system.isTakenOver();
+            if (takenOver) {
+                LOG.info("The cluster has a controller manager, so no built-in controller runs.");
+            }
+            this.withoutControllers = takenOver || !activity.maintains();
+            this.enabled = withoutControllers ? Set.of() : settings.controllers();
+        }
+
+        ControllerStage start(AdvertisedAddress address) throws InterruptedException {
+            if (activity.maintains()) {
+                publishGateway(address);
+            }
             List<ResourceInformer> deciding = new ArrayList<>(registry.roleInformers());
             deciding.addAll(access.rules().follow(builtIn()));
-            var rules = new RuleCaches(storage.caches(), deciding);
+            var rules = new RuleCaches(storage.caches(), deciding, storage.stores()::endpointsOf);
             var freshness =
-                    new RuleFreshness(rules, maxRuleAge, System::nanoTime, storage.openedNanos());
+                    new RuleFreshness(
+                            rules,
+                            settings.api().maxRuleAge(),
+                            System::nanoTime,
+                            storage.openedNanos());
             closer.add(freshness);
-            BootstrapRoles roles = access.authorization().startRoles(enabled, builtIn());
+            Optional<BootstrapRoles> roles =
+                    activity.maintains()
+                            ? Optional.of(access.authorization().startRoles(enabled, builtIn()))
+                            : Optional.empty();
             // A controller that does not know a kind would count none of its objects, and leave
             // them in a deleted namespace.
             serveCustomKinds();
             startControllers();
             RemoteServers remote = closer.add(remoteServers());
-            deciding.add(followApiServices(remote));
+            if (activity.callsServers()) {
+                deciding.add(followApiServices(remote));
+            }
             deciding.addAll(access.authorization().followNodes(builtIn()));
             // The custom kinds, which may be those of parameters, are served by now. Namespaces,
             // quotas and all else that plugins look up are refused until their caches are filled.
@@ -100,13 +151,16 @@ record ControllerStage(RuleFreshness freshness, BootstrapRoles roles, RemoteServ
         /// Returns when the stored custom kinds are served.
         private void serveCustomKinds() {
             ServedCatalog catalog = registry.catalog();
-            LocalApiServices local = closer.add(LocalApiServices.start(catalog.local()));
+
             Consumer<ResourceCatalog> published =
                     all -> {
                         catalog.setStored(all);
                         access.quotas().follow(all);
-                        local.follow(catalog.local());
                     };
+            if (activity.maintains()) {
+                LocalApiServices local = closer.add(LocalApiServices.start(catalog.local()));
+                published = published.andThen(_ -> local.follow(catalog.local()));
+            }
             if (enabled.contains(BuiltInController.GARBAGE)) {
                 GarbageCollector collector = closer.add(GarbageCollector.start(builtIn()));
                 published = published.andThen(collector::follow);
@@ -114,7 +168,12 @@ record ControllerStage(RuleFreshness freshness, BootstrapRoles roles, RemoteServ
             ResourceDependencies shared = registry.builtIn().dependencies();
             closer.add(
                     CustomResourceDefinitionController.start(
-                            builtIn(), shared, storage.caches(), access.services(), published));
+                            builtIn(),
+                            shared,
+                            storage.caches(),
+                            access.services(),
+                            published,
+                            activity));
         }
 
         private void startControllers() {
@@ -124,7 +183,13 @@ record ControllerStage(RuleFreshness freshness, BootstrapRoles roles, RemoteServ
             ResourceDependencies shared = registry.builtIn().dependencies();
             InstantSource clock = shared.clock();
             ServedCatalog catalog = registry.catalog();
-            closer.add(EventTtlController.start(builtIn(), clock));
+            Duration eventTtl = settings.storage().eventTtl();
+            if (activity.maintains() && eventTtl.isPositive()) {
+                closer.add(EventTtlController.start(builtIn(), clock, eventTtl));
+            }
+            if (withoutControllers) {
+                return;
+            }
             closer.add(StorageProtectionController.start(builtIn()));
             closer.add(ReadyNodeController.start(builtIn()));
             closer.add(
@@ -158,7 +223,7 @@ record ControllerStage(RuleFreshness freshness, BootstrapRoles roles, RemoteServ
             return new RemoteServers(
                     lookup,
                     access.services(),
-                    lookup,
+                    activity.maintains() ? lookup : (_, _, _) -> OptionalLong.empty(),
                     () -> identity.map(IdentityFiles::read),
                     Clock.systemUTC(),
                     registry.catalog()::setRemote);

@@ -1,7 +1,6 @@
 package io.leme.gateway.server;
 
 import io.leme.gateway.admission.AdmissionChain;
-import io.leme.gateway.controller.SystemObjectsBootstrap;
 import io.leme.gateway.kind.BuiltInKinds;
 import io.leme.gateway.kind.core.TokenRequests;
 import io.leme.gateway.kind.network.ServiceNetwork;
@@ -28,8 +27,10 @@ record RegistryStage(
         ServiceNetwork network,
         List<ResourceInformer> roleInformers) {
     static RegistryStage open(
-            StorageStage storage, AccessStage access, ServiceNetwork network, WiringContext context)
-            throws InterruptedException {
+            StorageStage storage,
+            AccessStage access,
+            ServiceNetwork network,
+            WiringContext context) {
         AdmissionChain writes = access.admission().writes();
         var dependencies =
                 new ResourceDependencies(
@@ -44,16 +45,16 @@ record RegistryStage(
         access.catalog().bind(catalog);
 
         List<ResourceInformer> roleInformers = access.authorization().follow(builtIn.catalog());
-        storage.retry().untilDone(new SystemObjectsBootstrap(builtIn.catalog())::run);
         return new RegistryStage(catalog, builtIn, network, roleInformers);
     }
 
     /// The resources that are not stored.
     private static List<Resource> computed(StorageStage storage, AccessStage access) {
         AdmissionChain admission = access.admission().reviews();
-        var reviews = new Reviews(access.authorizer(), access.authenticator(), admission);
+        var reviews =
+                new Reviews(access.authorization().authorizer(), access.authenticator(), admission);
         List<Resource> computed = new ArrayList<>(reviews.resources());
-        computed.add(ComponentStatuses.resource(storage.connection()::fault));
+        computed.add(ComponentStatuses.resource(storage::fault));
         return computed;
     }
 }

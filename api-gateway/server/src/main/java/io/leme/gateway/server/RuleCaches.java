@@ -6,17 +6,24 @@ import io.leme.gateway.registry.ResourceInformer;
 import io.leme.gateway.storage.ObjectPage;
 import io.leme.machinery.meta.GroupResource;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /// The copies from which the gateway decides who may do what.
 ///
 /// @param informers of roles, policies, webhooks and their bindings
-record RuleCaches(CachedObjectStores caches, List<ResourceInformer> informers)
+/// @param storeOf gives equal values for the resources of one store
+record RuleCaches(
+        CachedObjectStores caches,
+        List<ResourceInformer> informers,
+        Function<GroupResource, ?> storeOf)
         implements RuleFreshness.Confirmation {
     private static final Duration INFORMER_WAIT = Duration.ofSeconds(1);
 
@@ -36,12 +43,19 @@ record RuleCaches(CachedObjectStores caches, List<ResourceInformer> informers)
     public boolean confirm() throws InterruptedException {
         Set<GroupResource> types = new HashSet<>(LOOKED_UP);
         informers.forEach(each -> types.add(each.groupResource()));
-        Optional<Map<GroupResource, ObjectPage>> cached = caches.confirm(types);
-        if (cached.isEmpty()) {
-            return false;
+        Map<GroupResource, ObjectPage> cached = new HashMap<>();
+        // Each store has its own revisions.
+        for (List<GroupResource> ofStore :
+                types.stream().collect(Collectors.groupingBy(storeOf)).values()) {
+            Optional<Map<GroupResource, ObjectPage>> confirmed =
+                    caches.confirm(Set.copyOf(ofStore));
+            if (confirmed.isEmpty()) {
+                return false;
+            }
+            cached.putAll(confirmed.get());
         }
         for (ResourceInformer each : informers) {
-            ObjectPage state = Objects.requireNonNull(cached.get().get(each.groupResource()));
+            ObjectPage state = Objects.requireNonNull(cached.get(each.groupResource()));
             if (!each.awaitState(state, INFORMER_WAIT)) {
                 return false;
             }

@@ -1,32 +1,96 @@
 package io.leme.gateway.server;
 
+import io.leme.client.LemeClient;
 import io.leme.common.lifecycle.Closer;
 import io.leme.gateway.cache.CacheSettings;
 import io.leme.gateway.cache.CachedObjectStores;
+import io.leme.gateway.config.Activity;
 import io.leme.gateway.config.ServerSettings;
+import io.leme.gateway.config.StorageSettings;
 import io.leme.gateway.config.StoreAccess;
+import io.leme.gateway.server.store.ResourceStores;
+import io.leme.gateway.storage.ValueTransformer;
 import io.leme.gateway.storage.etcd.Compactor;
-import io.leme.gateway.storage.etcd.EtcdObjectStores;
+import io.leme.gateway.storage.format.StorageEncoding;
+import io.leme.gateway.storage.format.StorageFormat;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
-/// The first stage: a store that takes writes, and the caches in front of it.
+/// The first stage: stores that answer, and the caches in front of them.
 ///
-/// @param retry waits while the store is not available
+/// @param connection to the main store
+/// @param connections to all stores
+/// @param retry waits while the main store is not available
 /// @param openedNanos a time before any cache was filled
 record StorageStage(
-        StoreConnection connection, StoreRetry retry, CachedObjectStores caches, long openedNanos) {
-    /// Waits for the store, without a time limit.
+        StoreConnection connection,
+        List<StoreConnection> connections,
+        StoreRetry retry,
+        ResourceStores stores,
+        CachedObjectStores caches,
+        long openedNanos) {
+    /// Waits for the stores, without a time limit.
     static StorageStage open(ServerSettings settings, WiringContext context)
             throws InterruptedException {
-        StoreAccess store = settings.store();
         Closer closer = context.closer();
-        StoreConnection connection = closer.add(StoreConnection.to(store));
-        var retry = new StoreRetry(String.join(",", store.endpoints()));
-        retry.untilDone(connection::requireWritable);
+        StoreAccess main = settings.store();
+        StorageSettings storage = settings.storage();
+        Activity activity = settings.api().activity();
+        var format =
+                new StorageFormat(
+                        context.schemas(),
+                        _ -> ValueTransformer.IDENTITY,
+                        storage.protobuf() ? StorageEncoding.PROTOBUF : StorageEncoding.JSON);
 
-        var etcd = new EtcdObjectStores(connection.client(), store.prefix());
-        var caches = new CachedObjectStores(etcd, CacheSettings.STANDARD, context.memory());
-        closer.add(caches);
-        closer.add(Compactor.start(connection.client().kv(), caches::requestProgress));
-        return new StorageStage(connection, retry, caches, System.nanoTime());
+        List<StoreConnection> connections = new ArrayList<>();
+        Map<List<String>, LemeClient> clients = new HashMap<>();
+        for (List<String> endpoints :
+                Stream.concat(Stream.of(main.endpoints()), storage.overrides().values().stream())
+                        .distinct()
+                        .toList()) {
+            StoreConnection connection = closer.add(StoreConnection.to(main.at(endpoints)));
+            retry(endpoints)
+                    .untilDone(
+                            activity.writable()
+                                    ? connection::requireWritable
+                                    : connection::requireReadable);
+            connections.add(connection);
+            clients.put(endpoints, connection.client());
+        }
+
+        var stores = new ResourceStores(settings, clients, format);
+        var caches =
+                closer.add(
+                        new CachedObjectStores(stores, CacheSettings.STANDARD, context.memory()));
+        Duration interval = storage.compactionInterval();
+        if (activity.maintains() && interval.isPositive()) {
+            for (LemeClient each : clients.values()) {
+                closer.add(Compactor.start(each.kv(), interval, caches::requestProgress));
+            }
+        }
+        return new StorageStage(
+                connections.getFirst(),
+                connections,
+                retry(main.endpoints()),
+                stores,
+                caches,
+                System.nanoTime());
+    }
+
+    private static StoreRetry retry(List<String> endpoints) {
+        return new StoreRetry(String.join(",", endpoints));
+    }
+
+    /// The reason why one of the stores can't be read; empty if all can.
+    Optional<String> fault() {
+        return connections.stream()
+                .map(StoreConnection::fault)
+                .flatMap(Optional::stream)
+                .findFirst();
     }
 }

@@ -59,6 +59,14 @@ record StoreConnection(LemeClient client, ByteSequence probedKey) implements Aut
         client.kv().txn(noOpWrite());
     }
 
+    /// Checks that the store has a quorum and lets this gateway read.
+    ///
+    /// @throws StoreException if it doesn't
+    void requireReadable() {
+        requireMember();
+        client.kv().get(probedKey);
+    }
+
     /// Deletes the key if its version is below 0, which is never true. The transaction changes
     /// nothing, but the store refuses it to a caller without write permission.
     private Txn noOpWrite() {

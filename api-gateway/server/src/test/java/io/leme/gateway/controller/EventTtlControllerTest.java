@@ -54,7 +54,7 @@ class EventTtlControllerTest {
     }
 
     private void sweepAt(Instant time) {
-        new EventTtlController(catalog, InstantSource.fixed(time)).sweep();
+        new EventTtlController(catalog, InstantSource.fixed(time), Duration.ofHours(1)).sweep();
     }
 
     private List<String> names() {

@@ -49,7 +49,7 @@ class RuleCachesTest extends EngineFixture {
                                 new CacheSettings(10, HASTY, HASTY, HASTY, HASTY),
                                 new MemoryBudget(12 << 20));
                 var informer = ResourceInformer.start(cachedRoles(caches), new Names(inEffect))) {
-            var rules = new RuleCaches(caches, List.of(informer));
+            var rules = new RuleCaches(caches, List.of(informer), _ -> "main");
             awaitConfirmed(rules);
             assertThat(inEffect).containsExactly(role.name());
 

@@ -1,7 +1,7 @@
 package io.leme.gateway.kind.custom;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.config.Activity;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceReflector;
@@ -50,6 +50,7 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
     private final Consumer<ResourceCatalog> published;
     private final Resource definitions;
     private final ObjectSchema metadata;
+    private final Activity activity;
     private final ConversionWebhookCache webhooks;
     private final ResourceReflector follower;
     private final CustomResourceDefinitionFinalizer finalizer;
@@ -64,7 +65,9 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
             ResourceDependencies parts,
             ObjectStores stores,
             ServiceResolver services,
-            Consumer<ResourceCatalog> published) {
+            Consumer<ResourceCatalog> published,
+            Activity activity) {
+        this.activity = activity;
         this.builtIn = builtIn;
         this.parts = parts;
         this.stores = new CustomResourceStores(stores);
@@ -96,8 +99,21 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
             ObjectStores stores,
             ServiceResolver services,
             Consumer<ResourceCatalog> published) {
+        return start(builtIn, parts, stores, services, published, Activity.STANDARD);
+    }
+
+    /// @param activity without upkeep, definitions get no status and are not finalized. Without
+    ///   calls of servers, a kind with a conversion webhook is served in its storage version alone.
+    public static CustomResourceDefinitionController start(
+            ResourceCatalog builtIn,
+            ResourceDependencies parts,
+            ObjectStores stores,
+            ServiceResolver services,
+            Consumer<ResourceCatalog> published,
+            Activity activity) {
         CustomResourceDefinitionController kinds =
-                new CustomResourceDefinitionController(builtIn, parts, stores, services, published);
+                new CustomResourceDefinitionController(
+                        builtIn, parts, stores, services, published, activity);
         kinds.publish(
                 DefinitionStatuses.read(kinds.definitions, parts.clock().instant()).decided());
         kinds.follower.start();
@@ -115,7 +131,9 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
             var statuses = DefinitionStatuses.read(definitions, parts.clock().instant());
             // First, so that a client that waits for the condition Established finds the resource.
             publish(statuses.decided());
-            statuses.write(definitions);
+            if (activity.maintains()) {
+                statuses.write(definitions);
+            }
         }
     }
 
@@ -143,7 +161,9 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
         parts.schemas().replaceCustom(schemas);
         published.accept(new ResourceCatalog(resources));
         publishedVersions = versions;
-        finalizer.follow(present);
+        if (activity.maintains()) {
+            finalizer.follow(present);
+        }
     }
 
     private List<Resource> serve(
@@ -167,8 +187,11 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
                         ? parts.withFirstPlugin(new TerminatingDefinitionAdmission())
                         : parts;
         List<SelectableField> fields = new ArrayList<>();
+        boolean convertible = activity.callsServers() || !hasWebhook(definition.tree());
         for (CustomResourceDefinitionVersion version :
-                CustomResourceDefinitionVersion.served(definition.tree())) {
+                convertible
+                        ? CustomResourceDefinitionVersion.served(definition.tree())
+                        : List.of(stored)) {
             if (builtIn.find(version.definition().resource()).isPresent()) {
                 // As in kube-apiserver, a built-in resource of the same name is served instead.
                 continue;
@@ -213,14 +236,17 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
         if (always) {
             return VersionConversion.NONE;
         }
-        JsonNode conversion = definition.at("/spec/conversion");
-        if (!conversion.path("strategy").asText("").equals("Webhook")) {
+        if (!hasWebhook(definition) || !activity.callsServers()) {
             return new NoneConversion(served.groupVersion(), stored.groupVersion());
         }
         return new WebhookConversion(
-                webhooks.clientFor(stored.kind(), conversion.path("webhook")),
+                webhooks.clientFor(stored.kind(), definition.at("/spec/conversion/webhook")),
                 served.groupVersion().toString(),
                 stored.groupVersion().toString());
+    }
+
+    private static boolean hasWebhook(ObjectNode definition) {
+        return definition.at("/spec/conversion/strategy").asText("").equals("Webhook");
     }
 
     private static CustomResourceStrategy strategy(CustomResourceDefinitionVersion version) {

@@ -14,8 +14,8 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Compacts the history of the store, which would grow without limit: every five minutes, revisions
-/// that were replaced or deleted more than five minutes ago.
+/// Compacts the history of the store, which would grow without limit: in each interval, the
+/// revisions that were replaced or deleted more than one interval ago.
 ///
 /// Several gateways and kube-apiservers coordinate by kube-apiserver's own protocol: the version of
 /// the key `compact_rev_key` counts the compactions of all of them. A process that finds the
@@ -28,7 +28,6 @@ public final class Compactor {
     static final ByteSequence KEY = ByteSequence.utf8("compact_rev_key");
 
     private static final Logger LOG = LoggerFactory.getLogger(Compactor.class);
-    private static final Duration INTERVAL = Duration.ofMinutes(5);
 
     private final Kv kv;
     private final Runnable afterRecording;
@@ -47,8 +46,8 @@ public final class Compactor {
     /// @param afterRecording run in each round after the revision for the next compaction was
     ///   recorded. Watches without recent changes should then request progress, so that they never
     ///   have to resume from a compacted revision.
-    public static PeriodicTask start(Kv kv, Runnable afterRecording) {
-        return PeriodicTask.start("compaction", INTERVAL, new Compactor(kv, afterRecording)::run);
+    public static PeriodicTask start(Kv kv, Duration interval, Runnable afterRecording) {
+        return PeriodicTask.start("compaction", interval, new Compactor(kv, afterRecording)::run);
     }
 
     /// One round.

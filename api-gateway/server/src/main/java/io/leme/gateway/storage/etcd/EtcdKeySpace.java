@@ -9,6 +9,7 @@ import io.leme.client.kv.Compare;
 import io.leme.client.kv.KeyRange;
 import io.leme.client.kv.KeyValue;
 import io.leme.client.kv.Operation;
+import io.leme.client.kv.PutOptions;
 import io.leme.client.kv.RangeOptions;
 import io.leme.client.kv.RangeResult;
 import io.leme.client.kv.Txn;
@@ -17,9 +18,12 @@ import io.leme.client.watch.WatchRequest;
 import io.leme.gateway.storage.keyed.KeySpace;
 import io.leme.gateway.storage.keyed.StorageFailure;
 import io.leme.machinery.meta.WriteGuard;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// A key space in a store with etcd's v3 API.
 ///
@@ -28,10 +32,31 @@ import java.util.function.Supplier;
 public final class EtcdKeySpace implements KeySpace {
     private final LemeClient client;
     private final ProgressSupport progress;
+    private final @Nullable SharedLeases leases;
 
     public EtcdKeySpace(LemeClient client) {
+        this(client, new ProgressSupport(client.maintenance()), null);
+    }
+
+    private EtcdKeySpace(
+            LemeClient client, ProgressSupport progress, @Nullable SharedLeases leases) {
         this.client = client;
-        this.progress = new ProgressSupport(client.maintenance());
+        this.progress = progress;
+        this.leases = leases;
+    }
+
+    /// The same keys, of which those that are written expire.
+    ///
+    /// @param reuse how long further keys get the lease of an earlier one
+    public EtcdKeySpace expiring(Duration ttl, Duration reuse) {
+        return new EtcdKeySpace(
+                client,
+                progress,
+                new SharedLeases(
+                        seconds -> client.leases().grant(seconds).id(),
+                        System::nanoTime,
+                        ttl,
+                        reuse));
     }
 
     @Override
@@ -54,7 +79,32 @@ public final class EtcdKeySpace implements KeySpace {
     @Override
     public Attempt put(String key, byte[] value, long expected, List<WriteGuard> guards) {
         ByteSequence bytes = ByteSequence.utf8(key);
-        return attempt(bytes, expected, guards, Operation.put(bytes, ByteSequence.wrap(value)));
+        ByteSequence content = ByteSequence.wrap(value);
+        return leases == null
+                ? attempt(bytes, expected, guards, Operation.put(bytes, content))
+                : leased(
+                        leases,
+                        options ->
+                                attempt(
+                                        bytes,
+                                        expected,
+                                        guards,
+                                        Operation.put(bytes, content, options)));
+    }
+
+    /// Repeats a write once if its lease is gone, in which case it has changed nothing.
+    private static Attempt leased(SharedLeases leases, Function<PutOptions, Attempt> write) {
+        long lease = call(leases::next);
+        try {
+            return write.apply(PutOptions.standard().withLease(lease));
+        } catch (StorageFailure failure) {
+            if (!(failure.getCause() instanceof StoreException cause
+                    && cause.is(ErrorReason.LEASE_NOT_FOUND))) {
+                throw failure;
+            }
+            leases.forget(lease);
+            return write.apply(PutOptions.standard().withLease(call(leases::next)));
+        }
     }
 
     @Override

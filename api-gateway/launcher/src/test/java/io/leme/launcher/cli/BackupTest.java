@@ -1,0 +1,205 @@
+package io.leme.launcher.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.leme.client.kv.ByteSequence;
+import io.leme.common.lifecycle.Closer;
+import io.leme.fixtures.Eventually;
+import io.leme.fixtures.FreePorts;
+import io.leme.fixtures.LongTests;
+import io.leme.launcher.process.RawClient;
+import io.leme.store.rpc.SnapshotDownload;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// `leme up --from`, with the backup of a cluster that has work for controllers and names servers.
+@Tag("server")
+class BackupTest {
+    private static final String MAPS = "/api/v1/namespaces/default/configmaps";
+    private static final String DEFINITIONS =
+            "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
+
+    private static final String REVIEWS = "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews";
+    private static final String MAY_DELETE =
+"""
+{"spec": {"resourceAttributes": {"verb": "delete", "resource": "pods"}}}
+""";
+
+    @TempDir static Path folder;
+    private static Path backup;
+    private static long revision;
+
+    /// Stands for the webhooks. It is open only while backups are served.
+    private static int port;
+
+    private final Closer closer = new Closer();
+
+    @BeforeAll
+    static void save() throws Exception {
+        port = FreePorts.take();
+        backup = folder.resolve("cluster.db");
+        try (var store = new TestStore(folder.resolve("store"))) {
+            try (var gateway =
+                    new ConfiguredGateway(
+                            folder.resolve("gateway"),
+                            store.endpoint(),
+                            "--controllers=-garbagecollector")) {
+                fill(gateway);
+            }
+            revision = store.client().kv().get(ByteSequence.utf8("a")).revision();
+            var member =
+                    new SnapshotDownload.Member(
+                            URI.create(store.endpoint()),
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.empty());
+            new SnapshotDownload(member).to(backup);
+        }
+    }
+
+    private static void fill(ConfiguredGateway gateway) throws Exception {
+        gateway.create(
+                MAPS,
+                """
+                {"metadata": {"name": "orphan", "ownerReferences": [
+                  {"apiVersion": "v1", "kind": "Secret", "name": "gone", "uid": "1"}]}}
+                """);
+        gateway.create(
+                DEFINITIONS,
+                """
+                {"metadata": {"name": "widgets.example.com"}, "spec": {
+                  "group": "example.com", "scope": "Cluster",
+                  "names": {"plural": "widgets", "kind": "Widget"},
+                  "conversion": {"strategy": "Webhook", "webhook": {
+                    "conversionReviewVersions": ["v1"],
+                    "clientConfig": {"url": "https://127.0.0.1:%d/"}}},
+                  "versions": [
+                    {"name": "v1", "served": true, "storage": true,
+                      "schema": {"openAPIV3Schema": {"type": "object"}}},
+                    {"name": "v2", "served": true, "storage": false,
+                      "schema": {"openAPIV3Schema": {"type": "object"}}}]}}
+                """
+                        .formatted(port));
+        gateway.create(
+                "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations",
+                """
+                {"metadata": {"name": "all"}, "webhooks": [{
+                  "name": "all.example.com", "sideEffects": "None", "timeoutSeconds": 1,
+                  "admissionReviewVersions": ["v1"],
+                  "clientConfig": {"url": "https://127.0.0.1:%d/"},
+                  "rules": [{"operations": ["*"], "apiGroups": [""], "apiVersions": ["*"],
+                    "resources": ["configmaps"]}]}]}
+                """
+                        .formatted(port));
+    }
+
+    @AfterEach
+    void stop() {
+        closer.close();
+    }
+
+    @Test
+    void nothingInABackupActsAlsoAtALaterStart() throws Exception {
+        byte[] before = Files.readAllBytes(backup);
+        Path data = folder.resolve("copy");
+        try (var webhooks = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+            try (var first = new Closer()) {
+                RawClient client = up(first, data, "--from=" + backup, "--read-only");
+
+                assertThat(send(client, "GET", MAPS, "").body())
+                        .contains("\"orphan\"", "\"resourceVersion\":\"" + revision + "\"");
+                assertThat(send(client, "GET", "/apis/example.com/v1/widgets", "").statusCode())
+                        .isEqualTo(200);
+                assertThat(send(client, "GET", "/apis/example.com/v2/widgets", "").statusCode())
+                        .isEqualTo(404);
+                assertThat(send(client, "DELETE", MAPS + "/orphan", "").body())
+                        .contains("the gateway is read-only", "403");
+                assertThat(send(client, "GET", "/api/v1/namespaces/default/pods/a/log", "").body())
+                        .contains("connects to no server");
+                assertThat(send(client, "POST", REVIEWS, MAY_DELETE).body())
+                        .contains("\"allowed\":true");
+            }
+
+            RawClient client = up(closer, data);
+
+            assertThat(send(client, "POST", MAPS, "{\"metadata\": {\"name\": \"new\"}}").body())
+                    .contains("\"resourceVersion\":\"" + (revision + 1) + "\"");
+            assertThat(send(client, "GET", MAPS + "/orphan", "").statusCode()).isEqualTo(200);
+            webhooks.setSoTimeout(1);
+            assertThatThrownBy(webhooks::accept).isInstanceOf(SocketTimeoutException.class);
+        }
+        assertThat(backup).hasBinaryContent(before);
+        closer.close();
+        assertThatThrownBy(() -> up(new Closer(), data, "--from=" + backup))
+                .hasMessageContaining("has a store already");
+    }
+
+    @Test
+    void flagsLetControllersRunAndWebhooksBeCalled() throws Exception {
+        LongTests.require();
+        RawClient client =
+                up(
+                        closer,
+                        folder.resolve("active"),
+                        "--from=" + backup,
+                        "--call-servers",
+                        "--controllers=*");
+
+        assertThat(send(client, "POST", MAPS, "{\"metadata\": {\"name\": \"new\"}}").body())
+                .contains("failed calling webhook");
+        send(
+                client,
+                "DELETE",
+                "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations/all",
+                "");
+        Eventually.assertEventually(() ->
+                assertThat(send(client, "GET", MAPS + "/orphan", "").statusCode()).isEqualTo(404));
+    }
+
+    @Test
+    void aBackupThatWasCutShortLeavesNoStore() throws Exception {
+        byte[] whole = Files.readAllBytes(backup);
+        Path cut = Files.write(folder.resolve("cut.db"), Arrays.copyOf(whole, whole.length - 100));
+        Path data = folder.resolve("cut");
+
+        assertThatThrownBy(() -> up(closer, data, "--from=" + cut))
+                .hasMessageContainingAll("--from: " + cut, "cut short");
+        assertThat(data).isDirectoryNotContaining("regex:.*/(store|from-backup).*");
+    }
+
+    private static RawClient up(Closer closer, Path data, String... flags) throws Exception {
+        List<String> all =
+                new ArrayList<>(
+                        List.of(
+                                "--data-dir=" + data,
+                                "--gateway-port=0",
+                                "--client-port=0",
+                                "--peer-port=0"));
+        all.addAll(List.of(flags));
+        var out = new PrintStream(new ByteArrayOutputStream());
+        new UpCommand(out, out, closer::add).run(all);
+        return closer.add(RawClient.of(Files.readString(data.resolve("kubeconfig"))));
+    }
+
+    private static HttpResponse<String> send(
+            RawClient client, String method, String path, String body) throws Exception {
+        return client.send(method, path, body, "Content-Type", "application/json");
+    }
+}

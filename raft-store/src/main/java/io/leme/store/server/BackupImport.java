@@ -1,0 +1,60 @@
+package io.leme.store.server;
+
+import io.leme.store.apply.StateRestore;
+import io.leme.store.auth.AuthState;
+import io.leme.store.auth.AuthTable;
+import io.leme.store.config.StoreSettings;
+import io.leme.store.offline.DataDirectoryBuilder;
+import io.leme.store.offline.SnapshotFile;
+import io.leme.store.offline.etcd.EtcdSnapshot;
+import io.leme.store.ratis.RatisNode;
+import io.leme.store.storage.Backend;
+import io.leme.store.storage.Batch;
+import io.leme.store.storage.IndexedBatch;
+import io.leme.store.storage.rocksdb.RocksBackend;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/// Makes a data directory in which to look at a backup: a snapshot of an etcd or of this store, or
+/// the database of a stopped etcd. Users and roles of the store are left out, because whoever has
+/// the file can read all of it. The file is only read.
+public final class BackupImport {
+    /// A database consists of whole pages; a snapshot has a checksum after them.
+    private static final int PAGE_BYTES = 4096;
+
+    private BackupImport() {}
+
+    /// @param settings of the member, whose data directory must be missing or empty
+    /// @throws IOException if the file is no complete backup
+    public static void run(StoreSettings settings, Path file) throws IOException {
+        var snapshot = new SnapshotFile(file);
+        boolean hasChecksum = Files.size(file) % PAGE_BYTES != 0;
+        DataDirectoryBuilder.Source content =
+                snapshot.isDatabase()
+                        ? new EtcdSnapshot(snapshot, hasChecksum, RocksBackend::open)
+                                .withoutAlarms()
+                        : snapshot::unpack;
+        new DataDirectoryBuilder(
+                        settings,
+                        RocksBackend::open,
+                        log -> RatisNode.createEmpty(RatisSettingsFactory.of(settings, log)))
+                .build(
+                        directory -> {
+                            content.fill(directory);
+                            removeUsers(directory);
+                        },
+                        StateRestore.DEFAULT);
+    }
+
+    private static void removeUsers(Path directory) {
+        try (Backend state = RocksBackend.open(directory)) {
+            Batch batch = state.newBatch();
+            var rows = new IndexedBatch(state, batch);
+            AuthTable.write(rows, AuthTable.read(rows), AuthState.FRESH);
+            rows.seal();
+            state.write(batch);
+            state.flush();
+        }
+    }
+}
