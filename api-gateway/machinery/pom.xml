@@ -60,56 +60,6 @@
   <build>
     <plugins>
       <plugin>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <!-- The shapes of the Kubernetes API: taken out of generated classes that do not ship. -->
-          <execution>
-            <id>generated-kubernetes-classes</id>
-            <phase>generate-resources</phase>
-            <goals>
-              <goal>copy</goal>
-            </goals>
-            <configuration>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>io.kubernetes</groupId>
-                  <artifactId>client-java-proto</artifactId>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>com.google.protobuf</groupId>
-                  <artifactId>protobuf-java</artifactId>
-                </artifactItem>
-              </artifactItems>
-              <outputDirectory>${project.build.directory}/generated-kubernetes-classes</outputDirectory>
-              <stripVersion>true</stripVersion>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>kubernetes-descriptors</id>
-            <phase>process-resources</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>${java.home}/bin/java</executable>
-              <arguments>
-                <argument>-cp</argument>
-                <argument>${project.build.directory}/generated-kubernetes-classes/*</argument>
-                <argument>${project.basedir}/src/build/java/DescriptorExtraction.java</argument>
-                <argument>${project.build.directory}/generated-kubernetes-classes/client-java-proto.jar</argument>
-                <argument>${project.build.outputDirectory}/io/leme/machinery/codec/schema/kubernetes.descriptors</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <!-- The tests of other modules use its fixtures. -->

@@ -91,14 +91,18 @@ func addFacts(messages map[string]message, json, openAPI table) {
 	}
 }
 
-// addNewerFields adds the fields that only the version of the descriptors has. The gateway passes
-// them through, so it needs their JSON form, but applies none of their markers.
-func addNewerFields(served, newer map[string]message, json table) {
-	for name, m := range newer {
+// addStoredFacts adds the JSON form of messages that are stored but not served. Their markers
+// concern requests only.
+func addStoredFacts(messages map[string]message, json table) {
+	for name, m := range messages {
 		for _, f := range m.fields {
-			if !served[name].hasField(f.name) {
-				json.add(name, f.name, tagFacts(f))
-			}
+			json.add(name, f.name, tagFacts(f))
+		}
+	}
+	uses := usesOf(messages)
+	for name, m := range messages {
+		if uses[m.declaration].nested && m.isObject() {
+			json.add(name, "*", words{"object"})
 		}
 	}
 }

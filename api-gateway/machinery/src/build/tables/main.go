@@ -1,11 +1,11 @@
-// Tables writes json-facts.txt, openapi-facts.txt and zero-values.txt from the Go sources of the
-// Kubernetes API. It downloads their modules and parses them, but compiles none. In the root of the
-// source tree:
+// Tables writes json-facts.txt, openapi-facts.txt, zero-values.txt, messages.txt and
+// feature-gates.txt from the Go sources of Kubernetes. It downloads their modules and parses them,
+// but compiles none. In the root of the source tree:
 //
-//	go run -C api-gateway/machinery/src/build/tables . SERVED [DESCRIPTORS]
+//	go run -C api-gateway/machinery/src/build/tables . SERVED PREVIOUS
 //
-// SERVED is the version of Kubernetes that the gateway serves, such as 1.36.8. DESCRIPTORS is the
-// version that the protobuf descriptors of client-java-proto were made from, if that is newer.
+// SERVED is the version of Kubernetes that the gateway serves, such as 1.37.2. PREVIOUS is a version
+// of the release before it, whose feature gates stay known.
 package main
 
 import (
@@ -16,12 +16,13 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 )
 
 const (
 	command = "go run -C api-gateway/machinery/src/build/tables ."
-	output  = "../../main/resources/io/leme/machinery/codec/schema"
+	output  = "../../main/resources/io/leme/machinery"
 )
 
 var modules = []string{
@@ -31,30 +32,39 @@ var modules = []string{
 func main() {
 	log.SetFlags(0)
 	versions := os.Args[1:]
-	if !regexp.MustCompile(`^1\.\d+\.\d\S*( 1\.\d+\.\d\S*)?$`).MatchString(strings.Join(versions, " ")) {
-		log.Fatalf("usage: %s SERVED [DESCRIPTORS], with versions of Kubernetes such as 1.36.8", command)
+	if !regexp.MustCompile(`^1\.\d+\.\d\S* 1\.\d+\.\d\S*$`).MatchString(strings.Join(versions, " ")) {
+		log.Fatalf("usage: %s SERVED PREVIOUS, with versions of Kubernetes such as 1.37.2", command)
 	}
-	facts, openAPI, zeros := table{}, table{}, table{}
-	served := download(versions[0]).messages()
+	facts, openAPI, zeros, wire := table{}, table{}, table{}, table{}
+	api := &source{download(modules, versions[0]), map[string]*goPackage{}}
+	stable, prerelease := api.apiPackages()
+	served := api.messages(stable)
 	addFacts(served, facts, openAPI)
 	addExceptions(facts, openAPI)
 	addZeros(served, zeros)
-	if len(versions) > 1 {
-		addNewerFields(served, download(versions[1]).messages(), facts)
-	}
+	addStoredFacts(api.messages(prerelease), facts)
+	api.addWireFormats(slices.Concat(basicPackages, stable, prerelease), wire)
+	allGates := gateTable(gates(download(gateModules, versions[0])), gates(download(gateModules, versions[1])))
 
 	head := fmt.Sprintf("# Generated from the sources of Kubernetes; do not edit. In the root of the source tree:\n"+
 		"#   %s %s\n", command, strings.Join(versions, " "))
-	write("json-facts.txt", head+jsonLegend, facts)
-	write("openapi-facts.txt", head+openAPILegend, openAPI)
-	write("zero-values.txt", head+zerosLegend, zeros)
+	write("codec/schema/json-facts.txt", head+jsonLegend+facts.String())
+	write("codec/schema/openapi-facts.txt", head+openAPILegend+openAPI.String())
+	write("codec/schema/zero-values.txt", head+zerosLegend+zeros.String())
+	write("codec/schema/messages.txt", head+wireLegend+wire.String())
+	write("meta/release/feature-gates.txt", head+gatesLegend+allGates)
 }
 
-// download puts the modules into Go's cache. Those of Kubernetes 1.x.y have the version 0.x.y.
-func download(version string) *source {
+// download puts modules into Go's cache, and returns their folders. The libraries of Kubernetes
+// 1.x.y have the version 0.x.y.
+func download(modules []string, version string) map[string]string {
 	folders := map[string]string{}
 	for _, module := range modules {
-		get := exec.Command("go", "mod", "download", "-json", module+"@v0"+version[1:])
+		tag := "v0" + version[1:]
+		if module == "k8s.io/kubernetes" {
+			tag = "v" + version
+		}
+		get := exec.Command("go", "mod", "download", "-json", module+"@"+tag)
 		get.Dir = os.TempDir() // outside of this module, whose go.sum would be changed
 		get.Stderr = os.Stderr
 		text, err := get.Output()
@@ -64,11 +74,11 @@ func download(version string) *source {
 		}
 		folders[module] = answer.Dir
 	}
-	return &source{folders, map[string]*goPackage{}}
+	return folders
 }
 
-func write(name, head string, content table) {
-	if err := os.WriteFile(filepath.Join(output, name), []byte(head+content.String()), 0o644); err != nil {
+func write(name, content string) {
+	if err := os.WriteFile(filepath.Join(output, name), []byte(content), 0o644); err != nil {
 		log.Fatal(err)
 	}
 }

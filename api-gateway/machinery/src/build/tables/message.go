@@ -23,19 +23,29 @@ var (
 	protoField    = regexp.MustCompile(`(?m)^  \w.* (\w+) = (\d+);$`)
 )
 
-// messages returns those of all stable API versions, by their full names.
-func (s *source) messages() map[string]message {
-	paths := []string{
-		"k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1",
-		"k8s.io/apimachinery/pkg/apis/meta/v1",
-		"k8s.io/kube-aggregator/pkg/apis/apiregistration/v1",
-	}
+// The groups whose objects are only sent, never stored.
+var unstoredGroups = []string{"admission", "apidiscovery", "authentication", "authorization", "imagepolicy"}
+
+// apiPackages returns the stable API versions, and the alpha and beta versions that can be stored.
+func (s *source) apiPackages() (stable, prerelease []string) {
+	const extensions = "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	const aggregator = "k8s.io/kube-aggregator/pkg/apis/apiregistration/v1"
+	stable = []string{extensions, "k8s.io/apimachinery/pkg/apis/meta/v1", aggregator}
+	prerelease = []string{extensions + "beta1", aggregator + "beta1"}
 	for _, proto := range must(filepath.Glob(filepath.Join(s.folders["k8s.io/api"], "*/*/generated.proto"))) {
-		group, version := filepath.Split(filepath.Dir(proto))
-		if stableVersion.MatchString(version) {
-			paths = append(paths, "k8s.io/api/"+filepath.Base(group)+"/"+version)
+		folder, version := filepath.Split(filepath.Dir(proto))
+		group := filepath.Base(folder)
+		if path := "k8s.io/api/" + group + "/" + version; stableVersion.MatchString(version) {
+			stable = append(stable, path)
+		} else if !slices.Contains(unstoredGroups, group) {
+			prerelease = append(prerelease, path)
 		}
 	}
+	return stable, prerelease
+}
+
+// messages returns those of some packages, by their full names.
+func (s *source) messages(paths []string) map[string]message {
 	all := map[string]message{}
 	for _, each := range paths {
 		s.load(each).addMessages(all)
@@ -43,11 +53,14 @@ func (s *source) messages() map[string]message {
 	return all
 }
 
+func (p *goPackage) proto() string {
+	return string(must(os.ReadFile(filepath.Join(p.folder, "generated.proto"))))
+}
+
 // addMessages takes the names of fields from generated.proto, because those in the struct tags are
 // not always the ones in use.
 func (p *goPackage) addMessages(all map[string]message) {
-	proto := string(must(os.ReadFile(filepath.Join(p.folder, "generated.proto"))))
-	for _, match := range protoMessage.FindAllStringSubmatch(proto, -1) {
+	for _, match := range protoMessage.FindAllStringSubmatch(p.proto(), -1) {
 		declared := p.types[match[1]]
 		if structure, ok := declared.expr.(*ast.StructType); ok && !p.custom[declared.name] {
 			all[declared.fullName()] = message{declared, declared.fieldsOf(structure, match[2])}

@@ -11,13 +11,16 @@ import (
 type table map[string]map[string]words
 
 func (t table) add(block, line string, facts words) {
-	if len(facts) == 0 {
-		return
+	if len(facts) > 0 {
+		t.set(block, line, append(t[block][line], facts...))
 	}
+}
+
+func (t table) set(block, line string, facts words) {
 	if t[block] == nil {
 		t[block] = map[string]words{}
 	}
-	t[block][line] = append(t[block][line], facts...)
+	t[block][line] = facts
 }
 
 func (t table) remove(block, line string) {
@@ -35,7 +38,7 @@ func (t table) String() string {
 			text.WriteString(block + "\n")
 		}
 		for _, line := range slices.Sorted(maps.Keys(t[block])) {
-			text.WriteString("  " + line + " " + strings.Join(t[block][line], " ") + "\n")
+			text.WriteString("  " + strings.Join(append(words{line}, t[block][line]...), " ") + "\n")
 		}
 	}
 	return text.String()

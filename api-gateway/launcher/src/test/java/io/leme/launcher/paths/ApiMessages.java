@@ -1,16 +1,11 @@
 package io.leme.launcher.paths;
 
-import com.google.protobuf.DescriptorProtos.DescriptorProto;
-import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
-import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import io.leme.machinery.codec.schema.FieldSchema;
 import io.leme.machinery.codec.schema.FieldType;
 import io.leme.machinery.codec.schema.ObjectSchema;
 import io.leme.machinery.codec.schema.ProtobufSchemas;
+import io.leme.machinery.meta.BundledText;
 import io.leme.machinery.meta.GroupVersionKind;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,24 +22,16 @@ final class ApiMessages {
 
     ApiMessages() {
         ProtobufSchemas schemas = ProtobufSchemas.load();
-        for (FileDescriptorProto file : descriptors().getFileList()) {
-            List<String> parts = List.of(file.getPackage().split("\\."));
-            String group = parts.get(parts.size() - 2) + ".k8s.io";
-            for (DescriptorProto message : file.getMessageTypeList()) {
-                schemas.find(new GroupVersionKind(group, parts.getLast(), message.getName()))
+        List<String> parts = List.of();
+        for (String line :
+                BundledText.read(ProtobufSchemas.class, "messages.txt").lines().toList()) {
+            if (line.startsWith("k8s.io.")) {
+                parts = List.of(line.split("\\.")).reversed();
+            } else if (line.startsWith(" ") && parts.getFirst().matches("v\\d+")) {
+                String name = line.strip().split(" ", 2)[0];
+                schemas.find(new GroupVersionKind(parts.get(1) + ".k8s.io", parts.getFirst(), name))
                         .ifPresent(this::add);
             }
-        }
-        GroupVersionKind service =
-                new GroupVersionKind("apiregistration.k8s.io", "v1", "APIService");
-        add(schemas.find(service).orElseThrow());
-    }
-
-    private static FileDescriptorSet descriptors() {
-        try (InputStream in = ProtobufSchemas.class.getResourceAsStream("kubernetes.descriptors")) {
-            return FileDescriptorSet.parseFrom(in);
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
         }
     }
 

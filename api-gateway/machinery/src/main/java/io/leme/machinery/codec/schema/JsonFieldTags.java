@@ -1,11 +1,12 @@
 package io.leme.machinery.codec.schema;
 
 import io.leme.machinery.meta.BundledText;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /// The properties of JSON fields that protobuf descriptors lack, read from the table
@@ -30,48 +31,46 @@ public final class JsonFieldTags {
             }
             return Optional.empty();
         }
-
-        private Field and(Field other) {
-            return new Field(Stream.concat(words.stream(), other.words.stream()).toList());
-        }
     }
 
-    private final Map<String, Field> fields = new HashMap<>();
+    private final List<TableBlocks> tables;
 
-    private JsonFieldTags() {}
+    /// The fields of the messages that were asked for.
+    private final Map<String, Map<String, Field>> messages = new ConcurrentHashMap<>();
+
+    private JsonFieldTags(String... names) {
+        tables =
+                Stream.of(names)
+                        .map(name -> new TableBlocks(BundledText.read(JsonFieldTags.class, name)))
+                        .toList();
+    }
 
     static JsonFieldTags load() {
-        return parse(read(TABLE));
+        return new JsonFieldTags(TABLE);
     }
 
     /// With the facts of `openapi-facts.txt`, which no request for objects needs.
     public static JsonFieldTags loadForOpenApi() {
-        return parse(read(TABLE) + read("openapi-facts.txt"));
-    }
-
-    private static String read(String table) {
-        return BundledText.read(JsonFieldTags.class, table);
-    }
-
-    static JsonFieldTags parse(String table) {
-        JsonFieldTags facts = new JsonFieldTags();
-        String message = "";
-        for (String line : table.lines().filter(each -> !each.startsWith("#")).toList()) {
-            if (!line.startsWith(" ")) {
-                message = line.strip();
-                continue;
-            }
-            List<String> words = Arrays.asList(line.strip().split(" ", -1));
-            facts.fields.merge(
-                    message + "." + words.getFirst(),
-                    new Field(List.copyOf(words.subList(1, words.size()))),
-                    Field::and);
-        }
-        return facts;
+        return new JsonFieldTags(TABLE, "openapi-facts.txt");
     }
 
     /// @param fullName of the protobuf field, including its message
     public Field of(String fullName) {
-        return fields.getOrDefault(fullName, Field.PLAIN);
+        int dot = fullName.lastIndexOf('.');
+        return messages.computeIfAbsent(fullName.substring(0, dot), this::read)
+                .getOrDefault(fullName.substring(dot + 1), Field.PLAIN);
+    }
+
+    private Map<String, Field> read(String message) {
+        Map<String, Field> fields = new HashMap<>();
+        for (TableBlocks table : tables) {
+            for (List<String> line : table.lines(message)) {
+                List<String> words =
+                        new ArrayList<>(fields.getOrDefault(line.getFirst(), Field.PLAIN).words());
+                words.addAll(line.subList(1, line.size()));
+                fields.put(line.getFirst(), new Field(List.copyOf(words)));
+            }
+        }
+        return fields;
     }
 }

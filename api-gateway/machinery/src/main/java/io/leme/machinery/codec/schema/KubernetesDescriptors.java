@@ -1,81 +1,63 @@
 package io.leme.machinery.codec.schema;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
-import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import io.leme.machinery.meta.GroupVersionKind;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
-/// The protobuf messages of the Kubernetes API, from the descriptor set that the build extracts.
+/// The protobuf messages of the Kubernetes API. Each package is built from the [MessageTable] on
+/// first use.
+///
+/// Threads: any.
 final class KubernetesDescriptors {
-    private static final String RESOURCE = "kubernetes.descriptors";
-
     /// The kinds of discovery, which have the version `v1` and their messages in `meta.k8s.io`.
     private static final Set<String> UNVERSIONED =
             Set.of("APIVersions", "APIGroupList", "APIGroup", "APIResourceList");
 
-    private final Map<String, Descriptor> messages = new HashMap<>();
+    private final MessageTable table = new MessageTable();
 
-    private KubernetesDescriptors() {}
+    /// By package.
+    private final Map<String, FileDescriptor> files = new ConcurrentHashMap<>();
 
-    static KubernetesDescriptors load() {
-        try (InputStream in = KubernetesDescriptors.class.getResourceAsStream(RESOURCE)) {
-            if (in == null) {
-                throw new IllegalStateException("not built: " + RESOURCE);
-            }
-            KubernetesDescriptors descriptors = new KubernetesDescriptors();
-            descriptors.add(FileDescriptorSet.parseFrom(in));
-            descriptors.addAggregation();
-            return descriptors;
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        } catch (DescriptorValidationException broken) {
-            throw new IllegalStateException("broken: " + RESOURCE, broken);
-        }
-    }
-
-    /// The message of a kind; empty if the set has none.
+    /// The message of a kind; empty if Kubernetes has none.
     Optional<Descriptor> find(GroupVersionKind kind) {
         if (!isOfKubernetes(kind.group())) {
             return Optional.empty();
         }
         boolean unversioned = kind.group().isEmpty() && UNVERSIONED.contains(kind.kind());
-        String group = unversioned ? "meta.k8s.io" : kind.group();
-        String name = packageOf(group) + "." + kind.version() + "." + kind.kind();
-        return Optional.ofNullable(messages.get(name));
+        String name = packageOf(unversioned ? "meta.k8s.io" : kind.group()) + "." + kind.version();
+        FileDescriptor file = files.get(name);
+        if (file == null && table.has(name)) {
+            file = fileOf(name);
+        }
+        return Optional.ofNullable(file).map(each -> each.findMessageTypeByName(kind.kind()));
     }
 
-    private void add(FileDescriptorSet set) throws DescriptorValidationException {
-        Map<String, FileDescriptor> built = new HashMap<>();
-        for (FileDescriptorProto file : set.getFileList()) {
-            FileDescriptor[] imported =
+    /// Synchronized, so that there is only one descriptor for a message.
+    private synchronized FileDescriptor fileOf(String protobufPackage) {
+        FileDescriptor file = files.get(protobufPackage);
+        if (file == null) {
+            file = build(table.file(protobufPackage));
+            files.put(protobufPackage, file);
+        }
+        return file;
+    }
+
+    private FileDescriptor build(FileDescriptorProto file) {
+        try {
+            return FileDescriptor.buildFrom(
+                    file,
                     file.getDependencyList().stream()
-                            .map(built::get)
-                            .toArray(FileDescriptor[]::new);
-            FileDescriptor descriptor = FileDescriptor.buildFrom(file, imported);
-            built.put(file.getName(), descriptor);
-            descriptor.getMessageTypes().forEach(this::add);
+                            .map(this::fileOf)
+                            .toArray(FileDescriptor[]::new));
+        } catch (DescriptorValidationException broken) {
+            throw new IllegalStateException("broken descriptor: " + file.getName(), broken);
         }
-    }
-
-    private void addAggregation() throws DescriptorValidationException {
-        Descriptor meta = messages.get("k8s.io.apimachinery.pkg.apis.meta.v1.ObjectMeta");
-        if (meta == null) {
-            throw new IllegalStateException(RESOURCE + " lacks the metadata of objects");
-        }
-        AggregationMessages.build(meta.getFile()).getMessageTypes().forEach(this::add);
-    }
-
-    private void add(Descriptor message) {
-        messages.put(message.getFullName(), message);
     }
 
     /// Whether a group belongs to Kubernetes. A custom group may be named `batch.example.com` and
@@ -84,14 +66,15 @@ final class KubernetesDescriptors {
         return group.indexOf('.') < 0 || group.endsWith(".k8s.io");
     }
 
-    /// Packages are named after the first part of the group, except for three groups whose types
+    /// Packages are named after the first part of the group, except for a few groups whose types
     /// are elsewhere.
     private static String packageOf(String group) {
         return switch (group) {
             case "" -> "k8s.io.api.core";
             case "meta.k8s.io" -> "k8s.io.apimachinery.pkg.apis.meta";
             case "apiextensions.k8s.io" -> "k8s.io.apiextensions_apiserver.pkg.apis.apiextensions";
-            case "apiregistration.k8s.io" -> AggregationMessages.PACKAGE;
+            case "apiregistration.k8s.io" -> "k8s.io.kube_aggregator.pkg.apis.apiregistration";
+            case "internal.apiserver.k8s.io" -> "k8s.io.api.apiserverinternal";
             default -> "k8s.io.api." + group.split("\\.", 2)[0];
         };
     }

@@ -182,12 +182,16 @@ public final class MessageSchema implements ObjectSchema {
                     FieldType.Scalar.INT_OR_STRING;
             case "k8s.io.apimachinery.pkg.runtime.RawExtension",
                     "k8s.io.apimachinery.pkg.apis.meta.v1.FieldsV1",
+                    "k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1beta1.JSON",
+                    "k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1beta1.JSONSchemaProps",
                     "k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.JSON",
                     "k8s.io.apiextensions_apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps" ->
                     new FieldType.Anything();
-            case "k8s.io.api.authentication.v1.ExtraValue",
+            case "k8s.io.api.authentication.v1.AttestationValue",
+                    "k8s.io.api.authentication.v1.ExtraValue",
                     "k8s.io.api.authorization.v1.ExtraValue",
                     "k8s.io.api.certificates.v1.ExtraValue",
+                    "k8s.io.api.certificates.v1beta1.ExtraValue",
                     "k8s.io.apimachinery.pkg.apis.meta.v1.Verbs" ->
                     new FieldType.ListOf(FieldType.Scalar.STRING);
             default -> new FieldType.Structure(schemas.schema(type));

@@ -23,9 +23,9 @@ public final class ProtobufSchemas implements SchemaCatalog {
         this.facts = facts;
     }
 
-    /// Reads the descriptors and the field table that are built into this program.
+    /// Reads the tables that are built into this program.
     public static ProtobufSchemas load() {
-        return new ProtobufSchemas(KubernetesDescriptors.load(), JsonFieldTags.load());
+        return new ProtobufSchemas(new KubernetesDescriptors(), JsonFieldTags.load());
     }
 
     @Override

@@ -30,6 +30,9 @@ final class GateTable {
         gates.forEach((name, history) -> {
             boolean on = false;
             for (String step : history) {
+                if (!step.startsWith("1.")) {
+                    continue;
+                }
                 int minor = Integer.parseInt(step.substring(2, step.indexOf('=')));
                 if (minor
                         <= (step.contains(",compatible")
