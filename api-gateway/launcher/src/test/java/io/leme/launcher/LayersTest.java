@@ -17,6 +17,9 @@ import org.junit.jupiter.api.Test;
 final class LayersTest {
     private static final String META = "io.leme.machinery.meta..";
 
+    /// Calls the plugins of key services, by gRPC on Netty.
+    private static final String KMS = "io.leme.gateway.encryption.kms";
+
     private static final JavaClasses PRODUCT =
             new ClassFileImporter()
                     .withImportOption(new ImportOption.DoNotIncludeTests())
@@ -42,7 +45,7 @@ final class LayersTest {
     void onlyHttpAndTheServerUseTheHttpEngine() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages("io.leme.gateway.server", "io.leme.gateway.http..")
+                .resideOutsideOfPackages("io.leme.gateway.server", "io.leme.gateway.http..", KMS)
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("com.linecorp.armeria..", "io.netty..")
@@ -63,6 +66,8 @@ final class LayersTest {
     @Test
     void theStoreIsReachedThroughTheClientAlone() {
         noClasses()
+                .that()
+                .resideOutsideOfPackage(KMS)
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.leme.wire..", "io.grpc..")

@@ -25,6 +25,16 @@ public final class RequestMeasurement {
         }
     }
 
+    /// Work that reports to the request of this thread, although another runs it while this one
+    /// waits.
+    public static <T> Supplier<T> carry(Supplier<T> work) {
+        if (!CURRENT.isBound()) {
+            return work;
+        }
+        RequestMeasurement measurement = CURRENT.get();
+        return () -> ScopedValue.where(CURRENT, measurement).call(work::get);
+    }
+
     /// The request has passed the limits of concurrency, and is in flight until it is answered.
     public static void markAdmitted() {
         if (CURRENT.isBound()) {

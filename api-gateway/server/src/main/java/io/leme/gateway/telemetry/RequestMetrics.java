@@ -117,6 +117,10 @@ public final class RequestMetrics {
         return registry;
     }
 
+    MetricFamilies families() {
+        return new MetricFamilies(registry.getPrometheusRegistry());
+    }
+
     /// The metrics of priority and fairness, which are scraped with these.
     public FlowMetrics flows() {
         return flows;

@@ -1,0 +1,32 @@
+package io.leme.gateway.encryption;
+
+import io.leme.gateway.storage.ValueTransformer;
+import io.leme.machinery.meta.GroupResource;
+import java.util.Optional;
+
+/// How the values of each resource are stored. Thread-safe.
+public interface Encryption extends AutoCloseable {
+    /// Encrypts nothing, and refuses to read encrypted values.
+    Encryption NONE = _ -> ProviderChain.UNENCRYPTED;
+
+    /// The name of the check of `/readyz` and `/healthz`.
+    String HEALTH_CHECK = "kms-providers";
+
+    /// Follows the reloads of the configuration.
+    ///
+    /// @param resource under which the objects are stored, so `events` also for `events.k8s.io`
+    ValueTransformer transformer(GroupResource resource);
+
+    /// Whether there are plugins, or a reload may bring some.
+    default boolean hasHealthCheck() {
+        return false;
+    }
+
+    /// What is wrong with the plugins. May wait for their timeouts.
+    default Optional<String> fault() {
+        return Optional.empty();
+    }
+
+    @Override
+    default void close() {}
+}

@@ -1,0 +1,36 @@
+package io.leme.gateway.encryption;
+
+import io.leme.gateway.encryption.kms.KmsEndpoint;
+import io.leme.machinery.meta.GroupResource;
+import java.util.List;
+
+/// The content of a valid EncryptionConfiguration.
+///
+/// @param hash of the file, as `sha256:HEX`
+public record EncryptionConfig(List<Rule> rules, String hash) {
+    /// Stands for all groups, or all resources of a group.
+    public static final String ANY = "*";
+
+    public EncryptionConfig {
+        rules = List.copyOf(rules);
+    }
+
+    /// A resource that is named by several rules has the providers of all, in their order.
+    public record Rule(List<GroupResource> resources, List<Entry> providers) {
+        public Rule {
+            resources = List.copyOf(resources);
+            providers = List.copyOf(providers);
+        }
+    }
+
+    /// A provider. One with several keys has an entry for each.
+    public sealed interface Entry {
+        /// No encryption.
+        record Unencrypted() implements Entry {}
+
+        @SuppressWarnings("ArrayRecordComponent") // Neither compared nor printed.
+        record Key(KeyAlgorithm algorithm, String name, byte[] secret) implements Entry {}
+
+        record Kms(KmsEndpoint endpoint) implements Entry {}
+    }
+}

@@ -1,0 +1,151 @@
+package io.leme.gateway.encryption.kms;
+
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
+import com.google.common.util.concurrent.UncheckedExecutionException;
+import io.leme.gateway.encryption.cipher.AesGcm;
+import io.leme.gateway.encryption.cipher.ValueCipher;
+import io.leme.gateway.storage.ValueTransformer;
+import io.leme.gateway.telemetry.EncryptionMetrics;
+import io.leme.machinery.codec.wire.WireBuffer;
+import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.workqueue.PeriodicTask;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.function.LongSupplier;
+
+/// Reads and writes the values of one plugin, without their prefix. Thread-safe.
+public final class KmsTransformer implements ValueTransformer, AutoCloseable {
+    /// A plugin that fails is asked at this interval.
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
+
+    /// A healthy plugin is asked after this time, or after the next if somebody checks its health.
+    private static final Duration STATUS_LIFETIME = Duration.ofSeconds(55);
+
+    private static final Duration HEALTH_LIFETIME = Duration.ofSeconds(20);
+
+    /// There is one seed for each start of an API server and each key; this holds some thousand.
+    private static final long MAX_CACHE_BYTES = 16 << 20;
+
+    /// A key and its idle ciphers.
+    private static final int CACHE_ENTRY_BYTES = 4096;
+
+    private static final Duration CACHE_LIFETIME = Duration.ofHours(24);
+
+    private final String name;
+    private final KmsPlugin plugin;
+    private final KmsProbe probe;
+    private final SecureRandom random;
+    private final EncryptionMetrics metrics;
+    private final PeriodicTask polling;
+    private final Cache<SealedKey, ValueCipher> ciphers =
+            CacheBuilder.newBuilder()
+                    .concurrencyLevel(1)
+                    .maximumWeight(MAX_CACHE_BYTES)
+                    .<SealedKey, ValueCipher>weigher(
+                            (key, _) -> CACHE_ENTRY_BYTES + key.sizeBytes())
+                    .expireAfterWrite(CACHE_LIFETIME)
+                    .build();
+
+    /// Asks the plugin once. If it does not answer, values can be written as soon as it does.
+    ///
+    /// @throws IOException if the system has no sockets of this kind
+    public KmsTransformer(
+            KmsEndpoint endpoint,
+            SecureRandom random,
+            LongSupplier nanoTime,
+            EncryptionMetrics metrics)
+            throws IOException {
+        this.name = endpoint.name();
+        this.plugin = new KmsPlugin(new KmsChannel(endpoint, metrics));
+        this.probe = new KmsProbe(name, plugin, random, nanoTime);
+        this.random = random;
+        this.metrics = metrics;
+        var _ = fault();
+        this.polling =
+                PeriodicTask.start("kms-status", POLL_INTERVAL, () -> probe.fault(STATUS_LIFETIME));
+    }
+
+    /// What is wrong with the plugin. May wait for two of its calls.
+    public Optional<String> fault() {
+        return probe.fault(HEALTH_LIFETIME);
+    }
+
+    @Override
+    public byte[] toStorage(String key, byte[] plain) {
+        KmsProbe.Seed seed = probe.seedForWrites();
+        byte[] data = seed.cipher().encrypt(key, plain);
+        var object = new WireBuffer(data.length + seed.fields().length + 32);
+        object.bytes(SealedKey.DATA_FIELD, data);
+        object.raw(seed.fields(), 0, seed.fields().length);
+        return object.toArray();
+    }
+
+    @Override
+    public Plain fromStorage(String key, byte[] stored) throws IOException {
+        KmsMessage object = KmsMessage.parse(stored, 0);
+        SealedKey sealed = SealedKey.of(object);
+        byte[] data = object.bytes(SealedKey.DATA_FIELD).toByteArray();
+        if (data.length == 0) {
+            throw new IOException("encrypted data is empty");
+        }
+        KmsProbe.Seed own = probe.seed();
+        if (own != null && own.sealed().equals(sealed)) {
+            return new Plain(own.cipher().decrypt(key, data, 0), false);
+        }
+        boolean stale =
+                sealed.type() != SealedKey.SEED
+                        || own == null
+                        || !own.sealed().keyId().equals(sealed.keyId());
+        return new Plain(cipher(sealed).decrypt(key, data, 0), stale);
+    }
+
+    /// Concurrent reads of one seed share a call of the plugin.
+    private ValueCipher cipher(SealedKey sealed) throws IOException {
+        try {
+            return ciphers.get(sealed, () -> open(sealed));
+        } catch (ExecutionException | UncheckedExecutionException failed) {
+            Throwable cause = failed.getCause();
+            if (cause instanceof KmsFailure call) {
+                String text =
+                        "failed to decrypt DEK with KMS provider "
+                                + name
+                                + ", error: "
+                                + call.getMessage();
+                // Plugins report an absent key service and an unknown key with the same code.
+                if (!call.isRefusal() || probe.fault(Duration.ofSeconds(1)).isPresent()) {
+                    throw ApiErrors.internal(text);
+                }
+                throw new IOException(text, call);
+            }
+            if (cause instanceof IOException invalid) {
+                throw invalid;
+            }
+            throw new IllegalStateException(
+                    "the call of KMS provider " + name + " has failed", failed);
+        }
+    }
+
+    private ValueCipher open(SealedKey sealed) throws IOException {
+        sealed.requireValid();
+        metrics.recordCacheMiss();
+        byte[] secret = plugin.decrypt(sealed);
+        if (sealed.type() == SealedKey.SEED && secret.length >= AesGcm.SEED_BYTES) {
+            return AesGcm.withSeed(secret, random);
+        }
+        if (sealed.type() == SealedKey.KEY && AesGcm.KEY_SIZES.contains(secret.length)) {
+            return AesGcm.withKey(secret, random);
+        }
+        throw new IOException(
+                "KMS provider %s has returned a key of %d bytes".formatted(name, secret.length));
+    }
+
+    @Override
+    public void close() {
+        polling.close();
+        plugin.channel().close();
+    }
+}
