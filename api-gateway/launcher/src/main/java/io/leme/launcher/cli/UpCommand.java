@@ -1,6 +1,7 @@
 package io.leme.launcher.cli;
 
 import io.leme.common.lifecycle.Closer;
+import io.leme.gateway.config.EncryptionSettings;
 import io.leme.gateway.config.KeyPairFiles;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.ServingSettings;
@@ -9,6 +10,7 @@ import io.leme.gateway.config.StoreAccess;
 import io.leme.gateway.config.TokenKeyFiles;
 import io.leme.gateway.config.TrustSettings;
 import io.leme.gateway.config.access.KubeletSettings;
+import io.leme.gateway.encryption.GeneratedKeyFile;
 import io.leme.gateway.server.AdvertisedAddress;
 import io.leme.gateway.server.GatewayServer;
 import io.leme.launcher.cluster.SimulatedCluster;
@@ -25,6 +27,7 @@ import io.leme.store.cli.SystemdNotifier;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -205,9 +208,22 @@ public final class UpCommand implements CommandRunner.Command {
                 settings.controllers(),
                 settings.api(),
                 KubeletSettings.ofCluster(() -> keyPair(UpCertificates.kubeletClient(folder))),
-                StorageSettings.encrypted(settings.gateway().encryption()),
+                StorageSettings.encrypted(encryption(settings)),
                 ServingSettings.STANDARD,
                 settings.gateway().audit());
+    }
+
+    /// A generated key stays in use without the flag, because its secrets could not be read
+    /// otherwise.
+    private static EncryptionSettings encryption(UpSettings settings) {
+        EncryptionSettings given = settings.gateway().encryption();
+        Path generated = settings.data().encryption();
+        if (settings.gateway().makesKey()) {
+            GeneratedKeyFile.createIfAbsent(generated);
+        }
+        return given.file().isEmpty() && Files.exists(generated)
+                ? new EncryptionSettings(Optional.of(generated), true)
+                : given;
     }
 
     static KeyPairFiles keyPair(IdentityFiles files) {

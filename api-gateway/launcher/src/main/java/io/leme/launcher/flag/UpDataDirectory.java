@@ -23,6 +23,11 @@ public record UpDataDirectory(Path root) {
         return root.resolve("pki");
     }
 
+    /// The generated configuration of encryption at rest, with its key.
+    public Path encryption() {
+        return keys().resolve("encryption.yaml");
+    }
+
     /// Data directory of the store.
     public Path store() {
         return root.resolve("store");

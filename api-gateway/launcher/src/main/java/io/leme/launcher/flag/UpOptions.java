@@ -2,6 +2,7 @@ package io.leme.launcher.flag;
 
 import io.leme.gateway.config.Activity;
 import io.leme.gateway.config.ApiSettings;
+import io.leme.gateway.config.EncryptionSettings;
 import io.leme.launcher.flag.option.Option;
 import io.leme.launcher.flag.option.OptionHelpText;
 import io.leme.launcher.flag.option.OptionValues;
@@ -54,6 +55,12 @@ final class UpOptions {
                     "Connect to the webhooks, aggregated API servers and kubelets that"
                             + " a backup names.");
 
+    private static final Option ENCRYPT =
+            Option.ofSwitch(
+                    "--encrypt-secrets",
+                    "false",
+                    "Make a key in the data directory, and encrypt secrets with it from now on.");
+
     static final List<Option> ALL =
             Stream.of(
                             List.of(
@@ -65,7 +72,8 @@ final class UpOptions {
                                     EXIT_ON_STDIN_CLOSE,
                                     FROM,
                                     CALL_SERVERS,
-                                    StoreOptions.PREFIX),
+                                    StoreOptions.PREFIX,
+                                    ENCRYPT),
                             SimulationOptions.ALL,
                             ServingOptions.ALL,
                             ApiOptions.ROUTING,
@@ -102,11 +110,17 @@ final class UpOptions {
         boolean backup = from.isPresent() || (!inMemory && Files.exists(data.backupMarker()));
         Optional<SimulationSettings> cluster =
                 SimulationOptions.settings(values, checks.problems());
+        EncryptionSettings encryption = EncryptionOptions.settings(values, checks, notices);
+        if (values.isOn(ENCRYPT) && encryption.file().isPresent()) {
+            checks.problems()
+                    .add(ENCRYPT.name() + " and --encryption-provider-config exclude each other");
+        }
         var gateway =
                 new UpSettings.Gateway(
                         api(values, checks, backup, cluster.isPresent(), notices),
                         StoreOptions.prefix(values),
-                        EncryptionOptions.settings(values, checks, notices),
+                        encryption,
+                        values.isOn(ENCRYPT),
                         AuditOptions.settings(values, checks, notices));
         return new UpSettings(
                 data,

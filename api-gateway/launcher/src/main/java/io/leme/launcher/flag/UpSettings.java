@@ -52,8 +52,13 @@ public record UpSettings(
     /// The settings that `leme gateway` has too.
     ///
     /// @param prefix of all keys in the store
+    /// @param makesKey whether to generate a key for secrets
     public record Gateway(
-            ApiSettings api, String prefix, EncryptionSettings encryption, AuditSettings audit) {}
+            ApiSettings api,
+            String prefix,
+            EncryptionSettings encryption,
+            boolean makesKey,
+            AuditSettings audit) {}
 
     public ApiSettings api() {
         return gateway.api();

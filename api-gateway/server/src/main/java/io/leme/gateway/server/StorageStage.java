@@ -8,8 +8,10 @@ import io.leme.gateway.config.Activity;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.StorageSettings;
 import io.leme.gateway.config.StoreAccess;
+import io.leme.gateway.encryption.Encryption;
+import io.leme.gateway.http.probe.HealthCheck;
+import io.leme.gateway.server.access.EncryptionFile;
 import io.leme.gateway.server.store.ResourceStores;
-import io.leme.gateway.storage.ValueTransformer;
 import io.leme.gateway.storage.etcd.Compactor;
 import io.leme.gateway.storage.format.StorageEncoding;
 import io.leme.gateway.storage.format.StorageFormat;
@@ -41,10 +43,16 @@ record StorageStage(
         StoreAccess main = settings.store();
         StorageSettings storage = settings.storage();
         Activity activity = settings.api().activity();
+        Encryption encryption =
+                closer.add(EncryptionFile.open(storage.encryption(), context.metrics()));
+        if (encryption.hasHealthCheck()) {
+            context.lifecycle()
+                    .addCheck(new HealthCheck(Encryption.HEALTH_CHECK, encryption::fault));
+        }
         var format =
                 new StorageFormat(
                         context.schemas(),
-                        _ -> ValueTransformer.IDENTITY,
+                        encryption::transformer,
                         storage.protobuf() ? StorageEncoding.PROTOBUF : StorageEncoding.JSON);
 
         List<StoreConnection> connections = new ArrayList<>();
