@@ -9,6 +9,7 @@ import io.leme.gateway.authz.rbac.RbacAuthorizer;
 import io.leme.gateway.controller.SystemObjectsBootstrap;
 import io.leme.gateway.kind.EngineFixture;
 import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.machinery.meta.release.Features;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,12 +29,16 @@ final class StandardRoles {
         var roles = new RbacAuthorizer();
         roles.follow(catalog);
         try (var created =
-                BootstrapRoles.start(catalog, roles, Optional.empty(), NodeBinding.KEPT)) {
+                BootstrapRoles.start(
+                        catalog, roles, Optional.empty(), NodeBinding.KEPT, Features.STANDARD)) {
             created.awaitDone();
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }
         return Authorizer.anyOf(
-                List.of(PrivilegedGroupAuthorizer.ADMINISTRATORS, new NodeAuthorizer(), roles));
+                List.of(
+                        PrivilegedGroupAuthorizer.ADMINISTRATORS,
+                        new NodeAuthorizer(Features.STANDARD),
+                        roles));
     }
 }

@@ -6,6 +6,7 @@ import io.leme.common.x509.PublicKeyInfo;
 import io.leme.common.x509.SignedContent;
 import io.leme.common.x509.der.Der;
 import io.leme.common.x509.der.EncodedExtension;
+import java.net.URI;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateParsingException;
 import java.util.HashMap;
@@ -33,7 +34,7 @@ public final class CertificateRequest {
         URI
     }
 
-    private CertificateRequest(byte[] der) throws CertificateParsingException {
+    CertificateRequest(byte[] der) throws CertificateParsingException {
         this.signed = new SignedContent(der);
         Der fields = signed.fields();
         var _ = fields.next(Der.INTEGER).integer();

@@ -2,9 +2,11 @@ package io.leme.machinery.pki;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Finds the PEM blocks in a field of an object exactly where Go's `pem.Decode` does, so that the
 /// gateway decides about the block that kubectl shows. [PemFiles] is more lenient.
@@ -39,8 +41,20 @@ final class PemDecoder {
 
     /// @param field PEM in base64, as in the JSON of an object; if it is not, there is no block
     PemDecoder(String field) {
-        this.text =
-                base64(field).map(pem -> new String(pem, StandardCharsets.ISO_8859_1)).orElse("");
+        this(base64(field).orElse(new byte[0]));
+    }
+
+    private PemDecoder(byte[] pem) {
+        this.text = new String(pem, StandardCharsets.ISO_8859_1);
+    }
+
+    /// The blocks of a field that is PEM itself.
+    static List<Decoded> blocksOfText(String pem) {
+        var decoder = new PemDecoder(pem.getBytes(StandardCharsets.UTF_8));
+        return Stream.generate(decoder::next)
+                .takeWhile(Optional::isPresent)
+                .map(Optional::orElseThrow)
+                .toList();
     }
 
     /// Whether the text has the beginning of such a block more than once, valid or not.

@@ -10,6 +10,7 @@ import io.leme.gateway.kind.core.LeaseStrategy;
 import io.leme.gateway.kind.core.NamespaceStrategy;
 import io.leme.gateway.kind.core.SecretStrategy;
 import io.leme.gateway.kind.core.ServiceAccountStrategy;
+import io.leme.gateway.kind.network.ServiceAllocator;
 import io.leme.gateway.kind.network.ServiceAllocators;
 import io.leme.gateway.kind.network.ServiceNetwork;
 import io.leme.gateway.kind.network.ServiceRules;
@@ -47,15 +48,12 @@ public final class BuiltInKinds {
     private final Map<GroupVersionKind, ObjectStore> opened = new HashMap<>();
     private final List<Resource> resources = new ArrayList<>();
 
-    private final ServiceNetwork services;
     private final Map<String, SubresourceAction> accountActions;
 
     private BuiltInKinds(
             ResourceDependencies dependencies,
             ObjectStores stores,
-            ServiceNetwork services,
             Map<String, SubresourceAction> accountActions) {
-        this.services = services;
         this.dependencies = dependencies;
         this.stores = stores;
         this.accountActions = Map.copyOf(accountActions);
@@ -67,7 +65,10 @@ public final class BuiltInKinds {
     }
 
     /// The catalog of the built-in kinds, and the dependencies for further kinds.
-    public record Served(ResourceCatalog catalog, ResourceDependencies dependencies) {}
+    public record Served(
+            ResourceCatalog catalog,
+            ResourceDependencies dependencies,
+            ServiceAllocator services) {}
 
     /// @param dependencies its admission plugins run after [NamespaceLifecycle]
     /// @param services network of the services' addresses
@@ -78,8 +79,7 @@ public final class BuiltInKinds {
             ServiceNetwork services,
             Map<String, SubresourceAction> accountActions) {
         NamespaceStrategy namespaces = new NamespaceStrategy();
-        BuiltInKinds withoutLifecycle =
-                new BuiltInKinds(dependencies, stores, services, accountActions);
+        BuiltInKinds withoutLifecycle = new BuiltInKinds(dependencies, stores, accountActions);
         ObjectStore namespaceStore = withoutLifecycle.open(namespaces, List.of());
         ResourceDependencies guarded =
                 dependencies.withFirstPlugin(
@@ -87,15 +87,21 @@ public final class BuiltInKinds {
                                 name -> find(namespaceStore, name, new ReadVersion.Any()),
                                 name -> find(namespaceStore, name, new ReadVersion.MostRecent()),
                                 dependencies.clock()));
-        BuiltInKinds kinds = new BuiltInKinds(guarded, stores, services, accountActions);
+        BuiltInKinds kinds = new BuiltInKinds(guarded, stores, accountActions);
         kinds.resources.add(new StoredResource(namespaces, namespaceStore, guarded));
         kinds.addStrategies();
-        kinds.addTableKinds();
+        ServiceAllocator allocator =
+                ServiceAllocators.open(
+                        services,
+                        stores,
+                        kind -> Optional.ofNullable(kinds.opened.get(kind)),
+                        guarded);
+        kinds.addTableKinds(allocator);
         kinds.resources.sort(
                 Comparator.comparing((Resource each) ->
                                 DiscoveryGroupOrder.of(each.definition().resource()))
                         .thenComparing(each -> each.definition().resource().resource()));
-        return new Served(new ResourceCatalog(kinds.resources), guarded);
+        return new Served(new ResourceCatalog(kinds.resources), guarded, allocator);
     }
 
     private void addStrategies() {
@@ -118,16 +124,16 @@ public final class BuiltInKinds {
                 core.withVersion(viewed, view.conversion(), new EventStrategy(event, true)));
     }
 
-    private void addTableKinds() {
+    private void addTableKinds(ServiceAllocator allocator) {
         TableDrivenStrategy.Tables tables =
                 TableDrivenStrategy.Tables.load(dependencies.features());
-        var ofServices =
-                new ServiceRules(
-                        ServiceAllocators.open(services, stores, this::serviceStore, dependencies));
+        var ofServices = new ServiceRules(allocator);
         for (KindRow row : KindTable.load(dependencies.features())) {
             GroupVersionKind kind = row.definition().kind();
 
-            KindRules rules = KindRulesByName.of(kind.kind(), ofServices, dependencies.clock());
+            KindRules rules =
+                    KindRulesByName.of(
+                            kind.kind(), ofServices, dependencies.clock(), dependencies.features());
             var strategy = new TableDrivenStrategy(row, schema(kind), tables, rules);
             ObjectStore objects = open(strategy, List.of());
             StoredResource resource =
@@ -163,11 +169,6 @@ public final class BuiltInKinds {
         return resources.stream()
                 .filter(each -> each.definition().resource().resource().equals(plural))
                 .findFirst()
-                .orElseThrow();
-    }
-
-    private ObjectStore serviceStore() {
-        return Optional.ofNullable(opened.get(new GroupVersionKind("", "v1", "Service")))
                 .orElseThrow();
     }
 

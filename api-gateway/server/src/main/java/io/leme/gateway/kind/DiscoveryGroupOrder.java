@@ -27,7 +27,8 @@ final class DiscoveryGroupOrder {
                     "node.k8s.io",
                     "discovery.k8s.io",
                     "resource.k8s.io",
-                    "flowcontrol.apiserver.k8s.io");
+                    "flowcontrol.apiserver.k8s.io",
+                    "storagemigration.k8s.io");
 
     private DiscoveryGroupOrder() {}
 

@@ -1,6 +1,7 @@
 package io.leme.gateway.kind;
 
 import io.leme.gateway.cel.DeviceSelectors;
+import io.leme.gateway.kind.validation.ConditionValidation;
 import io.leme.gateway.kind.validation.DomainNameValidation;
 import io.leme.gateway.kind.validation.EndpointAddressValidation;
 import io.leme.gateway.kind.validation.IntOrPercentValidation;
@@ -9,6 +10,7 @@ import io.leme.gateway.kind.validation.LabelSelectorValidation;
 import io.leme.gateway.kind.validation.ListValidation;
 import io.leme.gateway.kind.validation.RequestRuleValidation;
 import io.leme.gateway.kind.validation.ResourceNameValidation;
+import io.leme.gateway.kind.validation.SignerValidation;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.gateway.kind.validation.pod.VolumeValidation;
 import io.leme.machinery.meta.format.NameRules;
@@ -47,6 +49,8 @@ final class FieldRuleParser {
                     Map.entry("optional-port", IntOrPercentValidation::optionalPort),
                     Map.entry("quantity", ResourceNameValidation::quantity),
                     Map.entry("signer", DomainNameValidation::signer),
+                    Map.entry("signer-keys", SignerValidation::annotations),
+                    Map.entry("conditions", ConditionValidation::check),
                     Map.entry("counts", FieldRuleParser::counts),
                     Map.entry(
                             "ip", field -> field.validateIfNonEmpty(IpAddressValidation::problems)),

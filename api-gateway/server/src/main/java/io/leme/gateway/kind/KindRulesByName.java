@@ -1,6 +1,11 @@
 package io.leme.gateway.kind;
 
 import io.leme.gateway.kind.apiextensions.CustomResourceDefinitionRules;
+import io.leme.gateway.kind.certificate.ClusterTrustBundleRules;
+import io.leme.gateway.kind.certificate.PodCertificateRequestRules;
+import io.leme.gateway.kind.device.DeviceClaimRules;
+import io.leme.gateway.kind.device.DeviceTaintRuleRules;
+import io.leme.gateway.kind.device.ResourceSliceRules;
 import io.leme.gateway.kind.network.EndpointSliceRules;
 import io.leme.gateway.kind.network.IngressRules;
 import io.leme.gateway.kind.network.NetworkPolicyRules;
@@ -9,7 +14,6 @@ import io.leme.gateway.kind.rules.AdmissionPolicyRules;
 import io.leme.gateway.kind.rules.ApiServiceRules;
 import io.leme.gateway.kind.rules.CertificateSigningRequestRules;
 import io.leme.gateway.kind.rules.CsiNodeRules;
-import io.leme.gateway.kind.rules.DeviceClaimRules;
 import io.leme.gateway.kind.rules.FlowControlRules;
 import io.leme.gateway.kind.rules.KindRules;
 import io.leme.gateway.kind.rules.LimitRangeRules;
@@ -18,11 +22,11 @@ import io.leme.gateway.kind.rules.PersistentVolumeClaimRules;
 import io.leme.gateway.kind.rules.PersistentVolumeRules;
 import io.leme.gateway.kind.rules.PriorityClassRules;
 import io.leme.gateway.kind.rules.ResourceQuotaRules;
-import io.leme.gateway.kind.rules.ResourceSliceRules;
 import io.leme.gateway.kind.rules.RoleBindingRules;
 import io.leme.gateway.kind.rules.RoleRules;
 import io.leme.gateway.kind.rules.RuntimeClassRules;
 import io.leme.gateway.kind.rules.StorageClassRules;
+import io.leme.gateway.kind.rules.StorageVersionMigrationRules;
 import io.leme.gateway.kind.rules.WebhookConfigurationRules;
 import io.leme.gateway.kind.workload.CronJobRules;
 import io.leme.gateway.kind.workload.DaemonSetRules;
@@ -35,6 +39,7 @@ import io.leme.gateway.kind.workload.PodTemplateRules;
 import io.leme.gateway.kind.workload.ReplicationControllerRules;
 import io.leme.gateway.kind.workload.StatefulSetRules;
 import io.leme.gateway.kind.workload.WorkloadRules;
+import io.leme.machinery.meta.release.Features;
 import java.time.InstantSource;
 
 /// The kinds of the table that have rules of their own, by kind name.
@@ -43,9 +48,9 @@ final class KindRulesByName {
 
     /// @param services rules of services, which allocate addresses and ports
     /// @param clock for the times of conditions
-    static KindRules of(String kind, KindRules services, InstantSource clock) {
+    static KindRules of(String kind, KindRules services, InstantSource clock, Features features) {
         return switch (kind) {
-            case "Pod" -> new PodRules();
+            case "Pod" -> new PodRules(features);
             case "APIService" -> new ApiServiceRules(clock);
             case "PodTemplate" -> new PodTemplateRules("template");
             case "ReplicationController" -> new ReplicationControllerRules();
@@ -53,7 +58,7 @@ final class KindRulesByName {
             case "ReplicaSet" -> new WorkloadRules("ReplicaSet");
             case "StatefulSet" -> new StatefulSetRules();
             case "DaemonSet" -> new DaemonSetRules();
-            case "Job" -> new JobRules();
+            case "Job" -> new JobRules(features);
             case "CronJob" -> new CronJobRules();
             case "Service" -> services;
             case "LimitRange" -> new LimitRangeRules();
@@ -74,7 +79,11 @@ final class KindRulesByName {
             case "FlowSchema", "PriorityLevelConfiguration" -> new FlowControlRules();
             case "ResourceClaim" -> new DeviceClaimRules(false);
             case "ResourceClaimTemplate" -> new DeviceClaimRules(true);
-            case "ResourceSlice" -> new ResourceSliceRules();
+            case "ResourceSlice" -> new ResourceSliceRules(clock);
+            case "DeviceTaintRule" -> new DeviceTaintRuleRules(clock);
+            case "StorageVersionMigration" -> new StorageVersionMigrationRules();
+            case "ClusterTrustBundle" -> new ClusterTrustBundleRules();
+            case "PodCertificateRequest" -> new PodCertificateRequestRules(clock);
             case "CertificateSigningRequest" -> new CertificateSigningRequestRules(clock);
             case "Role" -> new RoleRules(true);
             case "ClusterRole" -> new RoleRules(false);

@@ -68,19 +68,13 @@ final class AccessReviewValidation {
         List<FieldError> errors = new ArrayList<>();
         JsonNode path = review.path("spec").path("nonResourceAttributes");
         boolean resource = review.path("spec").path("resourceAttributes").isObject();
-        if (resource && path.isObject()) {
+        if (resource == path.isObject()) {
             errors.add(
                     FieldError.invalid(
-                            "spec.nonResourceAttributes",
-                            path,
-                            "cannot be specified in combination with resourceAttributes"));
-        } else if (!resource && !path.isObject()) {
-            errors.add(
-                    FieldError.invalid(
-                            "spec.resourceAttributes",
-                            new FieldError.Verbatim("null"),
-                            "exactly one of nonResourceAttributes or resourceAttributes must be"
-                                    + " specified"));
+                            "spec",
+                            resource ? path : new FieldError.Verbatim("null"),
+                            "exactly one of nonResourceAttributes or resourceAttributes"
+                                    + " must be specified"));
         }
         return errors;
     }

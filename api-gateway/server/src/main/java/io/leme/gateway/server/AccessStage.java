@@ -50,7 +50,9 @@ record AccessStage(
         var authentication = AuthenticationWiring.of(trust, api, lookup, closer);
         var fences = new QuotaFences(storage.caches().uncached());
         var quotas = closer.add(new ResourceQuotaController(catalog, fences, context.clock()));
-        var authorization = new AuthorizationWiring(api.authorization(), api.anonymous(), closer);
+        var authorization =
+                new AuthorizationWiring(
+                        api.authorization(), api.anonymous(), api.release().features(), closer);
 
         Authorizer authorizer = authorization.authorizer();
         ServiceResolver services = services(api.routing(), listen, lookup);

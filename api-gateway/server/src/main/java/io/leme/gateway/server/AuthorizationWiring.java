@@ -16,6 +16,7 @@ import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceInformer;
 import io.leme.gateway.server.access.AuthorizationFile;
 import io.leme.gateway.server.access.AuthorizerChain;
+import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.workqueue.PeriodicTask;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -27,14 +28,21 @@ import org.jspecify.annotations.Nullable;
 /// The authorizers of the gateway, and the roles that it creates for them.
 final class AuthorizationWiring {
     private final RbacAuthorizer roles = new RbacAuthorizer();
-    private final NodeAuthorizer nodes = new NodeAuthorizer();
+    private final NodeAuthorizer nodes;
+    private final Features features;
     private final AuthorizerChain chain;
     private final Closer closer;
     private final boolean simulates;
     private volatile @Nullable BootstrapRoles standardRoles;
 
     /// @param closer receives all that is started
-    AuthorizationWiring(AuthorizationSettings settings, AnonymousAccess anonymous, Closer closer) {
+    AuthorizationWiring(
+            AuthorizationSettings settings,
+            AnonymousAccess anonymous,
+            Features features,
+            Closer closer) {
+        this.features = features;
+        this.nodes = new NodeAuthorizer(features);
         boolean opensHealth = anonymous == AnonymousAccess.HEALTH_AND_VERSION;
         closer.add(roles);
         closer.add(nodes);
@@ -93,7 +101,7 @@ final class AuthorizationWiring {
                         : Optional.empty();
         aggregation.ifPresent(closer::add);
         NodeBinding binding = simulates ? NodeBinding.WITHDRAWN : NodeBinding.KEPT;
-        var started = BootstrapRoles.start(catalog, roles, aggregation, binding);
+        var started = BootstrapRoles.start(catalog, roles, aggregation, binding, features);
         closer.add(started);
         standardRoles = started;
         return started;

@@ -251,7 +251,7 @@ class EngineTest extends EngineFixture {
         assertThat(warnings).singleElement().asString().endsWith("UID(s) observed: u-1");
         assertRefused(
                 422,
-                "ConfigMap \"b\" is invalid: metadata.ownerReferences.uid: Invalid value: \"\":"
+                "ConfigMap \"b\" is invalid: metadata.ownerReferences[0].uid: Required value:"
                         + " must not be empty",
                 () ->
                         create(

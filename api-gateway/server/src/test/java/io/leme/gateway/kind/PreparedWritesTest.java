@@ -50,7 +50,7 @@ class PreparedWritesTest extends EngineFixture {
     }
 
     @Test
-    void aPodWithResourcesGetsTheHugePagesOfItsContainers() {
+    void aPodWithResourcesGetsTheLimitsOfItsContainers() {
         ApiObject pod =
                 create(
                         pods,
@@ -60,7 +60,7 @@ class PreparedWritesTest extends EngineFixture {
                                 ",'resources':{'limits':{'cpu':'1','hugepages-2Mi':'4Mi'}}"));
 
         assertThat(pod.tree().at("/spec/resources/limits"))
-                .isEqualTo(tree("{'hugepages-2Mi':'4Mi'}"));
+                .isEqualTo(tree("{'hugepages-2Mi':'4Mi','cpu':'1'}"));
     }
 
     @ParameterizedTest

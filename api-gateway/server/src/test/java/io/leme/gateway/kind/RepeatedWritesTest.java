@@ -30,8 +30,8 @@ class RepeatedWritesTest extends EngineFixture {
     private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
     private static final Duration INTERVAL = Duration.ofSeconds(10);
 
-    /// Needs a valid request in its spec.
-    private static final String NOT_HERE = "certificates.k8s.io/v1 certificatesigningrequests";
+    /// Its kinds need valid requests and certificates.
+    private static final String NOT_HERE = "certificates.k8s.io/";
 
     @ParameterizedTest
     @MethodSource("objects")
@@ -62,7 +62,7 @@ class RepeatedWritesTest extends EngineFixture {
                         .filter(each -> each.verbs().contains("patch"))
                         .map(each ->
                                 each.resource().groupVersion() + " " + each.resource().resource())
-                        .filter(each -> !each.equals(NOT_HERE))
+                        .filter(each -> !each.startsWith(NOT_HERE))
                         .toList();
 
         assertThat(objects().map(Sample::kind)).containsExactlyInAnyOrderElementsOf(kinds);

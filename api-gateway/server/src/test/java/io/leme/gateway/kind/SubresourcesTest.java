@@ -139,7 +139,8 @@ class SubresourcesTest extends EngineFixture {
                         PatchType.MERGE_PATCH,
                         tree("{'metadata':{'labels':{'a':'b'}}}"));
 
-        assertThat(after.at("/spec/resources/requests/cpu").asText()).isEqualTo("1");
+        assertThat(after.at("/metadata/labels/a").asText()).isEqualTo("b");
+        assertThat(after.at("/spec/resources")).isEqualTo(stored.at("/spec/resources"));
     }
 
     @Test

@@ -84,15 +84,15 @@ class ReviewsTest {
             delimiter = '|',
             quoteCharacter = '"',
             value = {
-                "'user':'bob'|spec.resourceAttributes: Invalid value: null: exactly one of"
+                "'user':'bob'|spec: Invalid value: null: exactly one of"
                         + " nonResourceAttributes or resourceAttributes must be specified",
                 PODS
                         + "|spec.user: Invalid value: '': at least one of user or group must be"
                         + " specified",
                 "'user':'bob','nonResourceAttributes':{},"
                         + PODS
-                        + "|spec.nonResourceAttributes: Invalid value: {}: cannot be specified in"
-                        + " combination with resourceAttributes"
+                        + "|spec: Invalid value: {}: exactly one of nonResourceAttributes or"
+                        + " resourceAttributes must be specified"
             })
     void anUnclearQuestionIsInvalid(String spec, String why) {
         assertThatThrownBy(() -> allowed("SubjectAccessReview", spec))

@@ -15,6 +15,7 @@ import io.leme.gateway.registry.RequestContext;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
+import io.leme.machinery.meta.release.Features;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -78,7 +79,8 @@ class AuthorizationWiringTest extends EngineFixture {
     }
 
     private AuthorizationWiring wiring(AnonymousAccess anonymous) {
-        return new AuthorizationWiring(AuthorizationSettings.ByFlags.STANDARD, anonymous, closer);
+        return new AuthorizationWiring(
+                AuthorizationSettings.ByFlags.STANDARD, anonymous, Features.STANDARD, closer);
     }
 
     private Authorizer start(AnonymousAccess anonymous) throws InterruptedException {

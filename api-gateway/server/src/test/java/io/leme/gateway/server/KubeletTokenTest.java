@@ -123,12 +123,10 @@ class KubeletTokenTest extends EngineFixture {
                 List.of("https://vault/a", "of-inline", "of-claim", "of-migrated", "granted")) {
             assertThat(requestFor(uid, "'" + audience + "'").has("issued")).as(audience).isTrue();
         }
-        String notFound =
-                " not found in pod spec volume, system:node:n1 is not authorized to"
-                        + " request tokens for this audience";
-        assertRefused(
-                403, FORBIDDEN + "audience \"cloud\"" + notFound, () -> requestFor(uid, "'cloud'"));
-        assertRefused(403, FORBIDDEN + "audience \"\"" + notFound, () -> requestFor(uid, ""));
+        String refused =
+                FORBIDDEN + "system:node:n1 is not authorized to request tokens for audience ";
+        assertRefused(403, refused + "\"cloud\"", () -> requestFor(uid, "'cloud'"));
+        assertRefused(403, refused + "\"\"", () -> requestFor(uid, ""));
         assertRefused(
                 403,
                 FORBIDDEN + "node may only request 0 or 1 audiences",

@@ -14,6 +14,7 @@ import io.leme.gateway.config.access.AuthorizationSettings;
 import io.leme.gateway.kind.EngineFixture;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.machinery.meta.User;
+import io.leme.machinery.meta.release.Features;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -83,18 +84,20 @@ class NodeAuthorizationTest extends EngineFixture {
 
     @Test
     void onlyWithStoredNodesIsTheGraphReadAtTheStart() {
-        var wiring = new AuthorizationWiring(STANDARD, AnonymousAccess.BY_ROLES, closer);
+        var wiring =
+                new AuthorizationWiring(
+                        STANDARD, AnonymousAccess.BY_ROLES, Features.STANDARD, closer);
         wiring.follow(catalog);
         assertThat(wiring.followNodes(catalog)).isEmpty();
 
         createIn(resource("", "nodes"), "", "{'metadata':{'name':'n1'}}");
-        assertThat(wiring.followNodes(catalog)).hasSize(4);
+        assertThat(wiring.followNodes(catalog)).hasSize(5);
     }
 
     /// The catalog is empty, so an attempt to watch pods would fail.
     @Test
     void whatSimulatedNodesDoNeedsNoWatchOfPods() {
-        try (var nodes = new NodeAuthorizer()) {
+        try (var nodes = new NodeAuthorizer(Features.STANDARD)) {
             nodes.followOnDemand(new ResourceCatalog(List.of()));
 
             assertThat(
@@ -108,7 +111,9 @@ class NodeAuthorizationTest extends EngineFixture {
     }
 
     private Authorizer start(AuthorizationSettings settings) throws InterruptedException {
-        var wiring = new AuthorizationWiring(settings, AnonymousAccess.BY_ROLES, closer);
+        var wiring =
+                new AuthorizationWiring(
+                        settings, AnonymousAccess.BY_ROLES, Features.STANDARD, closer);
         wiring.follow(catalog);
         wiring.startRoles(Set.of(), catalog).awaitDone();
         return wiring.authorizer();

@@ -85,6 +85,10 @@ public final class ParsedCertificate {
         return subject;
     }
 
+    public Instant notBefore() {
+        return validity.notBefore();
+    }
+
     public Instant notAfter() {
         return validity.notAfter();
     }
@@ -98,7 +102,16 @@ public final class ParsedCertificate {
         return issuer;
     }
 
-    PublicKeyInfo key() {
+    public AlternativeNames names() {
+        return extensions.names();
+    }
+
+    /// Whether its basic constraints say that it belongs to a certificate authority.
+    public boolean isAuthority() {
+        return extensions.basicConstraints().map(BasicConstraints::authority).orElse(false);
+    }
+
+    public PublicKeyInfo key() {
         return key;
     }
 

@@ -31,7 +31,8 @@ public final class PublicKeyInfo {
     private final Kind kind;
     private final int rsaBits;
 
-    enum Kind {
+    /// The algorithm of a key.
+    public enum Kind {
         RSA,
         ECDSA,
         /// The JDK verifies no signatures on this curve.
@@ -67,12 +68,12 @@ public final class PublicKeyInfo {
         return encoded.clone();
     }
 
-    Kind kind() {
+    public Kind kind() {
         return kind;
     }
 
     /// 0 for other kinds of keys.
-    int rsaBits() {
+    public int rsaBits() {
         return rsaBits;
     }
 

@@ -3,6 +3,7 @@ package io.leme.machinery.meta.release;
 /// The feature gates that code asks about. Tables name gates as Kubernetes spells them, and need no
 /// constant here.
 public enum FeatureGate {
+    ALLOW_UNSAFE_MALFORMED_OBJECT_DELETION("AllowUnsafeMalformedObjectDeletion"),
     CLUSTER_TRUST_BUNDLE("ClusterTrustBundle"),
     CLUSTER_TRUST_BUNDLE_PROJECTION("ClusterTrustBundleProjection"),
     CONSTRAINED_IMPERSONATION("ConstrainedImpersonation"),
@@ -16,6 +17,7 @@ public enum FeatureGate {
     DRA_PARTITIONABLE_DEVICES("DRAPartitionableDevices"),
     DRA_RESOURCE_CLAIM_GRANULAR_STATUS_AUTHORIZATION("DRAResourceClaimGranularStatusAuthorization"),
     EXCLUDE_ADMISSION_WEBHOOK_VIRTUAL_RESOURCES("ExcludeAdmissionWebhookVirtualResources"),
+    GENERIC_WORKLOAD("GenericWorkload"),
     HPA_GENERATION("HPAGeneration"),
     HPA_SCALE_TO_ZERO("HPAScaleToZero"),
     IN_PLACE_POD_LEVEL_RESOURCES_VERTICAL_SCALING("InPlacePodLevelResourcesVerticalScaling"),
@@ -28,11 +30,14 @@ public enum FeatureGate {
     NODE_DECLARED_FEATURES("NodeDeclaredFeatures"),
     POD_CERTIFICATE_REQUEST("PodCertificateRequest"),
     POD_LEVEL_RESOURCES_FIX_DEFAULTING("PodLevelResourcesFixDefaulting"),
+    POD_LEVEL_RESOURCES_FIX_KUBELET_QOS_CLASS("PodLevelResourcesFixKubeletQOSClass"),
+    POD_TOPOLOGY_LABELS_ADMISSION("PodTopologyLabelsAdmission"),
     RELAXED_SERVICE_NAME_VALIDATION("RelaxedServiceNameValidation"),
     RESTART_ALL_CONTAINERS_ON_CONTAINER_EXITS("RestartAllContainersOnContainerExits"),
     SERVICE_CIDR_STATUS_FIELD_WIPING("ServiceCIDRStatusFieldWiping"),
     STORAGE_VERSION_MIGRATOR("StorageVersionMigrator"),
-    STRICT_IP_CIDR_VALIDATION("StrictIPCIDRValidation");
+    STRICT_IP_CIDR_VALIDATION("StrictIPCIDRValidation"),
+    WORKLOAD_WITH_JOB("WorkloadWithJob");
 
     private final String spelling;
 

@@ -6,8 +6,8 @@ import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.RequesterPermissions;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.status.GoText;
-import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
@@ -63,20 +63,17 @@ public final class SignerPermissions implements AdmissionPlugin {
             return;
         }
         String signer = before.at("/spec/signerName").asText("");
-        String domain = signer.substring(0, Math.max(0, signer.indexOf('/')));
-        boolean allowed =
-                List.of(signer, domain + "/*").stream()
-                        .anyMatch(name ->
-                                permissions.allow(
-                                        request.requester(),
-                                        verb,
-                                        SIGNERS,
-                                        "",
-                                        new NamespacedName("", name)));
-        if (!allowed) {
+        if (!allows(permissions, request.requester(), verb, signer)) {
             throw request.forbidden(
                     "user not permitted to %s requests with signerName %s"
                             .formatted(verb, GoText.quoted(signer)));
         }
+    }
+
+    static boolean allows(RequesterPermissions permissions, User user, String verb, String signer) {
+        String domain = signer.substring(0, Math.max(0, signer.indexOf('/')));
+        return Stream.of(signer, domain + "/*")
+                .anyMatch(name ->
+                        permissions.allow(user, verb, SIGNERS, "", new NamespacedName("", name)));
     }
 }

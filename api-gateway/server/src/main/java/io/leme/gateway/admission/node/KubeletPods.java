@@ -111,6 +111,9 @@ record KubeletPods(ObjectLookup objects, TokenAudiences audiences) {
         if (request.changes("/status/extendedResourceClaimStatus")) {
             throw request.nodeRefusal("cannot update extended resource claim status");
         }
+        if (request.changes("/status/nodeAllocatableResourceClaimStatuses")) {
+            throw request.nodeRefusal("cannot update node allocatable resource claim statuses");
+        }
     }
 
     /// A kubelet gets tokens only for the pods of its node.

@@ -23,10 +23,12 @@ public final class NodeRestriction implements AdmissionPlugin {
             List.of("capacity", "conditions", "allocatedResources", "allocatedResourceStatuses");
 
     private final KubeletPods pods;
+    private final KubeletPodCertificates certificates;
 
-    /// @param permissions of kubelets, for audiences that their pods don't name
+    /// @param permissions of kubelets, for audiences and signers that their pods don't name
     public NodeRestriction(ObjectLookup objects, PermissionCheck permissions) {
         this.pods = new KubeletPods(objects, new TokenAudiences(objects, permissions));
+        this.certificates = new KubeletPodCertificates(objects, permissions);
     }
 
     /// Before webhooks and validation, as in kube-apiserver.
@@ -54,6 +56,7 @@ public final class NodeRestriction implements AdmissionPlugin {
             }
             case "resourceslices.resource.k8s.io" -> checkResourceSlice(request);
             case "certificatesigningrequests.certificates.k8s.io" -> checkSigningRequest(request);
+            case "podcertificaterequests.certificates.k8s.io" -> certificates.check(request);
             default -> {
                 // Other objects are the business of authorization.
             }

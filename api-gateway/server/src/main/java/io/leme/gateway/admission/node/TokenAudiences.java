@@ -64,9 +64,8 @@ record TokenAudiences(ObjectLookup objects, PermissionCheck permissions) {
                         request.request().name());
         if (!permissions.onResource(kubelet, access).allowed()) {
             throw request.refusal(
-                    ("audience %s not found in pod spec volume, %s is not authorized to"
-                                    + " request tokens for this audience")
-                            .formatted(GoText.quoted(audience), kubelet.name()));
+                    "%s is not authorized to request tokens for audience %s"
+                            .formatted(kubelet.name(), GoText.quoted(audience)));
         }
     }
 

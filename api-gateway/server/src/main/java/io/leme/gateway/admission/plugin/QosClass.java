@@ -1,9 +1,12 @@
 package io.leme.gateway.admission.plugin;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.machinery.meta.release.FeatureGate;
+import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.view.ApiEnum;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The quality of service of a pod, which follows from its requests and limits of CPU and memory.
 public enum QosClass implements ApiEnum {
@@ -18,7 +21,20 @@ public enum QosClass implements ApiEnum {
 
     /// The resources of the pod as a whole, where it has them, take the place of its containers'.
     public static QosClass of(JsonNode spec) {
-        return spec.has("resources") ? ofOwners(List.of(spec)) : ofContainers(spec);
+        JsonNode own = spec.path("resources");
+        boolean hasOwn =
+                Stream.of("requests", "limits")
+                        .flatMap(list -> own.path(list).propertyStream())
+                        .anyMatch(amount -> PodUsage.isPodLevel(amount.getKey()));
+        return hasOwn ? ofOwners(List.of(spec)) : ofContainers(spec);
+    }
+
+    /// Without the fix of Kubernetes 1.37, even empty resources of the pod hide its containers'.
+    public static QosClass of(JsonNode spec, Features features) {
+        return spec.has("resources")
+                        && !features.enabled(FeatureGate.POD_LEVEL_RESOURCES_FIX_KUBELET_QOS_CLASS)
+                ? ofOwners(List.of(spec))
+                : of(spec);
     }
 
     static QosClass ofContainers(JsonNode spec) {

@@ -3,6 +3,8 @@ package io.leme.gateway.authz.node;
 import io.leme.gateway.authz.Action;
 import io.leme.gateway.authz.Decision;
 import io.leme.gateway.authz.Rule;
+import io.leme.machinery.meta.release.FeatureGate;
+import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.meta.selector.FieldRequirement;
 import java.util.List;
 import java.util.function.Supplier;
@@ -10,7 +12,8 @@ import java.util.function.Supplier;
 /// Decides about one action of a kubelet. The reasons are those of kube-apiserver.
 ///
 /// @param graph asked for only by decisions that depend on it
-record KubeletAction(String node, Action.OnResource action, Supplier<NodeGraph> graph) {
+record KubeletAction(
+        String node, Action.OnResource action, Supplier<NodeGraph> graph, Features features) {
     private static final Decision ALLOWED = new Decision.Allowed("");
     private static final String READ = "get,list,watch";
 
@@ -55,6 +58,14 @@ record KubeletAction(String node, Action.OnResource action, Supplier<NodeGraph> 
             case "storage.k8s.io/csinodes" ->
                     namedAsNode("CSINode", isWhole(), "cannot authorize CSINode subresources");
             case "resource.k8s.io/resourceslices" -> slices();
+            case "certificates.k8s.io/clustertrustbundles" ->
+                    features.enabled(FeatureGate.CLUSTER_TRUST_BUNDLE) && isRead() && isWhole()
+                            ? ALLOWED
+                            : refused("");
+            case "certificates.k8s.io/podcertificaterequests" ->
+                    features.enabled(FeatureGate.POD_CERTIFICATE_REQUEST)
+                            ? podCertificates()
+                            : refused("");
             default -> refused("");
         };
     }
@@ -145,6 +156,24 @@ record KubeletAction(String node, Action.OnResource action, Supplier<NodeGraph> 
                 : refused(
                         "can only list/watch/deletecollection resourceslices with nodeName"
                                 + " field selector");
+    }
+
+    /// Admission checks that a new request is for a pod of the node.
+    private Decision podCertificates() {
+        if (!isWhole()) {
+            return refused("nodes may not access the status subresource of PodCertificateRequests");
+        }
+        return switch (action.verb()) {
+            case "create" -> ALLOWED;
+            case "get" -> ifUsed();
+            case "list", "watch" ->
+                    selectsNode()
+                            ? ALLOWED
+                            : refused(
+                                    "can only list/watch podcertificaterequests with"
+                                            + " nodeName field selector");
+            default -> refused("nodes may not " + action.verb() + " podcertificaterequests");
+        };
     }
 
     private Decision ifUsed() {

@@ -8,13 +8,13 @@ import io.leme.gateway.authz.Decision;
 import io.leme.gateway.authz.Rule;
 import io.leme.gateway.authz.node.NodeGraph.Edge;
 import io.leme.gateway.authz.node.NodeGraph.Vertex;
-import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceInformer;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.option.ListOptions;
+import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.GoText;
 import java.time.Duration;
@@ -32,11 +32,16 @@ public final class NodeAuthorizer implements Authorizer, AutoCloseable {
     private static final String USER_PREFIX = "system:node:";
     private static final Duration FIRST_READ = Duration.ofSeconds(3);
 
+    private final Features features;
     private final NodeGraph graph = new NodeGraph();
     private final List<ResourceInformer> informers = new CopyOnWriteArrayList<>();
 
     /// The catalog to follow at the first decision that needs the graph; guarded by this.
     private @Nullable ResourceCatalog deferred;
+
+    public NodeAuthorizer(Features features) {
+        this.features = features;
+    }
 
     /// Starts to watch the objects from which the graph follows.
     public void follow(ResourceCatalog catalog) {
@@ -44,6 +49,7 @@ public final class NodeAuthorizer implements Authorizer, AutoCloseable {
         watch(catalog, "", "persistentvolumes", NodeEdges::ofPersistentVolume);
         watch(catalog, "storage.k8s.io", "volumeattachments", NodeEdges::ofAssigned);
         watch(catalog, "resource.k8s.io", "resourceslices", NodeEdges::ofAssigned);
+        watch(catalog, "certificates.k8s.io", "podcertificaterequests", NodeEdges::ofAssigned);
     }
 
     /// Like [#follow], but only from the first decision that needs the graph. Simulated nodes cause
@@ -66,7 +72,8 @@ public final class NodeAuthorizer implements Authorizer, AutoCloseable {
 
     private static boolean mayHaveNodes(ResourceCatalog catalog) {
         try {
-            return !resource(catalog, "", NodeGraph.NODES)
+            return !catalog.find(new GroupVersionResource("", "v1", NodeGraph.NODES))
+                    .orElseThrow()
                     .list("", ListOptions.ALL_FROM_MEMORY)
                     .items()
                     .isEmpty();
@@ -82,19 +89,16 @@ public final class NodeAuthorizer implements Authorizer, AutoCloseable {
         }
     }
 
+    /// A kind that is not served has no objects.
     private void watch(
             ResourceCatalog catalog,
             String group,
             String resource,
             BiFunction<Vertex, JsonNode, Set<Edge>> edges) {
-        informers.add(
-                ResourceInformer.start(
-                        resource(catalog, group, resource),
-                        new GraphUpdater(graph, resource, edges)));
-    }
-
-    private static Resource resource(ResourceCatalog catalog, String group, String plural) {
-        return catalog.find(new GroupVersionResource(group, "v1", plural)).orElseThrow();
+        catalog.find(new GroupVersionResource(group, "v1", resource))
+                .map(served ->
+                        ResourceInformer.start(served, new GraphUpdater(graph, resource, edges)))
+                .ifPresent(informers::add);
     }
 
     @Override
@@ -106,7 +110,7 @@ public final class NodeAuthorizer implements Authorizer, AutoCloseable {
         if (node.isEmpty()) {
             return new Decision.NoOpinion("unknown node for user " + GoText.quoted(user.name()));
         }
-        return new KubeletAction(node, asked, this::syncedGraph).decide();
+        return new KubeletAction(node, asked, this::syncedGraph, features).decide();
     }
 
     private NodeGraph syncedGraph() {

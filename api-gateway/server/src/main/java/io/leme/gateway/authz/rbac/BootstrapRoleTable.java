@@ -3,6 +3,7 @@ package io.leme.gateway.authz.rbac;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.meta.BundledText;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.release.Features;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,8 +16,8 @@ final class BootstrapRoleTable {
     private BootstrapRoleTable() {}
 
     /// The roles and bindings to create.
-    static List<ObjectNode> load() {
-        return parse(read("standard-roles.txt") + read("controller-roles.txt"));
+    static List<ObjectNode> load(Features features) {
+        return parse(features.select(read("standard-roles.txt") + read("controller-roles.txt")));
     }
 
     private static String read(String table) {

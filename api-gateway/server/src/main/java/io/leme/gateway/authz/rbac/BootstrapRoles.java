@@ -11,6 +11,7 @@ import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.WriteOptions;
+import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.workqueue.Backoff;
@@ -51,6 +52,7 @@ public final class BootstrapRoles implements AutoCloseable {
     private final RbacAuthorizer granted;
     private final Optional<ClusterRoleAggregator> aggregation;
     private final NodeBinding nodes;
+    private final Features features;
     private final CountDownLatch done = new CountDownLatch(1);
     private final WorkQueue<String> queue;
 
@@ -58,8 +60,10 @@ public final class BootstrapRoles implements AutoCloseable {
             ResourceCatalog catalog,
             RbacAuthorizer granted,
             Optional<ClusterRoleAggregator> aggregation,
-            NodeBinding nodes) {
+            NodeBinding nodes,
+            Features features) {
         this.nodes = nodes;
+        this.features = features;
         this.catalog = catalog;
         this.granted = granted;
         this.aggregation = aggregation;
@@ -76,8 +80,9 @@ public final class BootstrapRoles implements AutoCloseable {
             ResourceCatalog catalog,
             RbacAuthorizer granted,
             Optional<ClusterRoleAggregator> aggregation,
-            NodeBinding nodes) {
-        BootstrapRoles roles = new BootstrapRoles(catalog, granted, aggregation, nodes);
+            NodeBinding nodes,
+            Features features) {
+        BootstrapRoles roles = new BootstrapRoles(catalog, granted, aggregation, nodes, features);
         roles.queue.add("roles and bindings");
         return roles;
     }
@@ -98,7 +103,7 @@ public final class BootstrapRoles implements AutoCloseable {
     }
 
     private boolean createAndAwait() throws InterruptedException {
-        createAll(catalog);
+        createAll(catalog, features);
         nodes.reconcile(catalog);
         if (aggregation.isPresent()) {
             aggregation.get().awaitCurrent();
@@ -109,8 +114,8 @@ public final class BootstrapRoles implements AutoCloseable {
     }
 
     /// @throws ApiException when the store can't be reached
-    static void createAll(ResourceCatalog catalog) {
-        List<ObjectNode> standard = BootstrapRoleTable.load();
+    static void createAll(ResourceCatalog catalog, Features features) {
+        List<ObjectNode> standard = BootstrapRoleTable.load(features);
         for (GroupVersionResource kind : KINDS) {
             Resource resource = catalog.find(kind).orElseThrow();
             String name = resource.definition().kind().kind();

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.meta.GroupKind;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
+import io.leme.machinery.meta.format.NameRules;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.FieldError;
 import java.util.ArrayList;
@@ -27,8 +28,13 @@ final class PodActionRules {
         if (!kind.isEmpty() && !kind.equals("Node")) {
             errors.add(FieldError.notSupported("target.kind", kind, List.of("Node", "<empty>")));
         }
-        if (binding.at("/target/name").asText("").isEmpty()) {
+        String node = binding.at("/target/name").asText("");
+        if (node.isEmpty()) {
             errors.add(FieldError.required("target.name", ""));
+        } else if (errors.isEmpty()) {
+            NameRules.dnsSubdomain(node)
+                    .forEach(problem ->
+                            errors.add(FieldError.invalid("target.name", node, problem)));
         }
         if (!errors.isEmpty()) {
             throw ApiErrors.unknown(errors);

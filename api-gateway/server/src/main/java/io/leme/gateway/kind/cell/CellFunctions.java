@@ -42,6 +42,7 @@ public final class CellFunctions {
         NodeCells.addTo(cells);
         PolicyCells.addTo(cells);
         AggregationCells.addTo(cells);
+        DefinitionCells.addTo(cells);
         return Collections.unmodifiableMap(cells.byName);
     }
 

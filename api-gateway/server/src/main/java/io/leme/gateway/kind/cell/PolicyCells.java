@@ -24,6 +24,15 @@ final class PolicyCells {
         cells.text("quota-limits", quota -> amounts(quota, true));
         cells.text("requested-duration", PolicyCells::requestedDuration);
         cells.text("signing-condition", PolicyCells::signingCondition);
+        cells.text(
+                "pod-certificate-state",
+                each -> each.at("/status/conditions/0/type").asText("Pending"));
+        cells.text(
+                "user-annotations",
+                each ->
+                        CellFunctions.orNone(
+                                LabelSelectorText.ofMap(
+                                        each.at("/spec/unverifiedUserAnnotations"))));
         cells.text("missing-priority-level", PolicyCells::missingLevel);
         cells.flag("global-default", each -> each.path("globalDefault").asBoolean(false));
         cells.number("webhooks", each -> each.path("webhooks").size());

@@ -51,6 +51,10 @@ final class StorageCells {
                                         ",", TextList.of(each.at("/spec/volumeLifecycleModes")))));
         cells.number("node-drivers", each -> each.at("/spec/drivers").size());
         cells.text("claim-state", StorageCells::claimState);
+        cells.timed(
+                "taint-age",
+                (rule, now) ->
+                        CellFunctions.since(rule.at("/spec/taint/timeAdded"), now).orElse(""));
     }
 
     private static String phase(ObjectNode object) {

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.validation.SubresourceWrites;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.machinery.meta.KubernetesTime;
-import io.leme.machinery.meta.status.FieldError;
 import io.leme.machinery.pki.CertificateRequest;
 import java.time.InstantSource;
 import java.util.List;
@@ -13,8 +12,6 @@ import java.util.List;
 /// checks what it asks for.
 public final class CertificateSigningRequestRules implements KindRules {
     private static final String LEGACY_SIGNER = "kubernetes.io/legacy-unknown";
-    private static final int MAX_SIGNER_DOMAIN_BYTES = 253;
-    private static final int MAX_SIGNER_BYTES = 571;
 
     private final InstantSource clock;
 
@@ -57,19 +54,11 @@ public final class CertificateSigningRequestRules implements KindRules {
         }
     }
 
-    /// These are checked only once, because `spec` never changes.
+    /// This is checked only once, because `spec` never changes.
     @Override
     public void validateCreate(ValidatedField request) {
         ValidatedField spec = request.at("spec");
         ValidatedField content = spec.at("request");
         CertificateRequest.problem(content.text()).ifPresent(content::invalid);
-
-        ValidatedField signer = spec.at("signerName");
-        if (signer.text().indexOf('/') > MAX_SIGNER_DOMAIN_BYTES) {
-            request.errors().add(FieldError.tooLong(signer.path(), MAX_SIGNER_DOMAIN_BYTES));
-        }
-        if (signer.text().length() > MAX_SIGNER_BYTES) {
-            request.errors().add(FieldError.tooLong(signer.path(), MAX_SIGNER_BYTES));
-        }
     }
 }

@@ -112,8 +112,12 @@ public final class NodeRules implements KindRules {
         }
         String provider = before.path("providerID").asText("");
         if (!provider.isEmpty() && !provider.equals(spec.at("providerID").text())) {
-            spec.at("providerID")
-                    .forbidden("node updates may not change providerID except from \"\" to valid");
+            ValidatedField changed = spec.at("providerID");
+            changed.invalid(
+                    new FieldError.Verbatim("null"),
+                    "field cannot be "
+                            + (changed.isNonEmpty() ? "modified" : "cleared")
+                            + " once set");
         }
         if (!spec.at("externalID").text().equals(before.path("externalID").asText(""))) {
             spec.at("externalID").forbidden("may not be updated");

@@ -49,7 +49,7 @@ public record RoleBindingRules(boolean namespaced) implements KindRules {
             shown.put("APIGroup", role.at("apiGroup").text());
             shown.put("Kind", role.at("kind").text());
             shown.put("Name", role.at("name").text());
-            role.invalid(shown, "cannot change roleRef");
+            role.invalid(shown, "field is immutable");
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.leme.gateway.kind.validation;
 
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.leme.machinery.meta.format.NameRules;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,6 +14,8 @@ import java.util.regex.Pattern;
 /// signers and attributes.
 public final class DomainNameValidation {
     private static final int MAX_DRIVER_NAME = 63;
+    private static final int MAX_DOMAIN_BYTES = 253;
+    private static final int MAX_SIGNER_BYTES = 571;
     private static final String PATH_FORM = "[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+";
     private static final Pattern PATH = Pattern.compile(PATH_FORM);
     private static final Pattern C_IDENTIFIER = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
@@ -102,6 +105,7 @@ public final class DomainNameValidation {
                             + "'example.com/signer-name'");
             return;
         }
+        signer.with(TextNode.valueOf(parts[0])).requireAtMostBytes(MAX_DOMAIN_BYTES);
         String[] labels = parts[0].split("\\.", -1);
         labels(signer, parts[0], labels, NameRules::dnsLabel);
         if (labels.length < 2) {
@@ -109,6 +113,7 @@ public final class DomainNameValidation {
                     parts[0], "should be a domain with at least two segments separated by dots");
         }
         labels(signer, parts[1], parts[1].split("\\.", -1), NameRules::dnsSubdomain);
+        signer.requireAtMostBytes(MAX_SIGNER_BYTES);
     }
 
     /// Only the first invalid label is reported.

@@ -7,6 +7,7 @@ import io.leme.machinery.meta.format.Quantity;
 import io.leme.machinery.meta.status.FieldError;
 import io.leme.machinery.view.ApiEnum;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -172,6 +173,17 @@ public final class ValidatedField {
     /// Adds an error that shows no value.
     public void invalidWithoutValue(String why) {
         errors.add(new FieldError(FieldError.Type.INVALID, path(), ": " + why));
+    }
+
+    /// Adds an error if the text has more bytes in UTF-8.
+    ///
+    /// @return whether it fits
+    public boolean requireAtMostBytes(int most) {
+        boolean fits = text().getBytes(StandardCharsets.UTF_8).length <= most;
+        if (!fits) {
+            errors.add(FieldError.tooLong(path(), most));
+        }
+        return fits;
     }
 
     public void forbidden(String why) {

@@ -8,6 +8,8 @@ import io.leme.gateway.kind.validation.LabelSelectorValidation;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.gateway.kind.validation.pod.PodSpecValidation;
 import io.leme.machinery.meta.ObjectMeta;
+import io.leme.machinery.meta.release.FeatureGate;
+import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.view.CompletionMode;
 import io.leme.machinery.view.RestartPolicy;
 import java.util.List;
@@ -32,6 +34,12 @@ public final class JobRules implements KindRules {
                     "backoffLimitPerIndex",
                     "managedBy",
                     "successPolicy");
+
+    private final Features features;
+
+    public JobRules(Features features) {
+        this.features = features;
+    }
 
     @Override
     public void defaults(ObjectNode job) {
@@ -155,21 +163,31 @@ public final class JobRules implements KindRules {
     public void validateUpdate(ValidatedField job, ObjectNode current) {
         JsonNode before = current.path("spec");
         ValidatedField spec = job.at("spec");
+        boolean suspended = before.path("suspend").asBoolean(false);
         JsonNode status = current.path("status");
-        boolean suspended =
-                before.path("suspend").asBoolean(false)
+        boolean started = status.hasNonNull("startTime");
+        boolean idle =
+                suspended
                         && status.path("active").asInt() == 0
-                        && (!status.hasNonNull("startTime")
+                        && (!started
                                 || JobStatusValidation.conditions(status).contains("Suspended"));
+        boolean moves =
+                features.enabled(FeatureGate.MUTABLE_SCHEDULING_DIRECTIVES_FOR_SUSPENDED_JOBS)
+                        ? idle
+                        : suspended && !started;
+        boolean resizes =
+                idle && features.enabled(FeatureGate.MUTABLE_POD_RESOURCES_FOR_SUSPENDED_JOBS);
         ValidatedField pod = spec.at("template").at("spec");
-        if (suspended
-                && !withoutScheduling(pod.value())
-                        .equals(withoutScheduling(before.at("/template/spec")))) {
+        boolean samePod =
+                fixedPart(pod.value(), moves, resizes)
+                        .equals(fixedPart(before.at("/template/spec"), moves, resizes));
+        if (resizes && !samePod) {
             pod.invalid("field is immutable");
         }
+        boolean templateMayDiffer = resizes || (moves && samePod);
         for (String field : IMMUTABLE) {
             boolean movable =
-                    (suspended && field.equals("template"))
+                    (templateMayDiffer && field.equals("template"))
                             || (field.equals("completions") && isElastic(spec.value()));
             if (!movable && !spec.at(field).value().equals(before.path(field))) {
                 boolean indexed =
@@ -190,11 +208,15 @@ public final class JobRules implements KindRules {
                 && spec.path("completions").equals(spec.path("parallelism"));
     }
 
-    private static JsonNode withoutScheduling(JsonNode podSpec) {
+    private static JsonNode fixedPart(JsonNode podSpec, boolean moves, boolean resizes) {
         ObjectNode rest =
                 PodUpdateValidation.without(
-                        podSpec, List.of("tolerations", "schedulingGates"), List.of("resources"));
-        PodUpdateValidation.removeNodeChoice(rest);
+                        podSpec,
+                        moves ? List.of("tolerations", "schedulingGates") : List.of(),
+                        resizes ? List.of("resources") : List.of());
+        if (moves) {
+            PodUpdateValidation.removeNodeChoice(rest);
+        }
         return rest;
     }
 }

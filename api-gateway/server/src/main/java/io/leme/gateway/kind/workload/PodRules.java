@@ -2,18 +2,17 @@ package io.leme.gateway.kind.workload;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
-import io.leme.gateway.admission.plugin.PodUsage;
 import io.leme.gateway.admission.plugin.QosClass;
-import io.leme.gateway.admission.plugin.ResourceAmounts;
 import io.leme.gateway.kind.action.PodActions;
 import io.leme.gateway.kind.rules.KindRules;
+import io.leme.gateway.kind.validation.SubresourceWrites;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.gateway.kind.validation.pod.PodAnnotationValidation;
 import io.leme.gateway.kind.validation.pod.PodSpecValidation;
 import io.leme.gateway.kind.validation.pod.SecurityProfileAnnotations;
+import io.leme.machinery.meta.release.FeatureGate;
+import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.view.ConditionStatus;
-import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,6 +35,18 @@ public final class PodRules implements KindRules {
                             List.of("f:spec", "f:initContainers", "*", "f:resizePolicy"),
                             List.of("f:spec", "f:resources")));
 
+    private final Features features;
+
+    /// Whether the resources of the pod as a whole get their defaults when admission has set those
+    /// of its containers.
+    private final boolean defaultsAfterAdmission;
+
+    public PodRules(Features features) {
+        this.features = features;
+        this.defaultsAfterAdmission =
+                features.enabled(FeatureGate.POD_LEVEL_RESOURCES_FIX_DEFAULTING);
+    }
+
     @Override
     public void defaults(ObjectNode pod) {
         JsonNode spec = pod.path("spec");
@@ -53,47 +64,13 @@ public final class PodRules implements KindRules {
         for (String list : CONTAINER_LISTS) {
             for (JsonNode container : spec.path(list)) {
                 if (container.path(RESOURCES) instanceof ObjectNode resources) {
-                    defaultRequestsToLimits(resources);
+                    PodResourceDefaults.requestsToLimits(resources);
                 }
             }
         }
-        if (spec.path(RESOURCES) instanceof ObjectNode resources && !resources.isEmpty()) {
-            defaultHugePagesToContainers(spec, resources);
-            if (resources.has("limits")) {
-                defaultRequestsToContainers(spec, resources);
-                defaultRequestsToLimits(resources);
-            }
+        if (!defaultsAfterAdmission) {
+            PodResourceDefaults.beforeAdmission(spec);
         }
-    }
-
-    /// Without a limit of its own, a pod with resources would have no huge pages for its
-    /// containers.
-    private static void defaultHugePagesToContainers(JsonNode spec, ObjectNode resources) {
-        PodUsage.ofContainers(spec, "limits")
-                .forEach((name, sum) -> {
-                    if (name.startsWith(PodUsage.HUGE_PAGES)
-                            && !resources.path("requests").has(name)) {
-                        resources
-                                .withObjectProperty("limits")
-                                .putIfAbsent(name, text(spec, name, sum));
-                    }
-                });
-    }
-
-    private static TextNode text(JsonNode spec, String name, BigDecimal sum) {
-        return TextNode.valueOf(
-                ResourceAmounts.text(sum, spec.path("containers").findPath(name).asText()));
-    }
-
-    private static void defaultRequestsToContainers(JsonNode spec, ObjectNode resources) {
-        PodUsage.ofContainers(spec, "requests")
-                .forEach((name, sum) -> {
-                    if (QosClass.RESOURCES.contains(name)) {
-                        resources
-                                .withObjectProperty("requests")
-                                .putIfAbsent(name, text(spec, name, sum));
-                    }
-                });
     }
 
     /// With `hostNetwork`, the ports of the containers are ports of the host.
@@ -105,19 +82,13 @@ public final class PodRules implements KindRules {
         }
     }
 
-    private static void defaultRequestsToLimits(ObjectNode resources) {
-        for (Map.Entry<String, JsonNode> limit : resources.path("limits").properties()) {
-            ObjectNode requests = resources.withObjectProperty("requests");
-            if (!requests.has(limit.getKey())) {
-                requests.set(limit.getKey(), limit.getValue());
-            }
-        }
-    }
-
     @Override
     public void prepareForCreate(ObjectNode pod) {
         ObjectNode status = pod.withObjectProperty("status");
-        status.put("qosClass", QosClass.of(pod.path("spec")).text());
+        if (defaultsAfterAdmission) {
+            PodResourceDefaults.afterAdmission(pod.path("spec"));
+        }
+        status.put("qosClass", QosClass.of(pod.path("spec"), features).text());
         PodSpecDefaults.mergeLabelKeys(pod);
         SecurityProfileAnnotations.copyToFields(pod);
         if (!pod.at("/spec/schedulingGates").isEmpty()) {
@@ -137,12 +108,30 @@ public final class PodRules implements KindRules {
     public void prepareForUpdate(ObjectNode pod, ObjectNode current, String subresource) {
         switch (subresource) {
             case "ephemeralcontainers" -> PodSubresources.addEphemeralContainers(pod, current);
-            case "resize" -> PodSubresources.resize(pod, current);
+            case "resize" -> {
+                keepPodResources(pod, current);
+                if (defaultsAfterAdmission) {
+                    PodResourceDefaults.afterAdmission(pod.path("spec"));
+                }
+                PodSubresources.resize(pod, current, features);
+            }
             case "status" -> PodStatusRules.prepare(pod, current);
             case PodActions.BIND -> {
                 // Sets `spec.nodeName`.
             }
-            default -> PodSubresources.requireUnchanged(pod, withPodRequests(current));
+            default -> {
+                keepPodResources(pod, current);
+                PodSubresources.requireUnchanged(pod, withPodRequests(current));
+            }
+        }
+    }
+
+    /// A client that does not know the resources of the pod as a whole leaves them out.
+    private void keepPodResources(ObjectNode pod, ObjectNode current) {
+        if (defaultsAfterAdmission
+                && pod.path("spec") instanceof ObjectNode spec
+                && !spec.has(RESOURCES)) {
+            SubresourceWrites.copy(current.path("spec"), spec, RESOURCES);
         }
     }
 

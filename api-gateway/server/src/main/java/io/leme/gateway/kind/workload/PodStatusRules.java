@@ -19,6 +19,15 @@ final class PodStatusRules {
     private static final String QOS_CLASS = "qosClass";
     private static final String GENERATION = "observedGeneration";
 
+    /// A writer that leaves these out, as older clients do, does not remove them.
+    private static final List<String> KEPT =
+            List.of(
+                    QOS_CLASS,
+                    GENERATION,
+                    "resourceClaimStatuses",
+                    "extendedResourceClaimStatus",
+                    "nodeAllocatableResourceClaimStatuses");
+
     private PodStatusRules() {}
 
     /// `podIP` is the first of `podIPs`; if they differ it wins, because older kubelets set it
@@ -37,7 +46,7 @@ final class PodStatusRules {
     static void prepare(ObjectNode pod, ObjectNode current) {
         SubresourceWrites.restoreMetadata(pod, current, "ownerReferences");
         ObjectNode status = pod.withObjectProperty("status");
-        for (String field : List.of(QOS_CLASS, GENERATION)) {
+        for (String field : KEPT) {
             if (!status.has(field)) {
                 SubresourceWrites.copy(current.path("status"), status, field);
             }

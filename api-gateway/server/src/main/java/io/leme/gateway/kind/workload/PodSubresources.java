@@ -8,6 +8,9 @@ import io.leme.gateway.admission.plugin.QosClass;
 import io.leme.gateway.kind.validation.SubresourceWrites;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.machinery.meta.GroupKind;
+import io.leme.machinery.meta.release.FeatureGate;
+import io.leme.machinery.meta.release.Features;
+import io.leme.machinery.view.RestartPolicy;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,8 +73,8 @@ final class PodSubresources {
         }
     }
 
-    static void resize(ObjectNode pod, ObjectNode current) {
-        SubresourceWrites.require(POD, pod, root -> checkResize(root, current));
+    static void resize(ObjectNode pod, ObjectNode current, Features features) {
+        SubresourceWrites.require(POD, pod, root -> checkResize(root, current, features));
         JsonNode wanted = pod.path("spec");
         keepOnly(RESOURCES, pod, current);
         for (String list : PodRules.CONTAINER_LISTS) {
@@ -91,7 +94,7 @@ final class PodSubresources {
         SubresourceWrites.restoreMetadata(pod, current);
     }
 
-    private static void checkResize(ValidatedField pod, ObjectNode current) {
+    private static void checkResize(ValidatedField pod, ObjectNode current, Features features) {
         if (PodAdmission.isMirror(current)
                 || current.at("/spec/os/name").asText("").equals("windows")) {
             pod.key("")
@@ -102,8 +105,20 @@ final class PodSubresources {
         }
         ValidatedField spec = pod.at("spec");
         JsonNode before = current.path("spec");
-        String quality = QosClass.of(before).text();
-        if (!quality.equals(QosClass.of(spec.value()).text())) {
+        if (!features.enabled(FeatureGate.IN_PLACE_POD_LEVEL_RESOURCES_VERTICAL_SCALING)
+                && (before.has(RESOURCES) || spec.at(RESOURCES).isPresent())) {
+            pod.key("")
+                    .forbidden(
+                            "resize of pods with pod-level resources is forbidden when"
+                                    + " InPlacePodLevelResourcesVerticalScalingEnabled feature"
+                                    + " gate is disabled");
+            return;
+        }
+        if (!features.enabled(FeatureGate.IN_PLACE_POD_VERTICAL_SCALING_INIT_CONTAINERS)) {
+            checkInitContainersStay(spec, before);
+        }
+        String quality = QosClass.of(before, features).text();
+        if (!quality.equals(QosClass.of(spec.value(), features).text())) {
             spec.invalid(quality, "Pod QOS Class may not change as a result of resizing");
         }
         if (!nodeCanResize(current)) {
@@ -118,6 +133,17 @@ final class PodSubresources {
             }
             for (int i = 0; i < containers.size(); i++) {
                 checkContainer(spec, list, containers.get(i), before.path(list).get(i));
+            }
+        }
+    }
+
+    private static void checkInitContainersStay(ValidatedField spec, JsonNode before) {
+        JsonNode containers = spec.at("initContainers").value();
+        for (int i = 0; i < containers.size(); i++) {
+            JsonNode old = before.path("initContainers").path(i);
+            if (!RestartPolicy.ALWAYS.is(old.path("restartPolicy"))
+                    && !same(containers.get(i), old, List.of(RESOURCES))) {
+                spec.forbidden("resources for non-sidecar init containers are immutable");
             }
         }
     }

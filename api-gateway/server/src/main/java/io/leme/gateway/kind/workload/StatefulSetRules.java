@@ -13,15 +13,8 @@ import java.util.List;
 
 /// Stateful sets: few fields may change after creation, because their pods keep their volumes.
 public final class StatefulSetRules extends WorkloadRules {
-    private static final List<String> MUTABLE =
-            List.of(
-                    "replicas",
-                    "ordinals",
-                    "template",
-                    "updateStrategy",
-                    "revisionHistoryLimit",
-                    "persistentVolumeClaimRetentionPolicy",
-                    "minReadySeconds");
+    private static final List<String> IMMUTABLE =
+            List.of("volumeClaimTemplates", "serviceName", "podManagementPolicy");
 
     public StatefulSetRules() {
         super("StatefulSet");
@@ -79,14 +72,12 @@ public final class StatefulSetRules extends WorkloadRules {
 
     @Override
     public void validateUpdate(ValidatedField set, ObjectNode current) {
-        if (!immutableFields(set.tree()).equals(immutableFields(current))) {
-            set.at("spec")
-                    .forbidden(
-                            "updates to statefulset spec for fields other than 'replicas', "
-                                    + "'ordinals', 'template', 'updateStrategy', "
-                                    + "'revisionHistoryLimit', "
-                                    + "'persistentVolumeClaimRetentionPolicy' and "
-                                    + "'minReadySeconds' are forbidden");
+        super.validateUpdate(set, current);
+        for (String name : IMMUTABLE) {
+            ValidatedField field = set.at("spec").at(name);
+            if (!field.value().equals(current.path("spec").path(name))) {
+                field.invalid("field is immutable");
+            }
         }
     }
 
@@ -99,10 +90,5 @@ public final class StatefulSetRules extends WorkloadRules {
             name.requireNonEmpty();
             name.validateIfNonEmpty(NameRules::dnsLabel);
         }
-    }
-
-    private static JsonNode immutableFields(ObjectNode set) {
-        JsonNode spec = set.path("spec");
-        return spec instanceof ObjectNode fields ? fields.deepCopy().remove(MUTABLE) : spec;
     }
 }

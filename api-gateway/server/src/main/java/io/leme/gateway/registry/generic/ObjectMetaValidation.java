@@ -123,25 +123,17 @@ final class ObjectMetaValidation {
         List<String> controllers = new ArrayList<>();
         for (int i = 0; i < owners.size(); i++) {
             JsonNode owner = owners.get(i);
-            String path = "metadata.ownerReferences.";
+            String path = "metadata.ownerReferences[" + i + "]";
             for (String field : List.of("apiVersion", "kind", "name", "uid")) {
                 if (owner.path(field).asText("").isEmpty()) {
-                    errors.add(
-                            FieldError.invalid(
-                                    path + field,
-                                    "",
-                                    field.equals("apiVersion")
-                                            ? "version must not be empty"
-                                            : "must not be empty"));
+                    errors.add(FieldError.required(path + "." + field, "must not be empty"));
                 }
             }
             String kind = owner.path("apiVersion").asText("") + "/" + owner.path("kind").asText("");
             if (kind.equals("v1/Event")) {
                 errors.add(
                         FieldError.invalid(
-                                "metadata.ownerReferences",
-                                owner,
-                                "/v1, Kind=Event is disallowed from being an owner"));
+                                path, owner, "/v1, Kind=Event is disallowed from being an owner"));
             }
             if (owner.path("controller").asBoolean(false)) {
                 controllers.add(
@@ -167,12 +159,16 @@ final class ObjectMetaValidation {
         if (current != null && !broken.isEmpty()) {
             broken.removeAll(brokenVersions(current.path("metadata")));
         }
-        for (String text : broken) {
-            errors.add(
-                    FieldError.invalid(
-                            "metadata.ownerReferences.apiVersion",
-                            text,
-                            "version must not be empty"));
+        JsonNode owners = meta.metadata().path("ownerReferences");
+        for (int i = 0; i < owners.size(); i++) {
+            String text = owners.get(i).path("apiVersion").asText("");
+            if (broken.contains(text)) {
+                errors.add(
+                        FieldError.invalid(
+                                "metadata.ownerReferences[" + i + "].apiVersion",
+                                text,
+                                "must be <group>/<version> or <version>"));
+            }
         }
     }
 

@@ -78,7 +78,12 @@ record ResourceContext(
     private void validate(
             ObjectNode object, @Nullable ObjectNode current, List<FieldError> errors) {
         ObjectMeta meta = ObjectMeta.of(object);
-        errors.addAll(ObjectMetaValidation.validate(meta, strategy));
+        List<FieldError> ofMetadata = ObjectMetaValidation.validate(meta, strategy);
+        if (current != null) {
+            // A name can't change, and may come from a release with other rules.
+            ofMetadata.removeIf(error -> error.field().equals("metadata.name"));
+        }
+        errors.addAll(ofMetadata);
         ObjectMetaValidation.checkNewOwners(meta, current, errors);
         FinalizerNames.check(definition.kind().group(), meta, current, errors);
         if (current == null) {

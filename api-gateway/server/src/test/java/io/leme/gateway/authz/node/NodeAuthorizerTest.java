@@ -12,6 +12,7 @@ import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
+import io.leme.machinery.meta.release.Features;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -125,7 +126,7 @@ class NodeAuthorizerTest extends EngineFixture {
             create podcertificaterequests.certificates.k8s.io default/:
             """;
 
-    private final NodeAuthorizer authorizer = new NodeAuthorizer();
+    private final NodeAuthorizer authorizer = new NodeAuthorizer(Features.STANDARD);
     private final Resource pods = resource("", "pods");
 
     @AfterEach

@@ -8,6 +8,7 @@ import io.leme.gateway.authn.ServiceAccountTokens;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.User;
+import io.leme.machinery.meta.release.Features;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +30,7 @@ class BootstrapRolesTest {
 
     @Test
     void componentsMayDoTheirWork() {
-        BootstrapRoles.createAll(cluster.catalog());
+        BootstrapRoles.createAll(cluster.catalog(), Features.STANDARD);
 
         eventually(() -> cluster.may(SCHEDULER, "list", "nodes", ""));
         User deployments =
@@ -41,7 +42,7 @@ class BootstrapRolesTest {
 
     @Test
     void kubeletsGetNoRole() {
-        BootstrapRoles.createAll(cluster.catalog());
+        BootstrapRoles.createAll(cluster.catalog(), Features.STANDARD);
 
         assertThat(cluster.get("ClusterRoleBinding", "system:node").has("subjects")).isFalse();
     }
@@ -61,7 +62,8 @@ class BootstrapRolesTest {
                                 cluster.catalog(),
                                 cluster.granted(),
                                 Optional.of(gathered),
-                                NodeBinding.KEPT)) {
+                                NodeBinding.KEPT,
+                                Features.STANDARD)) {
             roles.awaitDone();
 
             User cleaner =
@@ -83,16 +85,16 @@ class BootstrapRolesTest {
 
     @Test
     void whatIsThereIsCompletedAndKeepsWhatWasAdded() {
-        BootstrapRoles.createAll(cluster.catalog());
+        BootstrapRoles.createAll(cluster.catalog(), Features.STANDARD);
         String role = "system:kube-dns";
         String version = version(role);
-        BootstrapRoles.createAll(cluster.catalog());
+        BootstrapRoles.createAll(cluster.catalog(), Features.STANDARD);
         assertThat(version(role)).isEqualTo(version);
 
         String added = "{'apiGroups':[''],'resources':['pods'],'verbs':['get']}";
         cluster.set("ClusterRole", role, "/rules", "{'value':[" + added + "]}");
         cluster.set("ClusterRoleBinding", role, "/subjects", "{'value':[]}");
-        BootstrapRoles.createAll(cluster.catalog());
+        BootstrapRoles.createAll(cluster.catalog(), Features.STANDARD);
 
         String restored = "{'apiGroups':[''],'resources':['%s'],'verbs':['%s']}";
         assertThat(cluster.get("ClusterRole", role).path("rules"))
@@ -111,7 +113,7 @@ class BootstrapRolesTest {
 
     @Test
     void whatIsNotToBeUpdatedStaysAsItIs() {
-        BootstrapRoles.createAll(cluster.catalog());
+        BootstrapRoles.createAll(cluster.catalog(), Features.STANDARD);
         cluster.set(
                 "ClusterRole",
                 "system:kube-dns",
@@ -119,7 +121,7 @@ class BootstrapRolesTest {
                 "{'value':{'rbac.authorization.kubernetes.io/autoupdate':'false'}}");
         cluster.set("ClusterRole", "system:kube-dns", "/rules", "{'value':[]}");
 
-        BootstrapRoles.createAll(cluster.catalog());
+        BootstrapRoles.createAll(cluster.catalog(), Features.STANDARD);
 
         assertThat(cluster.get("ClusterRole", "system:kube-dns").path("rules")).isEmpty();
     }
@@ -127,7 +129,7 @@ class BootstrapRolesTest {
     @Test
     void rolesGatherTheRulesOfOthers() {
         try (var _ = ClusterRoleAggregator.start(cluster.catalog())) {
-            BootstrapRoles.createAll(cluster.catalog());
+            BootstrapRoles.createAll(cluster.catalog(), Features.STANDARD);
             cluster.create(
                     """
                     {'kind':'ClusterRoleBinding','metadata':{'name':'b'},
@@ -166,7 +168,7 @@ class BootstrapRolesTest {
         cluster.create(binding.formatted("system:discovery", true));
         cluster.create(binding.formatted("system:basic-user", false));
 
-        BootstrapRoles.createAll(cluster.catalog());
+        BootstrapRoles.createAll(cluster.catalog(), Features.STANDARD);
 
         assertThat(cluster.get("ClusterRoleBinding", "system:discovery").findValuesAsText("name"))
                 .containsOnly("system:discovery", "system:authenticated");
@@ -185,7 +187,7 @@ class BootstrapRolesTest {
         cluster.create(role.formatted("view"));
         cluster.create(role.formatted("system:discovery"));
 
-        BootstrapRoles.createAll(cluster.catalog());
+        BootstrapRoles.createAll(cluster.catalog(), Features.STANDARD);
 
         assertThat(cluster.get("ClusterRole", "system:discovery").has("aggregationRule")).isFalse();
         var view = cluster.get("ClusterRole", "view");

@@ -10,6 +10,7 @@ import io.leme.gateway.controller.SystemObjectsBootstrap;
 import io.leme.gateway.kind.EngineFixture;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.machinery.meta.User;
+import io.leme.machinery.meta.release.Features;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,11 @@ class KubeletClientBindingTest extends EngineFixture {
         try (var roles = new RbacAuthorizer();
                 var standard =
                         BootstrapRoles.start(
-                                follow(roles), roles, Optional.empty(), NodeBinding.KEPT)) {
+                                follow(roles),
+                                roles,
+                                Optional.empty(),
+                                NodeBinding.KEPT,
+                                Features.STANDARD)) {
             standard.awaitDone();
 
             new KubeletClientBinding(() -> catalog, roles).ensure(CLIENT.name());

@@ -31,8 +31,8 @@ class ObjectMetaValidationTest extends EngineFixture {
                 "'annotations':{'a b':''} | metadata.annotations: Invalid value: \"a b\": name"
                         + " part",
                 "'generateName':'A-' | metadata.generateName: Invalid value: \"A-\": a lowercase",
-                "'ownerReferences':[{}] | metadata.ownerReferences.apiVersion: Invalid value: \"\":"
-                        + " version must not be empty"
+                "'ownerReferences':[{}] | metadata.ownerReferences[0].apiVersion: Required value:"
+                        + " must not be empty"
             })
     void badMetadataIsToldWithItsField(String metadata, String told) {
         assertThat(told("{'metadata':{'name':'a'," + metadata + "}}"))

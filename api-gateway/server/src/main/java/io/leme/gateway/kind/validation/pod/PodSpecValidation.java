@@ -72,8 +72,7 @@ public final class PodSpecValidation {
     /// The paths of the errors are those of Kubernetes' internal types.
     private static void hostNamespaces(ValidatedField spec) {
         if (spec.at("hostPID").isTrue() && spec.at("shareProcessNamespace").isTrue()) {
-            spec.at("securityContext")
-                    .at("shareProcessNamespace")
+            spec.at("shareProcessNamespace")
                     .invalid(true, "ShareProcessNamespace and HostPID cannot both be enabled");
         }
         if (spec.at("hostUsers").value().asBoolean(true)) {
@@ -152,11 +151,6 @@ public final class PodSpecValidation {
         ValidatedField ephemeral = spec.at("ephemeralContainers");
         if (ephemeral.isNonEmpty()) {
             ephemeral.forbidden("cannot be set on create");
-        }
-        for (ValidatedField volume : spec.at("volumes").elements()) {
-            if (volume.at("image").isPresent()) {
-                volume.at("image").at("reference").requireNonEmpty();
-            }
         }
     }
 

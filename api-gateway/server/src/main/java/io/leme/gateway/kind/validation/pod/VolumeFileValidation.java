@@ -57,6 +57,12 @@ final class VolumeFileValidation {
                 file(volume.with(source.at("serviceAccountToken").value()));
             }
             source.value().forEach(content -> uniquePaths(volume, content, paths));
+            for (ValidatedField path : CertificateProjectionValidation.check(source)) {
+                localPath(path);
+                if (!paths.add(path.text())) {
+                    volume.invalid(path.text(), "conflicting duplicate paths");
+                }
+            }
             if (source.value().size() > 1) {
                 source.forbidden("may not specify more than 1 volume type per source");
             }

@@ -1,9 +1,13 @@
-package io.leme.gateway.kind.rules;
+package io.leme.gateway.kind.device;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.kind.rules.KindRules;
 import io.leme.gateway.kind.validation.DomainNameValidation;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.machinery.meta.format.NameRules;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -22,6 +26,20 @@ public final class ResourceSliceRules implements KindRules {
                             + ")?(\\+[0-9A-Za-z-]+"
                             + IDENTIFIERS
                             + ")?");
+
+    private final InstantSource clock;
+
+    /// @param clock for the times of taints
+    public ResourceSliceRules(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    @Override
+    public void defaults(ObjectNode slice) {
+        for (JsonNode device : slice.at("/spec/devices")) {
+            device.path("taints").forEach(each -> DeviceTaintRuleRules.defaultTime(each, clock));
+        }
+    }
 
     @Override
     public void validate(ValidatedField slice) {

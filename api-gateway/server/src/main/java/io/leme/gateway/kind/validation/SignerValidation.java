@@ -1,0 +1,65 @@
+package io.leme.gateway.kind.validation;
+
+import io.leme.machinery.meta.format.NameRules;
+import io.leme.machinery.meta.status.FieldError;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+
+/// Validates what depends on the signer of a trust bundle or of a pod certificate, both in these
+/// objects and in the volumes that ask for them.
+public final class SignerValidation {
+    public static final long MIN_LIFETIME_SECONDS = Duration.ofHours(1).toSeconds();
+
+    private static final int MAX_ANNOTATION_BYTES = 256 * 1024;
+
+    private SignerValidation() {}
+
+    /// The longest life of a pod certificate, which is shorter for the signers of Kubernetes.
+    public static long maxLifetimeSeconds(String signer) {
+        String domain = signer.split("/", 2)[0];
+        boolean ofKubernetes = domain.equals("kubernetes.io") || domain.endsWith(".kubernetes.io");
+        return Duration.ofDays(ofKubernetes ? 1 : 91).toSeconds();
+    }
+
+    /// The name of a bundle begins with that of its signer, so nobody can take a name of another
+    /// signer.
+    ///
+    /// @param signer empty for a bundle without one
+    public static List<String> bundleName(String signer, String name) {
+        if (signer.isEmpty()) {
+            return name.contains(":")
+                    ? List.of(
+                            "ClusterTrustBundle without signer name must not have \":\""
+                                    + " in its name")
+                    : NameRules.dnsSubdomain(name);
+        }
+        String prefix = signer.replace('/', ':') + ":";
+        return name.startsWith(prefix)
+                ? NameRules.dnsSubdomain(name.substring(prefix.length()))
+                : List.of(
+                        "ClusterTrustBundle for signerName %s must be named with prefix %s"
+                                .formatted(signer, prefix));
+    }
+
+    /// The annotations that a pod passes to its signer: each key has a domain.
+    public static void annotations(ValidatedField annotations) {
+        long bytes = 0;
+        for (ValidatedField entry : annotations.entries()) {
+            bytes += (entry.name() + entry.text()).getBytes(StandardCharsets.UTF_8).length;
+            String key = entry.name().toLowerCase(Locale.ROOT);
+            List<String> problems = NameRules.qualifiedName(key);
+            if (key.isEmpty()) {
+                annotations.required("");
+            } else if (problems.isEmpty() && !key.contains("/")) {
+                annotations.invalid(key, "must be a domain-prefixed key (such as \"acme.io/foo\")");
+            } else {
+                problems.forEach(problem -> annotations.invalid(key, problem));
+            }
+        }
+        if (bytes > MAX_ANNOTATION_BYTES) {
+            annotations.errors().add(FieldError.tooLong(annotations.path(), MAX_ANNOTATION_BYTES));
+        }
+    }
+}
