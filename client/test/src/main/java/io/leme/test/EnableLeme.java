@@ -27,6 +27,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// All tests of the JVM share one server, which starts when it is first needed. Each test has a
 /// namespace of its own, which is the default one of its clients. Static fields and `@BeforeAll`
 /// methods have that of their class.
+///
+/// The system property `leme.emulatedVersion`, such as `1.36`, selects an earlier release of
+/// Kubernetes.
 @Documented
 @Inherited
 @Retention(RetentionPolicy.RUNTIME)

@@ -30,7 +30,12 @@ public final class LemeExtension
     /// The servers of this JVM. They are not in the store of the root context, because Surefire
     /// gives each class a root context of its own if it reuses its forks. Nobody has to close them:
     /// they end with the JVM.
-    private static final LemeServers SERVERS = new LemeServers(null, List.of());
+    private static final LemeServers SERVERS = new LemeServers(null, options());
+
+    private static List<String> options() {
+        String version = System.getProperty("leme.emulatedVersion", "");
+        return version.isEmpty() ? List.of() : List.of("--emulated-version=" + version);
+    }
 
     @Override
     public void beforeAll(ExtensionContext context) {

@@ -21,11 +21,13 @@ import io.leme.gateway.http.probe.HealthHandler;
 import io.leme.gateway.http.probe.MetricsHandler;
 import io.leme.gateway.http.probe.VersionHandler;
 import io.leme.gateway.http.resource.ResourceHandler;
+import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.machinery.codec.ObjectDecoder;
 import io.leme.machinery.codec.ProtobufWriter;
 import io.leme.machinery.codec.patch.PatchReader;
 import io.leme.machinery.codec.schema.KindSchemas;
+import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.ApiStatus;
 import io.leme.machinery.meta.status.StatusDetails;
@@ -36,6 +38,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// The paths of the gateway and their handlers.
 final class GatewayRoutes {
@@ -46,6 +49,10 @@ final class GatewayRoutes {
     /// The routes before the store is available: health and version. Every other path answers 503
     /// with a `Retry-After`.
     static Handler beforeStart(ReadinessChecks checks) {
+        return beforeStart(checks, Features.STANDARD);
+    }
+
+    static Handler beforeStart(ReadinessChecks checks, Features features) {
         Handler unavailable =
                 _ -> {
                     throw new ApiException(
@@ -54,7 +61,7 @@ final class GatewayRoutes {
                                     "the gateway is waiting for its store",
                                     StatusDetails.NONE.withRetryAfter(RETRY_SECONDS)));
                 };
-        Map<String, Handler> others = probes(List.of(HealthCheck.PING), checks);
+        Map<String, Handler> others = probes(List.of(HealthCheck.PING), checks, features);
         for (String root : List.of("/api", "/apis", "/openapi", "/metrics")) {
             others.put(root, unavailable);
         }
@@ -70,8 +77,9 @@ final class GatewayRoutes {
             KubeletSettings kubelets,
             Optional<ContainerSimulation> simulation) {
         ServedCatalog catalog = api.registry().catalog();
-        Map<String, Handler> others = probes(checks.liveness(), checks);
-        others.putAll(descriptions(catalog, api.context().schemas(), api.address()));
+        Map<String, Handler> others =
+                probes(checks.liveness(), checks, api.context().schemas().features());
+        others.putAll(descriptions(catalog::enabled, api.context().schemas(), api.address()));
         others.put("/metrics", new MetricsHandler(metrics));
         others.putAll(
                 IssuerDiscovery.handlers(
@@ -81,7 +89,7 @@ final class GatewayRoutes {
         others.put(
                 "/",
                 new CatalogHandler<RootPathsHandler>(
-                        catalog, (current, _) -> new RootPathsHandler(current, paths)));
+                        catalog::enabled, (current, _) -> new RootPathsHandler(current, paths)));
         ConnectHandler resources = resources(api, kubelets, simulation);
         return Routes.belowRoot(
                 new ForwardingHandler(
@@ -98,7 +106,7 @@ final class GatewayRoutes {
         KindSchemas schemas = api.context().schemas();
         var objects =
                 new ResourceHandler(
-                        catalog,
+                        catalog::enabled,
                         new ObjectDecoder(schemas),
                         new PatchReader(schemas.builtIn()),
                         new ProtobufWriter(schemas.builtIn()),
@@ -107,12 +115,12 @@ final class GatewayRoutes {
         var backends = Backends.of(kubelets, binding::ensure);
         AdmissionChain admission = api.registry().builtIn().dependencies().admission();
         return new ConnectHandler(
-                catalog, admission, backends, simulation, api.context().memory(), objects);
+                catalog::enabled, admission, backends, simulation, api.context().memory(), objects);
     }
 
     /// Discovery and OpenAPI, which follow the catalog.
     private static Map<String, Handler> descriptions(
-            ServedCatalog catalog, KindSchemas schemas, AdvertisedAddress address) {
+            Supplier<ResourceCatalog> catalog, KindSchemas schemas, AdvertisedAddress address) {
         var writer = new ProtobufWriter(schemas.builtIn());
         var documents = new OpenApiDocuments(schemas, VersionHandler.VERSION);
         Handler discovery =
@@ -143,9 +151,10 @@ final class GatewayRoutes {
     }
 
     /// Version and health, which need no authentication.
-    private static Map<String, Handler> probes(List<HealthCheck> liveness, ReadinessChecks checks) {
+    private static Map<String, Handler> probes(
+            List<HealthCheck> liveness, ReadinessChecks checks, Features features) {
         Map<String, Handler> probes = new HashMap<>();
-        probes.put("/version", new VersionHandler());
+        probes.put("/version", new VersionHandler(features));
         probes.put("/livez", new HealthHandler("livez", liveness));
         probes.put("/healthz", new HealthHandler("healthz", checks.all()));
         probes.put("/readyz", new HealthHandler("readyz", checks.all()));

@@ -20,7 +20,7 @@ final class NodeStatuses {
             Map.of("cpu", "32", "memory", "128Gi", "ephemeral-storage", "1Ti", "pods", "250");
     private static final Map<String, String> SYSTEM =
             Map.of(
-                    "kubeletVersion", "v1.36.0+leme",
+                    "kubeletVersion", "v1.37.0+leme",
                     "containerRuntimeVersion", "leme://simulated",
                     "osImage", "Simulated node",
                     "kernelVersion", "6.12.0",

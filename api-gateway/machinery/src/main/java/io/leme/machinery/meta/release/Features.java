@@ -30,7 +30,7 @@ public record Features(
     /// A release with its defaults.
     public static Features of(KubernetesRelease release) {
         int compatible = release.minor() - 1;
-        return new Features(release, compatible, GateTable.load().defaults(release, compatible));
+        return new Features(release, compatible, new GateTable(release, compatible).defaults());
     }
 
     public boolean enabled(FeatureGate gate) {

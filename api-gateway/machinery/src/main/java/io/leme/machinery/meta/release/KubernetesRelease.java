@@ -9,6 +9,8 @@ public enum KubernetesRelease {
     V1_36(36),
     V1_37(37);
 
+    public static final KubernetesRelease OLDEST = V1_35;
+
     /// The release of the schemas, which is served unless another is emulated.
     public static final KubernetesRelease NEWEST = V1_37;
 

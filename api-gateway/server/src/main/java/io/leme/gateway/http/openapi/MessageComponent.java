@@ -21,7 +21,8 @@ record MessageComponent(
         SchemaDescriptions descriptions,
         Function<Descriptor, ObjectNode> referrer) {
     /// Messages that only wrap a list of strings, and are that list in JSON.
-    private static final Set<String> STRING_LISTS = Set.of("ExtraValue", "Verbs");
+    private static final Set<String> STRING_LISTS =
+            Set.of("AttestationValue", "ExtraValue", "Verbs");
 
     ObjectNode of(Descriptor message) {
         ObjectNode schema = descriptions.of(message);

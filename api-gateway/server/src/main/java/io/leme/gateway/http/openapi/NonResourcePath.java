@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.http.probe.VersionHandler;
 import io.leme.machinery.codec.BodyFormat;
 import io.leme.machinery.meta.GroupVersion;
+import io.leme.machinery.meta.release.Features;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -100,7 +101,8 @@ record NonResourcePath(
 
     private static ObjectNode versionInfo(SchemaComponents components) {
         ObjectNode info = components.descriptions().of("Info").put("type", "object");
-        for (Map.Entry<String, JsonNode> each : VersionHandler.info().properties()) {
+        for (Map.Entry<String, JsonNode> each :
+                VersionHandler.info(Features.STANDARD).properties()) {
             String field = each.getKey();
             info.withObjectProperty("properties")
                     .set(

@@ -7,33 +7,37 @@ import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.Routes;
 import io.leme.machinery.codec.JsonText;
+import io.leme.machinery.meta.release.Features;
+import io.leme.machinery.meta.release.KubernetesRelease;
 import java.util.Locale;
 
 /// Serves `/version`: the version of the Kubernetes API that the gateway implements, with the
 /// suffix `+leme`. It is not the version of this program, because clients choose API features by
 /// it.
 public final class VersionHandler implements Handler {
-    /// The version of the Kubernetes API.
-    public static final String VERSION = "v1.36.0+leme";
+    /// The newest version of the Kubernetes API. As in kube-apiserver, emulation does not change
+    /// it.
+    public static final String VERSION = "v" + KubernetesRelease.NEWEST + ".0+leme";
 
     private static final String MAJOR = "1";
-    private static final String MINOR = "36";
 
     private final byte[] pretty;
     private final byte[] compact;
 
-    public VersionHandler() {
-        ObjectNode version = info();
+    public VersionHandler(Features features) {
+        ObjectNode version = info(features);
         this.pretty = JsonText.pretty(version);
         this.compact = JsonText.line(JsonText.compact(version));
     }
 
     /// The content of the response.
-    public static ObjectNode info() {
+    public static ObjectNode info(Features features) {
         ObjectNode version = JsonNodeFactory.instance.objectNode();
-        version.put("major", MAJOR).put("minor", MINOR);
-        version.put("emulationMajor", MAJOR).put("emulationMinor", MINOR);
-        version.put("minCompatibilityMajor", MAJOR).put("minCompatibilityMinor", "35");
+        version.put("major", MAJOR).put("minor", String.valueOf(KubernetesRelease.NEWEST.minor()));
+        version.put("emulationMajor", MAJOR)
+                .put("emulationMinor", String.valueOf(features.release().minor()));
+        version.put("minCompatibilityMajor", MAJOR)
+                .put("minCompatibilityMinor", String.valueOf(features.minCompatibilityMinor()));
         version.put("gitVersion", VERSION);
         version.put("gitCommit", "").put("gitTreeState", "clean");
         version.put("buildDate", "2026-01-01T00:00:00Z");

@@ -38,7 +38,7 @@ record KubeadmObjects(Informer configMaps, ApiClient client) {
             """
             apiVersion: kubeadm.k8s.io/v1beta4
             kind: ClusterConfiguration
-            kubernetesVersion: v1.36.0
+            kubernetesVersion: v1.37.0
             """;
 
     private static final String KUBELET_CONFIGURATION =
