@@ -1,6 +1,7 @@
 package io.leme.gateway.server;
 
 import io.leme.gateway.admission.AdmissionChain;
+import io.leme.gateway.config.ReleaseSettings;
 import io.leme.gateway.kind.BuiltInKinds;
 import io.leme.gateway.kind.core.TokenRequests;
 import io.leme.gateway.kind.network.ServiceNetwork;
@@ -30,6 +31,7 @@ record RegistryStage(
             StorageStage storage,
             AccessStage access,
             ServiceNetwork network,
+            ReleaseSettings release,
             WiringContext context) {
         AdmissionChain writes = access.admission().writes();
         var dependencies =
@@ -41,7 +43,9 @@ record RegistryStage(
         BuiltInKinds.Served builtIn =
                 BuiltInKinds.serve(
                         dependencies, storage.caches(), network, Map.of("token", tokens));
-        var catalog = new ServedCatalog(builtIn.catalog(), computed(storage, access));
+        var catalog =
+                new ServedCatalog(
+                        builtIn.catalog(), computed(storage, access), release.runtimeConfig());
         access.catalog().bind(catalog);
 
         List<ResourceInformer> roleInformers = access.authorization().follow(builtIn.catalog());
