@@ -5,11 +5,14 @@ import io.leme.gateway.http.request.Query;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /// An HTTP request, independent of the server that received it.
 ///
 /// @param method in upper case
+/// @param target path and query as received
 /// @param path decoded, without the query
 /// @param header returns the values of a header field by its name in lower case
 /// @param headerNames returns the names of all header fields, in lower case
@@ -18,6 +21,7 @@ import java.util.function.Supplier;
 /// @param body reads the body, blocking; throws an `ApiException` if it is too large
 public record Request(
         String method,
+        String target,
         String path,
         Query query,
         Function<String, List<String>> header,
@@ -25,6 +29,28 @@ public record Request(
         Credentials credentials,
         String remote,
         Supplier<byte[]> body) {
+    /// A request whose path needs no escapes.
+    public Request(
+            String method,
+            String path,
+            Query query,
+            Function<String, List<String>> header,
+            Supplier<Set<String>> headerNames,
+            Credentials credentials,
+            String remote,
+            Supplier<byte[]> body) {
+        this(
+                method,
+                query.received().isEmpty() ? path : path + "?" + query.received(),
+                path,
+                query,
+                header,
+                headerNames,
+                credentials,
+                remote,
+                body);
+    }
+
     /// A request whose header fields are all known by name.
     public Request(
             String method,
@@ -35,6 +61,25 @@ public record Request(
             String remote,
             Supplier<byte[]> body) {
         this(method, path, query, header, Set::of, credentials, remote, body);
+    }
+
+    /// A copy with other credentials, and without some header fields.
+    ///
+    /// @param hidden is asked with names in lower case
+    public Request withCredentials(Credentials other, Predicate<String> hidden) {
+        return new Request(
+                method,
+                target,
+                path,
+                query,
+                name -> hidden.test(name) ? List.of() : header.apply(name),
+                () ->
+                        headerNames.get().stream()
+                                .filter(hidden.negate())
+                                .collect(Collectors.toUnmodifiableSet()),
+                other,
+                remote,
+                body);
     }
 
     /// The first value of a header field, empty if absent.

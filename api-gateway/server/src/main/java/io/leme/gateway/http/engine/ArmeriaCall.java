@@ -47,6 +47,7 @@ record ArmeriaCall(
         String query = context.query();
         return new Request(
                 http.method().name(),
+                context.rawPath(),
                 // Armeria's own path has lost doubled slashes, and all after a `;` in a segment.
                 RequestPath.decode(context.rawPath()),
                 query == null ? Query.EMPTY : Query.parse(query),

@@ -3,7 +3,7 @@ package io.leme.gateway.http.filter;
 import io.leme.gateway.audit.AuditTrail;
 import io.leme.gateway.authn.Authenticator;
 import io.leme.gateway.authz.Authorizer;
-import io.leme.gateway.flow.FlowControl;
+import io.leme.gateway.flow.RequestLimiter;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.machinery.codec.ProtobufWriter;
@@ -30,7 +30,7 @@ public final class HandlerChain {
             Authenticator authenticator,
             Authorizer authorizer,
             RuleFreshness rules,
-            FlowControl flows,
+            RequestLimiter flows,
             AuditTrail trail,
             RequestDeadlineFilter deadlines,
             InstantSource clock) {}

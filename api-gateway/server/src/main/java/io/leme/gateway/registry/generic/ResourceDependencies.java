@@ -16,11 +16,22 @@ import java.util.random.RandomGenerator;
 /// @param clock for creation and deletion times
 /// @param random for generated names, uids and the default timeouts of watches; must be thread-safe
 ///   and hard to guess
+/// @param audit records the writes of the gateway's own controllers
 public record ResourceDependencies(
         KindSchemas schemas,
         AdmissionChain admission,
         InstantSource clock,
-        RandomGenerator random) {
+        RandomGenerator random,
+        WriteAudit audit) {
+    /// Dependencies without audit.
+    public ResourceDependencies(
+            KindSchemas schemas,
+            AdmissionChain admission,
+            InstantSource clock,
+            RandomGenerator random) {
+        this(schemas, admission, clock, random, WriteAudit.NONE);
+    }
+
     /// The release that is served, with its feature gates.
     public Features features() {
         return schemas.features();
@@ -30,6 +41,6 @@ public record ResourceDependencies(
     public ResourceDependencies withFirstPlugin(AdmissionPlugin first) {
         List<AdmissionPlugin> plugins = new ArrayList<>(List.of(first));
         plugins.addAll(admission.plugins());
-        return new ResourceDependencies(schemas, new AdmissionChain(plugins), clock, random);
+        return new ResourceDependencies(schemas, new AdmissionChain(plugins), clock, random, audit);
     }
 }
