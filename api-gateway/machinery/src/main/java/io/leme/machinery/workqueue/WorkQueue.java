@@ -5,9 +5,9 @@ import io.leme.machinery.meta.status.StatusReason;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.SequencedSet;
+import java.util.SequencedMap;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,7 +33,11 @@ public final class WorkQueue<K> implements AutoCloseable {
     private final Backoff backoff;
     private final Processor<K> processor;
     private final KeyTimers<K> timers;
-    private final SequencedSet<K> waiting = new LinkedHashSet<>();
+    private final QueueObserver observer;
+
+    /// With the time at which each began to wait.
+    private final SequencedMap<K, Long> waiting = new LinkedHashMap<>();
+
     private final Set<K> processing = new HashSet<>();
     private final Set<K> addedWhileProcessing = new HashSet<>();
     private final Map<K, Integer> failures = new HashMap<>();
@@ -62,13 +66,14 @@ public final class WorkQueue<K> implements AutoCloseable {
         this.backoff = backoff;
         this.processor = processor;
         this.timers = new KeyTimers<>(threads.timers(), this::add);
+        this.observer = QueueObserver.SOURCE.orElse(_ -> QueueObserver.NONE).of(threads.name());
     }
 
     /// A key that is being processed is processed again afterwards.
     public synchronized void add(K key) {
         if (processing.contains(key)) {
             addedWhileProcessing.add(key);
-        } else if (!closed && waiting.add(key)) {
+        } else if (!closed && enqueue(key)) {
             startWorkers();
         }
     }
@@ -82,7 +87,9 @@ public final class WorkQueue<K> implements AutoCloseable {
 
     /// Takes back all additions of the key, and forgets its failures.
     public synchronized void remove(K key) {
-        waiting.remove(key);
+        if (waiting.remove(key) != null) {
+            observer.dropped(1);
+        }
         addedWhileProcessing.remove(key);
         timers.cancel(key);
         failures.remove(key);
@@ -102,9 +109,19 @@ public final class WorkQueue<K> implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
+        observer.dropped(waiting.size());
         waiting.clear();
         timers.cancelAll();
         threads.stop();
+    }
+
+    private boolean enqueue(K key) {
+        if (waiting.containsKey(key)) {
+            return false;
+        }
+        waiting.put(key, System.nanoTime());
+        observer.added();
+        return true;
     }
 
     private void startWorkers() {
@@ -116,11 +133,15 @@ public final class WorkQueue<K> implements AutoCloseable {
 
     private void work() {
         for (K key = take(); key != null; key = take()) {
+            long start = System.nanoTime();
+            boolean done = false;
             try {
-                finish(key, processor.process(key));
+                done = processor.process(key);
+                finish(key, done);
             } catch (InterruptedException | RuntimeException | Error failure) {
                 fail(key, failure);
             }
+            observer.processed(System.nanoTime() - start, done);
         }
     }
 
@@ -129,7 +150,9 @@ public final class WorkQueue<K> implements AutoCloseable {
             workers--;
             return null;
         }
-        K key = waiting.removeFirst();
+        Map.Entry<K, Long> first = waiting.pollFirstEntry();
+        observer.taken(System.nanoTime() - first.getValue());
+        K key = first.getKey();
         processing.add(key);
         timers.cancel(key);
         return key;
@@ -163,7 +186,7 @@ public final class WorkQueue<K> implements AutoCloseable {
     private void release(K key) {
         processing.remove(key);
         if (addedWhileProcessing.remove(key) && !closed) {
-            waiting.add(key);
+            enqueue(key);
         }
     }
 }

@@ -13,6 +13,8 @@ import java.time.Instant;
 /// @param message for people
 record Availability(boolean available, String reason, String message) {
     static final Availability PASSED = new Availability(true, "Passed", "all checks passed");
+    static final Availability NOT_CHECKED =
+            missing("NotChecked", "the server has not been asked yet");
 
     private static final String TYPE = "Available";
 

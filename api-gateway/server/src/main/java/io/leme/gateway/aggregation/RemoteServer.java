@@ -1,6 +1,7 @@
 package io.leme.gateway.aggregation;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.telemetry.StateMetrics;
 import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.workqueue.Backoff;
 import io.leme.machinery.workqueue.QueueThreads;
@@ -13,8 +14,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /// An aggregated API server, for one of its groups and versions. A thread checks every few seconds
@@ -36,8 +39,8 @@ public final class RemoteServer implements AutoCloseable {
     private final WorkQueue<String> checks;
     private final RemoteClient requests;
     private final RemoteOpenApi openApi;
-    private volatile Availability availability =
-            Availability.missing("NotChecked", "the server has not been asked yet");
+    private final Map<String, Long> outages = new ConcurrentHashMap<>();
+    private volatile Availability availability = Availability.NOT_CHECKED;
     private volatile List<RemoteResource> resources = List.of();
 
     /// @param checked called after each check by its thread
@@ -61,6 +64,7 @@ public final class RemoteServer implements AutoCloseable {
     /// answered, because a namespace that is deleted meanwhile would leave their objects behind. To
     /// be called before [#start].
     void inherit(RemoteServer previous) {
+        outages.putAll(previous.outages);
         resources =
                 previous.resources.stream()
                         .map(each ->
@@ -84,6 +88,15 @@ public final class RemoteServer implements AutoCloseable {
         return availability.available();
     }
 
+    /// Empty before the first check.
+    Optional<StateMetrics.ApiService> state() {
+        return availability.equals(Availability.NOT_CHECKED)
+                ? Optional.empty()
+                : Optional.of(
+                        new StateMetrics.ApiService(
+                                api.name(), isAvailable(), Map.copyOf(outages)));
+    }
+
     /// Its resources when it last answered.
     List<RemoteResource> resources() {
         return resources;
@@ -105,7 +118,11 @@ public final class RemoteServer implements AutoCloseable {
     private boolean check() throws InterruptedException {
         checks.addAfter(api.name(), WHILE_AVAILABLE);
         Optional<Availability> fault = service.fault(api.service());
-        availability = fault.isPresent() ? fault.get() : discover();
+        Availability found = fault.isPresent() ? fault.get() : discover();
+        if (isAvailable() && !found.available()) {
+            outages.merge(found.reason(), 1L, Long::sum);
+        }
+        availability = found;
         checked.accept(this);
         return isAvailable();
     }

@@ -5,6 +5,7 @@ import io.leme.gateway.admission.ObjectLookup;
 import io.leme.gateway.admission.RuleSink;
 import io.leme.gateway.admission.StatusEditor;
 import io.leme.gateway.registry.Resource;
+import io.leme.gateway.telemetry.StateMetrics;
 import io.leme.gateway.webhook.ServiceResolver;
 import io.leme.machinery.meta.GroupVersion;
 import io.leme.machinery.meta.GroupVersionResource;
@@ -62,6 +63,11 @@ public final class RemoteServers implements RuleSink, AutoCloseable {
     /// The server of a group and version; empty if the gateway serves it, or nobody.
     public Optional<RemoteServer> find(GroupVersion groupVersion) {
         return Optional.ofNullable(byVersion.get(groupVersion));
+    }
+
+    /// For metrics.
+    public List<StateMetrics.ApiService> states() {
+        return servers.values().stream().flatMap(each -> each.state().stream()).toList();
     }
 
     /// Whether there is no server at all.

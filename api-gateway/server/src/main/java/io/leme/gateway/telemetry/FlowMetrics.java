@@ -83,7 +83,7 @@ public final class FlowMetrics {
             var _ = meters();
             queued.incrementAndGet();
             try {
-                return wait.get();
+                return RequestMeasurement.excluding(wait);
             } finally {
                 queued.decrementAndGet();
             }

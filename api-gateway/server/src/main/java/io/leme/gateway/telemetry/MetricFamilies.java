@@ -1,10 +1,14 @@
 package io.leme.gateway.telemetry;
 
 import io.prometheus.metrics.core.metrics.Counter;
+import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.Gauge;
+import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.core.metrics.Info;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.util.function.Consumer;
+import java.util.function.DoubleSupplier;
 import java.util.stream.DoubleStream;
 
 /// Registers metrics with the client of Prometheus itself. Unlike Micrometer, it keeps their names
@@ -33,6 +37,39 @@ record MetricFamilies(PrometheusRegistry registry) {
                 .help(help)
                 .labelNames(labels)
                 .withoutExemplars()
+                .register(registry);
+    }
+
+    /// A gauge that is read at each scrape.
+    void observe(String name, String help, DoubleSupplier value) {
+        observeValues(name, help, series -> series.call(value.getAsDouble()));
+    }
+
+    /// A gauge whose series are reported at each scrape.
+    void observeValues(
+            String name,
+            String help,
+            Consumer<GaugeWithCallback.Callback> report,
+            String... labels) {
+        GaugeWithCallback.builder()
+                .name(name)
+                .help(help)
+                .labelNames(labels)
+                .callback(report)
+                .register(registry);
+    }
+
+    /// A counter whose series are reported at each scrape.
+    void observeCounts(
+            String name,
+            String help,
+            Consumer<CounterWithCallback.Callback> report,
+            String... labels) {
+        CounterWithCallback.builder()
+                .name(name)
+                .help(help)
+                .labelNames(labels)
+                .callback(report)
                 .register(registry);
     }
 

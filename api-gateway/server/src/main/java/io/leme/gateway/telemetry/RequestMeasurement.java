@@ -9,18 +9,24 @@ import java.util.function.Supplier;
 public final class RequestMeasurement {
     private static final ScopedValue<RequestMeasurement> CURRENT = ScopedValue.newInstance();
 
+    private final HighWaterMark inFlight;
+    private final ProbeMetrics probes;
     private long excludedNanos;
     private boolean admitted;
     private boolean terminated;
 
-    /// Runs work whose time the server does not answer for, such as the call of a webhook.
-    public static <T> T excluding(Supplier<T> work) {
-        long start = System.nanoTime();
+    RequestMeasurement(HighWaterMark inFlight, ProbeMetrics probes) {
+        this.inFlight = inFlight;
+        this.probes = probes;
+    }
+
+    /// Handles the request. It is no longer in flight when this returns.
+    public <T> T around(Supplier<T> handling) {
         try {
-            return work.get();
+            return ScopedValue.where(CURRENT, this).call(handling::get);
         } finally {
-            if (CURRENT.isBound()) {
-                CURRENT.get().excludedNanos += System.nanoTime() - start;
+            if (admitted) {
+                inFlight.add(-1);
             }
         }
     }
@@ -35,10 +41,22 @@ public final class RequestMeasurement {
         return () -> ScopedValue.where(CURRENT, measurement).call(work::get);
     }
 
+    /// Runs work whose time the server does not answer for, such as the call of a webhook.
+    public static <T> T excluding(Supplier<T> work) {
+        long start = System.nanoTime();
+        try {
+            return work.get();
+        } finally {
+            if (CURRENT.isBound()) {
+                CURRENT.get().excludedNanos += System.nanoTime() - start;
+            }
+        }
+    }
+
     /// The request has passed the limits of concurrency, and is in flight until it is answered.
     public static void markAdmitted() {
         if (CURRENT.isBound()) {
-            CURRENT.get().admitted = true;
+            CURRENT.get().admit();
         }
     }
 
@@ -49,15 +67,26 @@ public final class RequestMeasurement {
         }
     }
 
-    boolean isAdmitted() {
-        return admitted;
+    /// @param probe such as `readyz`
+    /// @param check one of the names that the probe has
+    public static void recordHealthCheck(String probe, String check, boolean passed) {
+        if (CURRENT.isBound()) {
+            CURRENT.get().probes.record(probe, check, passed);
+        }
     }
 
-    boolean isTerminated() {
+    public boolean isTerminated() {
         return terminated;
     }
 
     long excludedNanos() {
         return excludedNanos;
+    }
+
+    private void admit() {
+        if (!admitted) {
+            admitted = true;
+            inFlight.add(1);
+        }
     }
 }

@@ -8,48 +8,97 @@ import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
+import io.prometheus.metrics.core.datapoints.GaugeDataPoint;
+import io.prometheus.metrics.core.metrics.Gauge;
+import io.prometheus.metrics.core.metrics.Histogram;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /// Counts requests and measures their duration. Thread-safe.
 ///
-/// The number of time series is limited by the size of the catalog: callers pass only resources
-/// that were found there, and no other value that clients choose.
+/// Callers pass only resources that are served, and no other value that clients choose. An
+/// aggregated API server may be asked for any resource, so the number of labels has a limit too.
 public final class RequestMetrics {
-    private static final Duration[] BUCKETS = {
-        Duration.ofMillis(5),
-        Duration.ofMillis(25),
-        Duration.ofMillis(50),
-        Duration.ofMillis(100),
-        Duration.ofMillis(200),
-        Duration.ofMillis(400),
-        Duration.ofMillis(600),
-        Duration.ofMillis(800),
-        Duration.ofSeconds(1),
-        Duration.ofMillis(1250),
-        Duration.ofMillis(1500),
-        Duration.ofSeconds(2),
-        Duration.ofSeconds(3),
-        Duration.ofSeconds(5),
-        Duration.ofSeconds(10),
-        Duration.ofSeconds(30),
-        Duration.ofSeconds(60)
+    static final int MAX_LABEL_SETS = 5000;
+
+    private static final long[] BOUNDS_MILLIS = {
+        5, 25, 50, 100, 200, 400, 600, 800, 1000, 1250, 1500, 2000, 3000, 4000, 5000, 6000, 8000,
+        10_000, 15_000, 20_000, 30_000, 45_000, 60_000
+    };
+    private static final long FIRST_SLI_BOUND_MILLIS = 50;
+
+    /// From no time over half an hour to a year.
+    private static final double[] CERTIFICATE_BOUNDS = {
+        0,
+        1800,
+        3600,
+        7200,
+        21_600,
+        43_200,
+        86_400,
+        172_800,
+        345_600,
+        604_800,
+        2_592_000,
+        7_776_000,
+        15_552_000,
+        31_104_000
     };
 
     private final PrometheusMeterRegistry registry =
             new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+
+    /// For a counter that kube-apiserver has named like a gauge.
+    private final PrometheusMeterRegistry apart =
+            new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+
     private final FlowMetrics flows = new FlowMetrics(registry);
+    private final ProbeMetrics probes = new ProbeMetrics();
+    private final HighWaterMark readsInFlight = new HighWaterMark(System::nanoTime);
+    private final HighWaterMark writesInFlight = new HighWaterMark(System::nanoTime);
+    private final Histogram sli;
+    private final Histogram certificates;
+    private final Gauge longRunning;
 
     /// The meters of the registry by their labels, because the registry sorts and compares tags at
     /// each look-up.
-    private final Map<Outcome, Counter> counters = new ConcurrentHashMap<>();
-
-    private final Map<Labels, Timer> timers = new ConcurrentHashMap<>();
+    private final Map<Labels, Meters> meters = new ConcurrentHashMap<>();
 
     public RequestMetrics() {
         new JvmMemoryMetrics().bindTo(registry);
         new ProcessorMetrics().bindTo(registry);
+        MetricFamilies families = families();
+        ProcessGauges.register(families);
+        sli =
+                families.histogram(
+                        "apiserver_request_sli_duration_seconds",
+                        "Duration of requests without the time of webhooks and of the"
+                                + " queues of priority and fairness.",
+                        boundsFrom(FIRST_SLI_BOUND_MILLIS),
+                        Labels.NAMES);
+        certificates =
+                families.histogram(
+                        "apiserver_client_certificate_expiration_seconds",
+                        "Remaining lifetime of the client certificates of requests.",
+                        CERTIFICATE_BOUNDS);
+        longRunning =
+                families.gauge(
+                        "apiserver_longrunning_requests",
+                        "Open watches and connections.",
+                        Labels.NAMES);
+        families.observeValues(
+                "apiserver_current_inflight_requests",
+                "Most requests at once in the last second.",
+                series -> {
+                    series.call(readsInFlight.get(), "readOnly");
+                    series.call(writesInFlight.get(), "mutating");
+                },
+                "request_kind");
     }
 
     /// The labels of a request, with the names and values of kube-apiserver.
@@ -62,54 +111,139 @@ public final class RequestMetrics {
             String resource,
             String subresource,
             String scope) {
+        private static final String[] NAMES = {
+            "verb", "group", "version", "resource", "subresource", "scope", "component"
+        };
+
+        /// Of a request for something that is not served, or not known to be.
+        public static Labels unknown(String verb) {
+            return new Labels(verb, "", "", "", "", "");
+        }
+
+        private String[] values() {
+            return new String[] {verb, group, version, resource, subresource, scope, "apiserver"};
+        }
+
         private Tags tags() {
-            return Tags.of(
-                    "verb", verb,
-                    "group", group,
-                    "version", version,
-                    "resource", resource,
-                    "subresource", subresource,
-                    "scope", scope,
-                    "component", "apiserver");
+            String[] values = values();
+            Tags tags = Tags.empty();
+            for (int i = 0; i < values.length; i++) {
+                tags = tags.and(NAMES[i], values[i]);
+            }
+            return tags;
         }
     }
 
-    /// The labels of the counter of requests.
-    private record Outcome(Labels labels, int code, boolean dryRun) {}
+    /// The meters of one set of labels. Each appears with its first value.
+    public final class Meters {
+        private final Labels labels;
+        private final Map<Outcome, Counter> counters = new ConcurrentHashMap<>();
+        private volatile @Nullable Durations durations;
 
-    /// Records a completed request.
-    ///
-    /// @param timed whether to record the duration, which is meaningless for watches
-    public void record(Labels labels, int code, boolean dryRun, Duration took, boolean timed) {
-        Outcome outcome = new Outcome(labels, code, dryRun);
-        Counter counter = counters.get(outcome);
-        (counter == null ? counters.computeIfAbsent(outcome, this::counter) : counter).increment();
-        if (timed) {
-            Timer timer = timers.get(labels);
-            (timer == null ? timers.computeIfAbsent(labels, this::timer) : timer).record(took);
+        private Meters(Labels labels) {
+            this.labels = labels;
+        }
+
+        public void count(int code, boolean dryRun) {
+            var outcome = new Outcome(code, dryRun);
+            Counter counter = counters.get(outcome);
+            (counter == null ? counters.computeIfAbsent(outcome, this::counter) : counter)
+                    .increment();
+        }
+
+        public void countTermination(int code) {
+            registry.counter(
+                            "apiserver_request_terminations",
+                            labels.tags().and("code", Integer.toString(code)))
+                    .increment();
+        }
+
+        /// A dry run does not count for the SLO, as in kube-apiserver.
+        public void time(Duration took, RequestMeasurement measurement, boolean dryRun) {
+            Durations known = durations;
+            if (known == null) {
+                known =
+                        new Durations(
+                                histogram("apiserver_request_duration", labels.tags(), registry),
+                                sli.labelValues(labels.values()));
+                durations = known;
+            }
+            known.whole().record(took);
+            if (!dryRun) {
+                known.sli()
+                        .observe(
+                                MetricFamilies.seconds(
+                                        Math.max(0, took.toNanos() - measurement.excludedNanos())));
+            }
+        }
+
+        /// Counts a watch or a connection as open.
+        ///
+        /// @return ends that; any thread may run it, more than once
+        public Runnable open() {
+            GaugeDataPoint open = longRunning.labelValues(labels.values());
+            open.inc();
+            var ended = new AtomicBoolean();
+            return () -> {
+                if (!ended.getAndSet(true)) {
+                    open.dec();
+                }
+            };
+        }
+
+        private Counter counter(Outcome outcome) {
+            String code = Integer.toString(outcome.code());
+            return registry.counter(
+                    "apiserver_request",
+                    labels.tags().and("code", code, "dry_run", outcome.dryRun() ? "All" : ""));
         }
     }
 
-    private Counter counter(Outcome outcome) {
-        String code = Integer.toString(outcome.code());
-        return Counter.builder("apiserver_request")
-                .tags(
-                        outcome.labels()
-                                .tags()
-                                .and("code", code, "dry_run", outcome.dryRun() ? "All" : ""))
-                .register(registry);
+    private record Outcome(int code, boolean dryRun) {}
+
+    private record Durations(Timer whole, DistributionDataPoint sli) {}
+
+    /// @param reading whether the request changes nothing
+    public RequestMeasurement begin(boolean reading) {
+        return new RequestMeasurement(reading ? readsInFlight : writesInFlight, probes);
     }
 
-    private Timer timer(Labels labels) {
-        return histogram("apiserver_request_duration", labels.tags(), registry);
+    /// Past the limit, new labels lose all but their verb.
+    public Meters of(Labels labels) {
+        Meters known = meters.get(labels);
+        if (known != null) {
+            return known;
+        }
+        return meters.computeIfAbsent(
+                meters.size() < MAX_LABEL_SETS ? labels : Labels.unknown(labels.verb()),
+                Meters::new);
+    }
+
+    /// @param remaining negative if the certificate has expired
+    public void recordCertificate(Duration remaining) {
+        certificates.observe((double) remaining.toSeconds());
+    }
+
+    /// The bounds of kube-apiserver's durations, in seconds.
+    static double[] boundsFrom(long firstMillis) {
+        return LongStream.of(BOUNDS_MILLIS)
+                .filter(millis -> millis >= firstMillis)
+                .mapToDouble(millis -> millis / 1000.0)
+                .toArray();
     }
 
     static Timer histogram(String name, Tags tags, MeterRegistry registry) {
-        return Timer.builder(name).tags(tags).serviceLevelObjectives(BUCKETS).register(registry);
+        Duration[] bounds =
+                LongStream.of(BOUNDS_MILLIS).mapToObj(Duration::ofMillis).toArray(Duration[]::new);
+        return Timer.builder(name).tags(tags).serviceLevelObjectives(bounds).register(registry);
     }
 
     public void bind(MemoryMetrics memory) {
         memory.bindTo(registry);
+    }
+
+    public void bind(StateMetrics state) {
+        state.bindTo(families(), new MetricFamilies(apart.getPrometheusRegistry()));
     }
 
     /// For the other classes of metrics, which are scraped with these.
@@ -128,6 +262,11 @@ public final class RequestMetrics {
 
     /// All metrics in Prometheus text format.
     public String scrape() {
-        return registry.scrape();
+        return registry.scrape() + apart.scrape();
+    }
+
+    /// The results of the health checks in that format.
+    public String scrapeProbes() {
+        return probes.scrape();
     }
 }

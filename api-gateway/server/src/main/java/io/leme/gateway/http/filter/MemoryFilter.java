@@ -4,6 +4,7 @@ import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.request.RequestInfo;
+import io.leme.gateway.telemetry.RequestMeasurement;
 import io.leme.machinery.codec.BodyFormat;
 import io.leme.machinery.codec.TreeCost;
 import io.leme.machinery.codec.patch.PatchType;
@@ -42,7 +43,8 @@ final class MemoryFilter implements Filter {
         long result = exchange.request().method().equals("POST") ? 0 : cost / 2;
         memory.charge(cost - result);
         memory.requireWorkspace(result);
-        return RequestMemory.preemptibly(body.length, () -> next.handle(exchange));
+        return RequestMemory.preemptibly(
+                body.length, RequestMeasurement.carry(() -> next.handle(exchange)));
     }
 
     /// The readers of YAML and protobuf charge for their trees themselves. YAML that begins like

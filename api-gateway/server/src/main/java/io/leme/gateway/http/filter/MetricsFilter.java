@@ -1,13 +1,21 @@
 package io.leme.gateway.http.filter;
 
+import io.leme.gateway.http.DuplexStream;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
+import io.leme.gateway.http.Request;
 import io.leme.gateway.http.request.RequestInfo;
+import io.leme.gateway.telemetry.RequestMeasurement;
 import io.leme.gateway.telemetry.RequestMetrics;
+import java.io.IOException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /// Counts and times requests for resources. Requests for resources that were not found are counted
 /// without labels for them, so that clients can't create arbitrary time series.
@@ -21,19 +29,87 @@ final class MetricsFilter implements Filter {
     }
 
     @Override
+    @SuppressWarnings("JavaUtilDate") // A certificate has no other.
     public Reply handle(Exchange exchange, Handler next) {
-        var start = clock.instant();
-        Reply reply = next.handle(exchange);
-        if (exchange.findInfo().orElse(null) instanceof RequestInfo.OfResource info) {
-            boolean dryRun = !exchange.request().query().text("dryRun").isEmpty();
-            metrics.record(
-                    exchange.isServed() ? labels(info) : unknown(info),
-                    reply.code(),
-                    dryRun,
-                    Duration.between(start, clock.instant()),
-                    !info.isLongRunning());
+        Instant start = clock.instant();
+        Request request = exchange.request();
+        List<X509Certificate> chain = request.credentials().certificates();
+        if (!chain.isEmpty()) {
+            metrics.recordCertificate(
+                    Duration.ofMillis(
+                            chain.getFirst().getNotAfter().getTime() - start.toEpochMilli()));
         }
+        boolean reading = request.method().equals("GET") || request.method().equals("HEAD");
+        RequestMeasurement measurement = metrics.begin(reading);
+        Reply reply = measurement.around(() -> next.handle(exchange));
+        if (!(exchange.findInfo().orElse(null) instanceof RequestInfo.OfResource info)) {
+            if (measurement.isTerminated()) {
+                metrics.of(RequestMetrics.Labels.unknown(reading ? "GET" : "other"))
+                        .countTermination(reply.code());
+            }
+            return reply;
+        }
+        RequestMetrics.Meters meters =
+                metrics.of(
+                        exchange.isServed()
+                                ? labels(info)
+                                : RequestMetrics.Labels.unknown(verb(info)));
+        boolean dryRun = !request.query().text("dryRun").isEmpty();
+        meters.count(reply.code(), dryRun);
+        if (measurement.isTerminated()) {
+            meters.countTermination(reply.code());
+        }
+        if (info.isLongRunning()) {
+            return countedWhileOpen(reply, meters);
+        }
+        meters.time(Duration.between(start, clock.instant()), measurement, dryRun);
         return reply;
+    }
+
+    private static Reply countedWhileOpen(Reply reply, RequestMetrics.Meters meters) {
+        return switch (reply) {
+            case Reply.Stream stream ->
+                    new Reply.Stream(
+                            stream.code(),
+                            stream.fields(),
+                            new CountedSource(stream.source(), meters.open()));
+            case Reply.Upgrade upgrade ->
+                    new Reply.Upgrade(
+                            upgrade.fields(), new CountedSession(upgrade.session(), meters.open()));
+            case Reply.Full _, Reply.Chunked _ -> reply;
+        };
+    }
+
+    /// The engine stops every source, also one that has ended by itself.
+    private record CountedSource(Reply.Source source, Runnable end) implements Reply.Source {
+        @Override
+        public void writeTo(Reply.Sink sink) throws InterruptedException {
+            source.writeTo(sink);
+        }
+
+        @Override
+        public Optional<Reply.NonBlockingSource> nonBlocking() {
+            return source.nonBlocking();
+        }
+
+        @Override
+        public void stop() {
+            end.run();
+            source.stop();
+        }
+    }
+
+    private record CountedSession(Reply.Session session, Runnable end) implements Reply.Session {
+        @Override
+        public void run(DuplexStream client) throws IOException, InterruptedException {
+            session.run(client);
+        }
+
+        @Override
+        public void close() {
+            end.run();
+            session.close();
+        }
     }
 
     private static RequestMetrics.Labels labels(RequestInfo.OfResource info) {
@@ -50,10 +126,6 @@ final class MetricsFilter implements Filter {
                 info.resource(),
                 info.subresource(),
                 scope);
-    }
-
-    private static RequestMetrics.Labels unknown(RequestInfo.OfResource info) {
-        return new RequestMetrics.Labels(verb(info), "", "", "", "", "");
     }
 
     /// Verbs as kube-apiserver reports them: the HTTP method, except for lists, watches, collection

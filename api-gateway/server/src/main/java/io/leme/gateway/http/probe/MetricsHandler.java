@@ -9,7 +9,7 @@ import io.leme.gateway.telemetry.RequestMetrics;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/// Serves `/metrics` in the text format of Prometheus.
+/// Serves `/metrics` and `/metrics/slis` in the text format of Prometheus.
 public final class MetricsHandler implements Handler {
     private static final int OK = 200;
     private static final String TYPE = "text/plain; version=0.0.4; charset=utf-8";
@@ -22,10 +22,15 @@ public final class MetricsHandler implements Handler {
 
     @Override
     public Reply handle(Exchange exchange) {
-        if (!exchange.request().path().equals("/metrics")) {
-            return NotFoundPage.reply();
-        }
-        byte[] body = metrics.scrape().getBytes(StandardCharsets.UTF_8);
+        return switch (exchange.request().path()) {
+            case "/metrics" -> reply(metrics.scrape());
+            case "/metrics/slis" -> reply(metrics.scrapeProbes());
+            default -> NotFoundPage.reply();
+        };
+    }
+
+    private static Reply reply(String text) {
+        byte[] body = text.getBytes(StandardCharsets.UTF_8);
         return new Reply.Full(OK, List.of(new HttpField("content-type", TYPE)), body);
     }
 }

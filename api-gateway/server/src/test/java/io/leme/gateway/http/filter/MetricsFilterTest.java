@@ -8,13 +8,19 @@ import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.Request;
 import io.leme.gateway.http.request.Query;
 import io.leme.gateway.http.request.RequestInfoParser;
+import io.leme.gateway.telemetry.RequestMeasurement;
 import io.leme.gateway.telemetry.RequestMetrics;
+import io.leme.gateway.telemetry.Samples;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class MetricsFilterTest {
+    private static final String DEPLOYMENTS = "/apis/apps/v1/namespaces/n/deployments";
+
     private final RequestMetrics metrics = new RequestMetrics();
     private final MetricsFilter measuring = new MetricsFilter(metrics, InstantSource.system());
 
@@ -40,25 +46,101 @@ class MetricsFilterTest {
         assertThat(metrics.scrape()).doesNotContain("deployments").contains("code=\"404\"");
     }
 
+    @Test
+    void onlyWhatTheServerHasEndedIsATermination() {
+        measure(true, 429);
+        var _ =
+                handle(
+                        "POST",
+                        DEPLOYMENTS,
+                        true,
+                        () -> {
+                            RequestMeasurement.markTerminated();
+                            return Reply.text(504, "");
+                        });
+
+        assertThat(samples().sum("apiserver_request_terminations_total", "code=504")).isEqualTo(1);
+        assertThat(samples().sum("apiserver_request_terminations_total")).isEqualTo(1);
+    }
+
+    @Test
+    void admittedRequestsAreInFlight() {
+        var _ =
+                handle(
+                        "POST",
+                        DEPLOYMENTS,
+                        true,
+                        () -> {
+                            assertThat(samples().sum("apiserver_current_inflight_requests"))
+                                    .isZero();
+                            RequestMeasurement.markAdmitted();
+                            assertThat(
+                                            samples()
+                                                    .sum(
+                                                            "apiserver_current_inflight_requests",
+                                                            "request_kind=mutating"))
+                                    .isEqualTo(1);
+                            return Reply.text(201, "");
+                        });
+    }
+
+    @Test
+    void aWatchIsCountedUntilItIsStoppedAndIsNotTimed() {
+        var stops = new AtomicInteger();
+        var source =
+                new Reply.Source() {
+                    @Override
+                    public void writeTo(Reply.Sink sink) {}
+
+                    @Override
+                    public void stop() {
+                        stops.incrementAndGet();
+                    }
+                };
+        var watch =
+                (Reply.Stream)
+                        handle(
+                                "GET",
+                                "/api/v1/watch/pods",
+                                true,
+                                () -> new Reply.Stream(200, List.of(), source));
+        assertThat(samples().sum("apiserver_longrunning_requests", "verb=WATCH", "resource=pods"))
+                .isEqualTo(1);
+
+        watch.source().stop();
+        watch.source().stop();
+
+        assertThat(stops).hasValue(2);
+        assertThat(samples().sum("apiserver_longrunning_requests")).isZero();
+        assertThat(samples().sum("apiserver_request_sli_duration_seconds_count")).isZero();
+    }
+
+    private Samples samples() {
+        return new Samples(metrics.scrape());
+    }
+
     private void measure(boolean served, int code) {
-        measuring.handle(
+        var _ = handle("POST", DEPLOYMENTS, served, () -> Reply.json(code, new byte[0]));
+    }
+
+    private Reply handle(String method, String path, boolean served, Supplier<Reply> handler) {
+        var credentials = new Credentials(List.of(), Optional.empty());
+        return measuring.handle(
                 new Exchange(
                         new Request(
-                                "POST",
-                                "/apis/apps/v1/namespaces/n/deployments",
+                                method,
+                                path,
                                 Query.EMPTY,
                                 _ -> List.of(),
-                                new Credentials(List.of(), Optional.empty()),
+                                credentials,
                                 "test",
                                 () -> new byte[0])),
                 exchange -> {
-                    exchange.setInfo(
-                            RequestInfoParser.parse(
-                                    "POST", exchange.request().path(), Query.EMPTY));
+                    exchange.setInfo(RequestInfoParser.parse(method, path, Query.EMPTY));
                     if (served) {
                         exchange.markServed();
                     }
-                    return Reply.json(code, new byte[0]);
+                    return handler.get();
                 });
     }
 }

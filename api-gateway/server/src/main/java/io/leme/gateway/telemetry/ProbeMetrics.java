@@ -1,0 +1,42 @@
+package io.leme.gateway.telemetry;
+
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.prometheus.metrics.core.metrics.Counter;
+import io.prometheus.metrics.core.metrics.Gauge;
+
+/// The results of health checks, for `/metrics/slis`. They have a registry of their own, because
+/// that path is scraped every few seconds. Thread-safe.
+final class ProbeMetrics {
+    private final PrometheusMeterRegistry registry =
+            new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    private final Gauge results;
+    private final Counter runs;
+
+    ProbeMetrics() {
+        var families = new MetricFamilies(registry.getPrometheusRegistry());
+        results =
+                families.gauge(
+                        "kubernetes_healthcheck",
+                        "Whether a check has passed when it last ran.",
+                        "name",
+                        "type");
+        runs =
+                families.counter(
+                        "kubernetes_healthchecks_total",
+                        "Runs of a health check.",
+                        "name",
+                        "type",
+                        "status");
+        ProcessGauges.registerStartTime(families);
+    }
+
+    void record(String probe, String check, boolean passed) {
+        results.labelValues(check, probe).set(passed ? 1 : 0);
+        runs.labelValues(check, probe, passed ? "success" : "error").inc();
+    }
+
+    String scrape() {
+        return registry.scrape();
+    }
+}

@@ -1,0 +1,67 @@
+package io.leme.gateway.telemetry;
+
+import io.leme.machinery.meta.GroupResource;
+import io.prometheus.metrics.core.datapoints.CounterDataPoint;
+import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
+import io.prometheus.metrics.core.metrics.Counter;
+import io.prometheus.metrics.core.metrics.Histogram;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// The metrics `etcd_request*` of the gateway's calls of its stores. Thread-safe.
+public final class StoreCallMetrics {
+    private static final String[] LABELS = {"operation", "group", "resource"};
+
+    private final Histogram durations;
+    private final Counter calls;
+    private final Counter failures;
+
+    /// At most one for each gateway.
+    public StoreCallMetrics(RequestMetrics metrics) {
+        MetricFamilies families = metrics.families();
+        durations =
+                families.histogram(
+                        "etcd_request_duration_seconds",
+                        "Duration of the calls of the store.",
+                        RequestMetrics.boundsFrom(0),
+                        LABELS);
+        calls = families.counter("etcd_requests_total", "Calls of the store.", LABELS);
+        failures =
+                families.counter("etcd_request_errors_total", "Failed calls of the store.", LABELS);
+    }
+
+    /// Its series appear with the first call.
+    public OfOperation of(String operation, GroupResource resource) {
+        return new OfOperation(operation, resource.group(), resource.resource());
+    }
+
+    private record Series(CounterDataPoint count, DistributionDataPoint duration) {}
+
+    /// Counts and times one operation on one resource.
+    public final class OfOperation {
+        private final String[] labels;
+        private volatile @Nullable Series series;
+
+        private OfOperation(String... labels) {
+            this.labels = labels;
+        }
+
+        public <T> T measure(Supplier<T> call) {
+            long start = System.nanoTime();
+            try {
+                return call.get();
+            } catch (RuntimeException e) {
+                failures.labelValues(labels).inc();
+                throw e;
+            } finally {
+                Series known = series;
+                if (known == null) {
+                    known = new Series(calls.labelValues(labels), durations.labelValues(labels));
+                    series = known;
+                }
+                known.count().inc();
+                known.duration().observe(MetricFamilies.seconds(System.nanoTime() - start));
+            }
+        }
+    }
+}
