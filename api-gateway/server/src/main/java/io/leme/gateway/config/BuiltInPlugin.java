@@ -1,11 +1,10 @@
 package io.leme.gateway.config;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /// The admission plugins of kube-apiserver that the gateway has and that can be switched on and
@@ -16,13 +15,16 @@ public enum BuiltInPlugin {
     CERTIFICATE_APPROVAL("CertificateApproval", true),
     CERTIFICATE_SIGNING("CertificateSigning", true),
     CERTIFICATE_SUBJECT("CertificateSubjectRestriction", true),
+    CLUSTER_TRUST_BUNDLE_ATTEST("ClusterTrustBundleAttest", true),
     DECLARED_FEATURES("NodeDeclaredFeatureValidator", true),
     DEFAULT_INGRESS_CLASS("DefaultIngressClass", true),
     DEFAULT_STORAGE_CLASS("DefaultStorageClass", true),
     DEFAULT_TOLERATION_SECONDS("DefaultTolerationSeconds", true),
     DENY_EXTERNAL_IPS("DenyServiceExternalIPs", false),
+    EVENT_RATE_LIMIT("EventRateLimit", false),
     EXTENDED_RESOURCE_TOLERATION("ExtendedResourceToleration", false),
     HARD_ANTI_AFFINITY("LimitPodHardAntiAffinityTopology", false),
+    IMAGE_POLICY("ImagePolicyWebhook", false),
     LIMIT_RANGER("LimitRanger", true),
     MUTATING_POLICY("MutatingAdmissionPolicy", true),
     MUTATING_WEBHOOK("MutatingAdmissionWebhook", true),
@@ -45,25 +47,19 @@ public enum BuiltInPlugin {
     VALIDATING_WEBHOOK("ValidatingAdmissionWebhook", true),
     VOLUME_CLAIM_RESIZE("PersistentVolumeClaimResize", true);
 
-    /// The plugins that run unless flags say otherwise: those of kube-apiserver 1.36, and
+    /// The plugins that run unless flags say otherwise: those of kube-apiserver, and
     /// `NodeRestriction`, without which a kubelet could create a pod that uses any secret.
     public static final Set<BuiltInPlugin> STANDARD =
             Arrays.stream(values())
                     .filter(plugin -> plugin.onByDefault)
                     .collect(Collectors.toUnmodifiableSet());
 
-    /// Plugins whose rules always apply here; `AlwaysAdmit` has none.
-    private static final Set<String> ALWAYS_ON = Set.of("AlwaysAdmit", "NamespaceLifecycle");
+    private static final String LIFECYCLE = "NamespaceLifecycle";
 
-    /// Plugins of kube-apiserver 1.36 that the gateway lacks.
-    private static final Set<String> MISSING =
-            Set.of(
-                    "ClusterTrustBundleAttest",
-                    "EventRateLimit",
-                    "ImagePolicyWebhook",
-                    "JobValidation",
-                    "PodGroupProtection",
-                    "PodGroupWorkloadExists");
+    /// Plugins that do nothing without a feature gate that the gateway can't switch on. Kubernetes
+    /// 1.37 has only the second.
+    private static final Set<String> INERT =
+            Set.of("JobValidation", "PodGroupProtection", "PodGroupWorkloadExists");
 
     private final String nameInKubernetes;
     private final boolean onByDefault;
@@ -75,7 +71,8 @@ public enum BuiltInPlugin {
 
     /// Chooses plugins by `--enable-admission-plugins` and `--disable-admission-plugins`.
     ///
-    /// @param problems receives an entry for each unknown name, and each that is in both lists
+    /// @param problems receives an entry for each name that is unknown, in both lists, or can't be
+    ///   switched off
     /// @param notices receives the names that change nothing
     public static Set<BuiltInPlugin> parse(
             List<String> enabled,
@@ -91,8 +88,17 @@ public enum BuiltInPlugin {
                                 "--enable-admission-plugins and --disable-admission-plugins: "
                                         + name
                                         + " is in both"));
-        note(enabled, MISSING, "--enable-admission-plugins: not enforced: ", notices);
-        note(disabled, ALWAYS_ON, "--disable-admission-plugins: always on: ", notices);
+        if (disabled.contains(LIFECYCLE)) {
+            problems.add("--disable-admission-plugins: " + LIFECYCLE + " can't be switched off");
+        }
+        enabled.stream()
+                .filter(INERT::contains)
+                .distinct()
+                .forEach(name ->
+                        notices.add(
+                                "--enable-admission-plugins: "
+                                        + name
+                                        + " does nothing, because its feature gate is off"));
 
         Set<BuiltInPlugin> chosen = EnumSet.copyOf(STANDARD);
         for (BuiltInPlugin plugin : values()) {
@@ -104,25 +110,27 @@ public enum BuiltInPlugin {
         return chosen;
     }
 
-    private static void requireKnown(String flag, List<String> names, List<String> problems) {
-        for (String name : names) {
-            boolean known =
-                    ALWAYS_ON.contains(name)
-                            || MISSING.contains(name)
-                            || List.of(values()).stream()
-                                    .anyMatch(plugin -> plugin.nameInKubernetes.equals(name));
-            if (!known) {
-                problems.add(flag + ": there is no plugin " + name);
-            }
-        }
+    /// Whether kube-apiserver has a plugin of this name.
+    public static boolean isKnown(String name) {
+        return name.equals("AlwaysAdmit")
+                || name.equals(LIFECYCLE)
+                || INERT.contains(name)
+                || named(name).isPresent();
     }
 
-    private static void note(
-            List<String> given, Set<String> noted, String text, List<String> notices) {
-        List<String> names = new ArrayList<>(new TreeSet<>(given));
-        names.retainAll(noted);
-        if (!names.isEmpty()) {
-            notices.add(text + String.join(", ", names));
-        }
+    public static Optional<BuiltInPlugin> named(String name) {
+        return Arrays.stream(values())
+                .filter(each -> each.nameInKubernetes.equals(name))
+                .findFirst();
+    }
+
+    public String nameInKubernetes() {
+        return nameInKubernetes;
+    }
+
+    private static void requireKnown(String flag, List<String> names, List<String> problems) {
+        names.stream()
+                .filter(name -> !isKnown(name))
+                .forEach(name -> problems.add(flag + ": there is no plugin " + name));
     }
 }

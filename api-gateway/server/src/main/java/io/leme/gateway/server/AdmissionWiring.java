@@ -5,7 +5,10 @@ import io.leme.gateway.admission.AdmissionGate;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.ClientRequests;
 import io.leme.gateway.admission.certificate.CertificateSubjects;
+import io.leme.gateway.admission.certificate.ClusterTrustBundleAttest;
+import io.leme.gateway.admission.certificate.PodCertificateSigning;
 import io.leme.gateway.admission.certificate.SignerPermissions;
+import io.leme.gateway.admission.node.DefaultTolerationSeconds;
 import io.leme.gateway.admission.node.MirrorPodCredentials;
 import io.leme.gateway.admission.node.NewNodeTaint;
 import io.leme.gateway.admission.node.NodeRestriction;
@@ -14,7 +17,9 @@ import io.leme.gateway.admission.node.RuntimeClassAdmission;
 import io.leme.gateway.admission.optional.AlwaysDeny;
 import io.leme.gateway.admission.optional.AlwaysPullImages;
 import io.leme.gateway.admission.optional.DenyServiceExternalIps;
+import io.leme.gateway.admission.optional.EventRateLimit;
 import io.leme.gateway.admission.optional.ExtendedResourceToleration;
+import io.leme.gateway.admission.optional.ImagePolicyWebhook;
 import io.leme.gateway.admission.optional.LimitPodHardAntiAffinityTopology;
 import io.leme.gateway.admission.optional.NamespaceAutoProvision;
 import io.leme.gateway.admission.optional.NamespaceExists;
@@ -24,7 +29,6 @@ import io.leme.gateway.admission.optional.PodNodeSelector;
 import io.leme.gateway.admission.optional.PodTolerationRestriction;
 import io.leme.gateway.admission.plugin.CertificateSigningRequests;
 import io.leme.gateway.admission.plugin.DefaultClasses;
-import io.leme.gateway.admission.plugin.DefaultTolerationSeconds;
 import io.leme.gateway.admission.plugin.DeviceClaimPermissions;
 import io.leme.gateway.admission.plugin.LimitRanger;
 import io.leme.gateway.admission.plugin.NodeResizeSupport;
@@ -36,6 +40,7 @@ import io.leme.gateway.admission.plugin.StorageProtection;
 import io.leme.gateway.admission.plugin.VolumeClaimResize;
 import io.leme.gateway.admission.podsecurity.PodSecurityAdmission;
 import io.leme.gateway.admission.warning.ObjectWarnings;
+import io.leme.gateway.admission.webhook.RuleObjectCheck;
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.rbac.EscalationCheck;
 import io.leme.gateway.config.AdmissionSettings;
@@ -45,31 +50,40 @@ import io.leme.gateway.controller.NamespaceProvisioner;
 import io.leme.gateway.controller.ResourceQuotaController;
 import io.leme.gateway.registry.CatalogLookup;
 import io.leme.gateway.registry.Resource;
+import io.leme.gateway.server.access.AdmissionConfiguration;
+import io.leme.gateway.telemetry.AdmissionMetrics;
 import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.machinery.meta.GroupVersionKind;
-import java.security.SecureRandom;
+import io.leme.machinery.meta.release.FeatureGate;
+import io.leme.machinery.meta.release.Features;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Arranges the enabled admission plugins in the order in which they run, which is that of
 /// kube-apiserver.
 final class AdmissionWiring {
+    private static final Logger LOG = LoggerFactory.getLogger(AdmissionWiring.class);
+
     /// Pause between two look-ups of a service account that is about to be created.
     private static final Duration ACCOUNT_WAIT = Duration.ofMillis(100);
 
     private final Inputs inputs;
+    private final AdmissionConfiguration configured;
     private final Set<BuiltInPlugin> enabled;
     private final CatalogLookup lookup;
     private final AuthorizerCheck permissions;
     private final AdmissionGate gate = new AdmissionGate(AdmissionGate.STANDARD_WAIT);
     private final List<AdmissionPlugin> plugins = new ArrayList<>(List.of(gate));
 
-    /// @param gate the first plugin of both chains
+    /// @param gate the first plugin of a chain with webhooks or policies
     /// @param writes the chain of stored resources
     /// @param reviews the chain of token and access reviews
     record Chains(AdmissionGate gate, AdmissionChain writes, AdmissionChain reviews) {}
@@ -79,54 +93,63 @@ final class AdmissionWiring {
     /// @param random for names and uids; thread-safe
     record Inputs(
             AdmissionSettings settings,
-            ReleaseSettings release,
+            Features features,
+            AdmissionConfiguration configuration,
             CatalogLookup lookup,
             Authorizer authorizer,
-            RequestMetrics metrics,
-            RandomGenerator random) {}
+            AdmissionMetrics metrics,
+            RandomGenerator random) {
+        /// Reads the configuration file.
+        Inputs(
+                AdmissionSettings settings,
+                ReleaseSettings release,
+                CatalogLookup lookup,
+                Authorizer authorizer,
+                RequestMetrics metrics,
+                RandomGenerator random) {
+            this(
+                    settings,
+                    release.features(),
+                    AdmissionConfiguration.read(settings, release.features()),
+                    lookup,
+                    authorizer,
+                    new AdmissionMetrics(metrics),
+                    random);
+        }
+    }
 
     AdmissionWiring(Inputs inputs) {
         this.inputs = inputs;
+        this.configured = inputs.configuration();
         this.enabled = inputs.settings().plugins();
         this.lookup = inputs.lookup();
         this.permissions = new AuthorizerCheck(inputs.authorizer());
-    }
-
-    AdmissionWiring(Set<BuiltInPlugin> enabled, CatalogLookup lookup, Authorizer authorizer) {
-        this(
-                new Inputs(
-                        new AdmissionSettings(enabled, true),
-                        ReleaseSettings.STANDARD,
-                        lookup,
-                        authorizer,
-                        new RequestMetrics(),
-                        new SecureRandom()));
     }
 
     /// Called once.
     ///
     /// @param rules the webhooks and policies of the users
     Chains chains(AdmissionRules rules, ResourceQuotaController quotas) {
-        return chains(inputs.settings().privilegedPods(), rules, quotas, inputs.random());
-    }
-
-    /// Called once.
-    ///
-    /// @param rules the webhooks and policies of the users
-    /// @param random for names; thread-safe
-    Chains chains(
-            boolean privilegedPods,
-            AdmissionRules rules,
-            ResourceQuotaController quotas,
-            RandomGenerator random) {
-        addForPods(random);
+        configured
+                .unused()
+                .forEach(name ->
+                        LOG.warn(
+                                "The configuration of the admission plugin {} is not"
+                                        + " used: the plugin is off, or takes none",
+                                name));
+        addForPods();
         addForOtherObjects();
         plugins.add(new EscalationCheck(permissions.authorizer(), lookup));
+        plugins.add(new ClientRequests(new PodCertificateSigning(permissions)));
         plugins.add(new ClientRequests(new DeviceClaimPermissions(lookup, permissions)));
 
-        if (!privilegedPods) {
+        if (!inputs.settings().privilegedPods()) {
             plugins.add(new PrivilegedContainers());
         }
+        plugins.add(
+                new RuleObjectCheck(
+                        isOn(FeatureGate.MANIFEST_BASED_ADMISSION_CONTROL_CONFIG),
+                        excludesReviews()));
         plugins.add(rules.expressions());
         plugins.add(rules.parameters());
         plugins.add(new ObjectWarnings());
@@ -138,13 +161,21 @@ final class AdmissionWiring {
         add(BuiltInPlugin.VALIDATING_WEBHOOK, rules.validatingWebhooks());
         add(
                 BuiltInPlugin.RESOURCE_QUOTA,
-                new ResourceQuotaAdmission(lookup, lookup, quotas::recount, quotas::fenceKey));
+                new ResourceQuotaAdmission(
+                        lookup,
+                        lookup,
+                        quotas::recount,
+                        quotas::fenceKey,
+                        configured.limitedResources()));
         addForClients(BuiltInPlugin.ALWAYS_DENY, new AlwaysDeny());
         return new Chains(gate, new AdmissionChain(plugins), forReviews(rules));
     }
 
-    /// As in kube-apiserver, webhooks see reviews, and policies don't.
+    /// As in kube-apiserver, policies never see reviews, and webhooks did until 1.36.
     private AdmissionChain forReviews(AdmissionRules rules) {
+        if (excludesReviews()) {
+            return new AdmissionChain(List.of());
+        }
         List<AdmissionPlugin> chain = new ArrayList<>(List.of(gate));
         if (enabled.contains(BuiltInPlugin.MUTATING_WEBHOOK)) {
             chain.add(rules.mutatingWebhooks());
@@ -155,7 +186,15 @@ final class AdmissionWiring {
         return new AdmissionChain(chain);
     }
 
-    private void addForPods(RandomGenerator random) {
+    private boolean excludesReviews() {
+        return isOn(FeatureGate.EXCLUDE_ADMISSION_WEBHOOK_VIRTUAL_RESOURCES);
+    }
+
+    private boolean isOn(FeatureGate feature) {
+        return inputs.features().enabled(feature);
+    }
+
+    private void addForPods() {
         Runnable pause = () -> LockSupport.parkNanos(ACCOUNT_WAIT.toNanos());
         addForClients(
                 BuiltInPlugin.NAMESPACE_AUTO_PROVISION,
@@ -163,18 +202,42 @@ final class AdmissionWiring {
         addForClients(BuiltInPlugin.NAMESPACE_EXISTS, new NamespaceExists(lookup));
         addForClients(BuiltInPlugin.HARD_ANTI_AFFINITY, new LimitPodHardAntiAffinityTopology());
         add(BuiltInPlugin.LIMIT_RANGER, new LimitRanger(lookup));
-        add(BuiltInPlugin.SERVICE_ACCOUNT, new ServiceAccountAdmission(lookup, pause, random));
+        add(
+                BuiltInPlugin.SERVICE_ACCOUNT,
+                new ServiceAccountAdmission(lookup, pause, inputs.random()));
         add(BuiltInPlugin.SERVICE_ACCOUNT, new MirrorPodCredentials());
         addForClients(BuiltInPlugin.NODE_RESTRICTION, new NodeRestriction(lookup, permissions));
         add(BuiltInPlugin.TAINT_NODES, new NewNodeTaint());
         add(BuiltInPlugin.ALWAYS_PULL_IMAGES, new AlwaysPullImages());
+        configured
+                .imagePolicy()
+                .ifPresent(backend ->
+                        addForClients(
+                                BuiltInPlugin.IMAGE_POLICY,
+                                new ImagePolicyWebhook(backend, InstantSource.system())));
         addForClients(
-                BuiltInPlugin.POD_SECURITY, new PodSecurityAdmission(lookup, System::nanoTime));
-        addForClients(BuiltInPlugin.POD_NODE_SELECTOR, new PodNodeSelector(lookup));
+                BuiltInPlugin.POD_SECURITY,
+                new PodSecurityAdmission(
+                        lookup,
+                        configured.podSecurity(),
+                        inputs.features().release(),
+                        inputs.metrics(),
+                        System::nanoTime));
+        addForClients(
+                BuiltInPlugin.POD_NODE_SELECTOR,
+                new PodNodeSelector(lookup, configured.nodeSelectors()));
         add(BuiltInPlugin.PRIORITY, new PodPriority(lookup));
-        add(BuiltInPlugin.DEFAULT_TOLERATION_SECONDS, new DefaultTolerationSeconds());
+        add(
+                BuiltInPlugin.DEFAULT_TOLERATION_SECONDS,
+                new DefaultTolerationSeconds(
+                        inputs.settings().notReadySeconds(),
+                        inputs.settings().unreachableSeconds()));
         addForClients(
-                BuiltInPlugin.POD_TOLERATION_RESTRICTION, new PodTolerationRestriction(lookup));
+                BuiltInPlugin.POD_TOLERATION_RESTRICTION,
+                new PodTolerationRestriction(lookup, configured.tolerations()));
+        addForClients(
+                BuiltInPlugin.EVENT_RATE_LIMIT,
+                new EventRateLimit(configured.eventLimits(), System::nanoTime));
         add(BuiltInPlugin.EXTENDED_RESOURCE_TOLERATION, new ExtendedResourceToleration());
     }
 
@@ -189,11 +252,18 @@ final class AdmissionWiring {
         addForClients(
                 BuiltInPlugin.CERTIFICATE_APPROVAL, SignerPermissions.ofApproval(permissions));
         addForClients(BuiltInPlugin.CERTIFICATE_SIGNING, SignerPermissions.ofSigning(permissions));
+        addForClients(
+                BuiltInPlugin.CLUSTER_TRUST_BUNDLE_ATTEST,
+                new ClusterTrustBundleAttest(permissions));
         addForClients(BuiltInPlugin.CERTIFICATE_SUBJECT, new CertificateSubjects());
         add(BuiltInPlugin.DEFAULT_INGRESS_CLASS, DefaultClasses.ofIngresses(lookup));
         addForClients(BuiltInPlugin.DENY_EXTERNAL_IPS, new DenyServiceExternalIps());
-        add(BuiltInPlugin.POD_TOPOLOGY_LABELS, new PodTopologyLabels(lookup));
-        addForClients(BuiltInPlugin.DECLARED_FEATURES, NodeResizeSupport.ofFeatures(lookup));
+        if (isOn(FeatureGate.POD_TOPOLOGY_LABELS_ADMISSION)) {
+            add(BuiltInPlugin.POD_TOPOLOGY_LABELS, new PodTopologyLabels(lookup));
+        }
+        if (isOn(FeatureGate.NODE_DECLARED_FEATURES)) {
+            addForClients(BuiltInPlugin.DECLARED_FEATURES, NodeResizeSupport.ofFeatures(lookup));
+        }
         addForClients(BuiltInPlugin.POD_RESIZE, NodeResizeSupport.ofCapacity(lookup));
     }
 

@@ -15,7 +15,9 @@ import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.Decision;
 import io.leme.gateway.authz.PrivilegedGroupAuthorizer;
 import io.leme.gateway.authz.Rule;
+import io.leme.gateway.config.AdmissionSettings;
 import io.leme.gateway.config.BuiltInPlugin;
+import io.leme.gateway.config.ReleaseSettings;
 import io.leme.gateway.controller.QuotaFences;
 import io.leme.gateway.controller.ResourceQuotaController;
 import io.leme.gateway.kind.BuiltInKinds;
@@ -29,6 +31,7 @@ import io.leme.gateway.registry.ResourceInformer;
 import io.leme.gateway.registry.generic.ResourceDependencies;
 import io.leme.gateway.storage.keyed.HeapKeySpace;
 import io.leme.gateway.storage.keyed.KeyObjectStore;
+import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.gateway.webhook.NoServices;
 import io.leme.machinery.codec.patch.PatchReader;
 import io.leme.machinery.codec.patch.PatchType;
@@ -84,11 +87,9 @@ class AdmissionWiringTest extends EngineFixture {
                     InstantSource.fixed(NOW));
     private final AdmissionRules rules =
             new AdmissionRules(
-                    lookup,
+                    inputs(Set.of(), PrivilegedGroupAuthorizer.ALWAYS_ALLOW),
                     new CatalogTypes(current::get, new KindSchemas(schemas)),
-                    PrivilegedGroupAuthorizer.ALWAYS_ALLOW,
-                    new NoServices(),
-                    new Random(7));
+                    new NoServices());
     private String nodeUid = "";
 
     @AfterEach
@@ -103,6 +104,8 @@ class AdmissionWiringTest extends EngineFixture {
                 EnumSet.complementOf(
                         EnumSet.of(
                                 BuiltInPlugin.ALWAYS_DENY,
+                                BuiltInPlugin.EVENT_RATE_LIMIT,
+                                BuiltInPlugin.IMAGE_POLICY,
                                 BuiltInPlugin.NAMESPACE_AUTO_PROVISION,
                                 BuiltInPlugin.SERVICE_ACCOUNT)));
         String text;
@@ -272,10 +275,19 @@ class AdmissionWiringTest extends EngineFixture {
                         WriteOptions.DEFAULT);
     }
 
+    private AdmissionWiring.Inputs inputs(Set<BuiltInPlugin> plugins, Authorizer authorizer) {
+        return new AdmissionWiring.Inputs(
+                new AdmissionSettings(plugins, true),
+                ReleaseSettings.STANDARD,
+                lookup,
+                authorizer,
+                new RequestMetrics(),
+                new Random(7));
+    }
+
     private AdmissionChain install(Set<BuiltInPlugin> plugins) {
         AdmissionWiring.Chains chains =
-                new AdmissionWiring(plugins, lookup, new FixedPermissions())
-                        .chains(true, rules, quotas, new Random(7));
+                new AdmissionWiring(inputs(plugins, new FixedPermissions())).chains(rules, quotas);
         chains.gate().openWhen(() -> true);
         AdmissionChain chain = chains.writes();
         current.set(

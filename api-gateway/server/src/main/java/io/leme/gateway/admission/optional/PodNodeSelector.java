@@ -17,13 +17,19 @@ import java.util.TreeMap;
 /// Adds the node selector of a namespace, an annotation such as `env=prod,disk=ssd`, to its new
 /// pods.
 public final class PodNodeSelector implements AdmissionPlugin {
+    public static final String CLUSTER_DEFAULT = "clusterDefaultNodeSelector";
+
     private static final String ANNOTATION = "scheduler.alpha.kubernetes.io/node-selector";
     private static final String SELECTOR = "nodeSelector";
 
     private final ObjectLookup objects;
+    private final Map<String, Map<String, String>> configured;
 
-    public PodNodeSelector(ObjectLookup objects) {
+    /// @param configured by namespace, the only labels that its pods may select; and by
+    ///   [#CLUSTER_DEFAULT], the selector of namespaces without the annotation
+    public PodNodeSelector(ObjectLookup objects, Map<String, Map<String, String>> configured) {
         this.objects = objects;
+        this.configured = Map.copyOf(configured);
     }
 
     @Override
@@ -38,6 +44,7 @@ public final class PodNodeSelector implements AdmissionPlugin {
             ObjectNode own = PodAdmission.spec(pod).withObjectProperty(SELECTOR);
             selector.forEach(own::put);
         }
+        requireAllowed(pod, request.namespace());
     }
 
     @Override
@@ -45,6 +52,7 @@ public final class PodNodeSelector implements AdmissionPlugin {
         ObjectNode pod = request.object();
         if (pod != null && PodAdmission.isCreation(request)) {
             requireNoConflict(pod, selector(request));
+            requireAllowed(pod, request.namespace());
         }
     }
 
@@ -60,11 +68,31 @@ public final class PodNodeSelector implements AdmissionPlugin {
         });
     }
 
+    private void requireAllowed(ObjectNode pod, String namespace) {
+        Map<String, String> allowed = configured.getOrDefault(namespace, Map.of());
+        pod.path("spec")
+                .path(SELECTOR)
+                .forEachEntry((label, value) -> {
+                    if (!allowed.isEmpty() && !value.asText("").equals(allowed.get(label))) {
+                        throw PodAdmission.forbidden(
+                                pod,
+                                "pod node label selector labels conflict with its"
+                                        + " namespace whitelist");
+                    }
+                });
+    }
+
     private Map<String, String> selector(AdmissionRequest request) {
-        String text =
-                objects.namespace(request.namespace())
-                        .map(namespace -> ObjectMeta.of(namespace).annotation(ANNOTATION))
-                        .orElse("");
+        return objects.namespace(request.namespace())
+                .map(namespace -> ObjectMeta.of(namespace).annotation(ANNOTATION))
+                .map(PodNodeSelector::parse)
+                .orElseGet(() -> configured.getOrDefault(CLUSTER_DEFAULT, Map.of()));
+    }
+
+    /// Reads a selector such as `env=prod,disk=ssd`.
+    ///
+    /// @throws io.leme.machinery.meta.status.ApiException if it is invalid
+    public static Map<String, String> parse(String text) {
         Map<String, String> selector = new TreeMap<>();
         if (text.isEmpty()) {
             return selector;

@@ -16,6 +16,7 @@ import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.view.TaintEffect;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Gives pods the default tolerations of their namespace, and refuses those that it does not allow.
 /// Both are annotations of the namespace. Pods with resource requests also tolerate nodes that are
@@ -27,9 +28,18 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
     private static final String MEMORY_PRESSURE = "node.kubernetes.io/memory-pressure";
 
     private final ObjectLookup objects;
+    private final ClusterTolerations cluster;
 
-    public PodTolerationRestriction(ObjectLookup objects) {
+    /// The tolerations of namespaces without annotations.
+    ///
+    /// @param allowed empty for all
+    public record ClusterTolerations(List<JsonNode> defaults, List<JsonNode> allowed) {
+        public static final ClusterTolerations NONE = new ClusterTolerations(List.of(), List.of());
+    }
+
+    public PodTolerationRestriction(ObjectLookup objects, ClusterTolerations cluster) {
         this.objects = objects;
+        this.cluster = cluster;
     }
 
     @Override
@@ -41,7 +51,9 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
         ObjectNode spec = PodAdmission.spec(pod);
         List<JsonNode> added = new ArrayList<>();
         if (request.operation() == AdmissionRequest.Operation.CREATE) {
-            added.addAll(annotation(request, "defaultTolerations"));
+            annotation(request, "defaultTolerations")
+                    .orElse(cluster.defaults())
+                    .forEach(each -> added.add(each.deepCopy()));
         }
         if (QosClass.of(spec) != QosClass.BEST_EFFORT) {
             added.add(TolerationLists.entry(MEMORY_PRESSURE, TaintEffect.NO_SCHEDULE));
@@ -58,19 +70,24 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
         if (pod == null || !PodAdmission.isAbout(request)) {
             return;
         }
-        List<JsonNode> allowed = annotation(request, "tolerationsWhitelist");
+        Optional<List<JsonNode>> ofNamespace = annotation(request, "tolerationsWhitelist");
+        List<JsonNode> allowed = ofNamespace.orElse(cluster.allowed());
         if (!allowed.isEmpty() && !TolerationLists.areAllowed(pod.path("spec"), allowed)) {
             throw ApiErrors.unknown(
                     "pod tolerations (possibly merged with namespace default tolerations) conflict"
-                            + " with its namespace whitelist");
+                            + " with its %s whitelist"
+                                    .formatted(ofNamespace.isPresent() ? "namespace" : "cluster"));
         }
     }
 
-    private List<JsonNode> annotation(AdmissionRequest request, String name) {
-        String text =
-                objects.namespace(request.namespace())
-                        .map(namespace -> ObjectMeta.of(namespace).annotation(PREFIX + name))
-                        .orElse("");
+    /// An empty annotation is an empty list, which takes the place of that of the cluster.
+    private Optional<List<JsonNode>> annotation(AdmissionRequest request, String name) {
+        return objects.namespace(request.namespace())
+                .map(namespace -> ObjectMeta.of(namespace).annotation(PREFIX + name))
+                .map(text -> parse(name, text));
+    }
+
+    private static List<JsonNode> parse(String name, String text) {
         if (text.isEmpty()) {
             return List.of();
         }

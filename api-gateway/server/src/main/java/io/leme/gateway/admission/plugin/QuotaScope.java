@@ -13,11 +13,26 @@ import java.util.stream.Stream;
 /// @param name of the scope
 /// @param operator `Exists`, `DoesNotExist`, `In` or `NotIn`
 /// @param values for `In` and `NotIn`
-record QuotaScope(String name, String operator, List<String> values) {
+public record QuotaScope(String name, String operator, List<String> values) {
+    public static final List<String> NAMES =
+            List.of(
+                    "BestEffort",
+                    "CrossNamespacePodAffinity",
+                    "NotBestEffort",
+                    "NotTerminating",
+                    "PriorityClass",
+                    "Terminating",
+                    "VolumeAttributesClass");
+
     /// Whether the quota applies to the object.
     ///
     /// @param spec of the quota
     static boolean matches(JsonNode spec, GroupResource resource, JsonNode object) {
+        return of(spec).stream().allMatch(each -> each.matches(resource, object));
+    }
+
+    /// @param spec of a quota
+    static List<QuotaScope> of(JsonNode spec) {
         List<QuotaScope> scopes = new ArrayList<>();
         for (JsonNode each : spec.path("scopes")) {
             scopes.add(new QuotaScope(each.asText(""), "Exists", List.of()));
@@ -29,12 +44,19 @@ record QuotaScope(String name, String operator, List<String> values) {
                             each.path("operator").asText(""),
                             TextList.of(each.path("values"))));
         }
-        return scopes.stream()
-                .allMatch(each ->
-                        resource.equals(PodAdmission.PODS)
-                                ? each.matchesPod(object)
-                                : resource.equals(ResourceUsage.CLAIMS)
-                                        && each.matchesClaim(object));
+        return scopes;
+    }
+
+    boolean matches(GroupResource resource, JsonNode object) {
+        return resource.equals(PodAdmission.PODS)
+                ? matchesPod(object)
+                : resource.equals(ResourceUsage.CLAIMS) && matchesClaim(object);
+    }
+
+    /// As Go prints it.
+    @Override
+    public String toString() {
+        return "{%s %s [%s]}".formatted(name, operator, String.join(" ", values));
     }
 
     /// A claim whose volume is being modified counts for its old and its new class.

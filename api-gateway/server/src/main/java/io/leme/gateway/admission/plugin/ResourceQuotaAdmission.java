@@ -23,6 +23,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /// Rejects objects that would exceed a quota of their namespace, and charges all others: the usage
 /// in the status of the quota is raised before the object is stored, so that two concurrent
@@ -50,6 +51,7 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
     private final StatusEditor statuses;
     private final Consumer<String> recount;
     private final UnaryOperator<String> fenceKey;
+    private final LimitedResources limits;
 
     /// @param recount schedules the recalculation of a namespace
     /// @param fenceKey of a namespace
@@ -58,6 +60,17 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
             StatusEditor statuses,
             Consumer<String> recount,
             UnaryOperator<String> fenceKey) {
+        this(objects, statuses, recount, fenceKey, LimitedResources.NONE);
+    }
+
+    /// @param limits what needs a quota
+    public ResourceQuotaAdmission(
+            ObjectLookup objects,
+            StatusEditor statuses,
+            Consumer<String> recount,
+            UnaryOperator<String> fenceKey,
+            LimitedResources limits) {
+        this.limits = limits;
         this.objects = objects;
         this.statuses = statuses;
         this.recount = recount;
@@ -71,11 +84,15 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
         if (object == null || !isCounted(request)) {
             return List.of();
         }
+        List<ObjectNode> all = objects.all(QUOTAS, request.namespace());
         List<ObjectNode> quotas =
-                objects.all(QUOTAS, request.namespace()).stream()
+                all.stream()
                         .filter(quota -> QuotaScope.matches(quota.path("spec"), resource, object))
                         .sorted(Comparator.comparing(ResourceQuotaAdmission::name))
                         .toList();
+        if (!limits.isEmpty() && grows(request, object, quotas)) {
+            limits.requireQuotas(request, object, ResourceUsage.of(resource, object, objects), all);
+        }
         List<Long> charges = new ArrayList<>();
         try {
             for (ObjectNode quota : quotas) {
@@ -93,6 +110,14 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
                 : List.of(
                         WriteGuard.notWrittenAfter(
                                 fenceKey.apply(request.namespace()), charges.getFirst()));
+    }
+
+    /// Whether the object uses more of anything, or enters the scope of one of the quotas.
+    private boolean grows(AdmissionRequest request, ObjectNode object, List<ObjectNode> quotas) {
+        ObjectNode withoutScopes = object.objectNode();
+        return Stream.concat(Stream.of(withoutScopes), quotas.stream())
+                .flatMap(quota -> growth(request, object, quota).values().stream())
+                .anyMatch(amount -> amount.signum() > 0);
     }
 
     /// How much more of a quota the object uses. One that enters its scope has used nothing.

@@ -2,6 +2,7 @@ package io.leme.gateway.admission.podsecurity;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.machinery.meta.release.KubernetesRelease;
 import io.leme.machinery.meta.status.GoText;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -15,32 +16,43 @@ import java.util.function.LongSupplier;
 /// client is warned of those that could not be created any more.
 ///
 /// @param nanoTime a clock
-record ExistingPods(String namespace, List<ObjectNode> pods, LongSupplier nanoTime) {
+record ExistingPods(
+        String namespace,
+        List<ObjectNode> pods,
+        PodSecurityConfiguration.Exemptions exemptions,
+        KubernetesRelease release,
+        LongSupplier nanoTime) {
     private static final int MAX_PODS = 3000;
     private static final long MAX_NANOS = 1_000_000_000;
+
+    /// @param indexes of the pods to check, because the trees of all may not fit into memory
+    /// @param total of the pods that are not known to be exempt
+    private record Selection(List<Integer> indexes, int total) {}
 
     /// The texts of the warnings; none if all checked pods are allowed.
     List<String> warnings(SecurityStandard standard) {
         long start = nanoTime.getAsLong();
         var names = new TreeMap<String, TreeSet<String>>();
         int checked = 0;
-        for (int index : byController()) {
+        Selection selection = byController();
+        for (int index : selection.indexes()) {
             if (checked == MAX_PODS || nanoTime.getAsLong() - start > MAX_NANOS) {
                 break;
             }
             checked++;
             ObjectNode pod = pods.get(index);
-            var violations = PodSecurityStandards.violations(standard, new CheckedPod(pod));
+            var violations =
+                    PodSecurityStandards.violations(standard.asOf(release), new CheckedPod(pod));
             if (!violations.isEmpty()) {
                 names.computeIfAbsent(Violation.reasons(violations), _ -> new TreeSet<>())
                         .add(pod.at("/metadata/name").asText(""));
             }
         }
         List<String> warnings = new ArrayList<>();
-        if (checked < pods.size()) {
+        if (checked < selection.total()) {
             warnings.add(
                     "new PodSecurity enforce level only checked against the first %d of %d existing"
-                                    .formatted(checked, pods.size())
+                                    .formatted(checked, selection.total())
                             + " pods");
         }
         if (!names.isEmpty()) {
@@ -57,19 +69,23 @@ record ExistingPods(String namespace, List<ObjectNode> pods, LongSupplier nanoTi
     }
 
     /// First one pod of each controller, whose others are most likely the same.
-    ///
-    /// @return indexes, because the trees of all pods may not fit into memory
-    private List<Integer> byController() {
+    private Selection byController() {
+        int total = pods.size();
         Set<String> controllers = new HashSet<>();
         List<Integer> first = new ArrayList<>();
         List<Integer> others = new ArrayList<>();
         for (int index = 0; index < pods.size() && first.size() < MAX_PODS; index++) {
-            String controller = controller(pods.get(index));
+            ObjectNode pod = pods.get(index);
+            if (exemptions.hasRuntimeClassOf(new CheckedPod(pod))) {
+                total--;
+                continue;
+            }
+            String controller = controller(pod);
             boolean isFirst = controller.isEmpty() || controllers.add(controller);
             (isFirst ? first : others).add(index);
         }
         first.addAll(others);
-        return first;
+        return new Selection(first, total);
     }
 
     private static String controller(ObjectNode pod) {

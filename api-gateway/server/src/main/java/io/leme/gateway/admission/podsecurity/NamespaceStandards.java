@@ -3,17 +3,20 @@ package io.leme.gateway.admission.podsecurity;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.status.FieldError;
+import io.leme.machinery.meta.status.GoText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The standards of a namespace, from its labels.
+/// The standards of a namespace, from its labels and the configured defaults.
 ///
 /// @param enforce violations are refused
-/// @param audit violations are logged
-/// @param warn clients are warned of violations. Without a label it is the enforced level, so that
-///   the author of a workload learns that its pods will be refused.
+/// @param audit violations are noted in the audit log
+/// @param warn clients are warned of violations. Without a label it is at least the level that a
+///   label enforces, so that the author of a workload learns that its pods will be refused.
 /// @param errors invalid labels. In their place, the strictest level is enforced, and none is used
 ///   for audit and warnings.
 record NamespaceStandards(
@@ -21,17 +24,18 @@ record NamespaceStandards(
         SecurityStandard audit,
         SecurityStandard warn,
         List<FieldError> errors) {
-    private static final String PREFIX = "pod-security.kubernetes.io/";
-    private static final SecurityStandard DEFAULT =
-            new SecurityStandard(SecurityLevel.PRIVILEGED, SecurityStandard.LATEST);
+    static final String PREFIX = "pod-security.kubernetes.io/";
 
-    static NamespaceStandards of(ObjectNode namespace) {
+    static NamespaceStandards of(ObjectNode namespace, PodSecurityConfiguration defaults) {
         ObjectMeta meta = ObjectMeta.of(namespace);
         List<FieldError> errors = new ArrayList<>();
-        SecurityStandard enforce = read(meta, "enforce", SecurityLevel.RESTRICTED, errors);
-        SecurityStandard audit = read(meta, "audit", SecurityLevel.PRIVILEGED, errors);
-        SecurityStandard warn = read(meta, "warn", SecurityLevel.PRIVILEGED, errors);
-        if (warnsOfWhatIsEnforced(meta)) {
+        SecurityStandard enforce =
+                read(meta, "enforce", defaults.enforce(), SecurityLevel.RESTRICTED, errors);
+        SecurityStandard audit =
+                read(meta, "audit", defaults.audit(), SecurityLevel.PRIVILEGED, errors);
+        SecurityStandard warn =
+                read(meta, "warn", defaults.warn(), SecurityLevel.PRIVILEGED, errors);
+        if (warnsOfWhatIsEnforced(meta) && enforce.level().compareTo(warn.level()) > 0) {
             boolean hasVersion = meta.label(PREFIX + "warn-version") != null;
             warn = hasVersion ? warn.withLevel(enforce.level()) : enforce;
         }
@@ -45,20 +49,47 @@ record NamespaceStandards(
                 && meta.label(PREFIX + "warn") == null;
     }
 
-    /// As those of a namespace without labels do.
     boolean allowEverything() {
-        return Stream.of(enforce, audit, warn)
-                .allMatch(standard -> standard.level() == SecurityLevel.PRIVILEGED);
+        return enforce.allowsEverything() && audit.allowsEverything() && warn.allowsEverything();
+    }
+
+    /// The warning for an exempt namespace; empty if its labels ask for nothing.
+    Optional<String> ignored(ObjectMeta namespace, PodSecurityConfiguration defaults) {
+        if (allowEverything()
+                || (enforce.isEquivalentTo(defaults.enforce())
+                        && audit.isEquivalentTo(defaults.audit())
+                        && warn.isEquivalentTo(defaults.warn()))) {
+            return Optional.empty();
+        }
+        String labelled =
+                Stream.of(
+                                Map.entry("enforce", enforce),
+                                Map.entry("audit", audit),
+                                Map.entry("warn", warn))
+                        .filter(mode -> !mode.getValue().allowsEverything())
+                        .filter(mode ->
+                                namespace.label(PREFIX + mode.getKey()) != null
+                                        || namespace.label(PREFIX + mode.getKey() + "-version")
+                                                != null)
+                        .map(mode -> mode.getKey() + "=" + mode.getValue())
+                        .collect(Collectors.joining(", "));
+        return Optional.of(
+                "namespace %s is exempt from Pod Security, and the policy (%s) will be ignored"
+                        .formatted(GoText.quoted(namespace.name()), labelled));
     }
 
     private static SecurityStandard read(
-            ObjectMeta meta, String mode, SecurityLevel ifInvalid, List<FieldError> errors) {
-        SecurityStandard standard = DEFAULT;
+            ObjectMeta meta,
+            String mode,
+            SecurityStandard byDefault,
+            SecurityLevel ifInvalid,
+            List<FieldError> errors) {
+        SecurityStandard standard = byDefault;
         String level = meta.label(PREFIX + mode);
         if (level != null) {
             Optional<SecurityLevel> known = SecurityLevel.parse(level);
             if (known.isEmpty()) {
-                errors.add(invalid(mode, level, "must be one of privileged, baseline, restricted"));
+                errors.add(invalid(mode, level, SecurityLevel.EXPECTED));
             }
             standard = standard.withLevel(known.orElse(ifInvalid));
         }
@@ -66,7 +97,7 @@ record NamespaceStandards(
         if (version != null) {
             Optional<Long> known = SecurityStandard.parseVersion(version);
             if (known.isEmpty()) {
-                errors.add(invalid(mode + "-version", version, "must be \"latest\" or \"v1.x\""));
+                errors.add(invalid(mode + "-version", version, SecurityStandard.EXPECTED_VERSION));
             }
             standard = standard.withVersion(known.orElse(SecurityStandard.LATEST));
         }

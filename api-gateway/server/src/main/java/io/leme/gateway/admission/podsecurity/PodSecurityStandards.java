@@ -33,6 +33,8 @@ final class PodSecurityStandards {
     private static final Set<String> SYSCTLS_32 =
             with(SYSCTLS_29, "net.ipv4.tcp_rmem", "net.ipv4.tcp_wmem");
 
+    private static final Set<String> SYSCTLS_37 =
+            with(SYSCTLS_32, "net.ipv4.tcp_slow_start_after_idle", "net.ipv4.tcp_notsent_lowat");
     private static final Set<String> SELINUX_TYPES =
             Set.of("container_t", "container_init_t", "container_kvm_t");
     private static final Set<String> SELINUX_TYPES_31 = with(SELINUX_TYPES, "container_engine_t");
@@ -58,7 +60,8 @@ final class PodSecurityStandards {
                     both(0, 26, PrivilegeChecks.sysctls(SYSCTLS)),
                     both(27, 28, PrivilegeChecks.sysctls(SYSCTLS_27)),
                     both(29, 31, PrivilegeChecks.sysctls(SYSCTLS_29)),
-                    both(32, NEWEST, PrivilegeChecks.sysctls(SYSCTLS_32)),
+                    both(32, 36, PrivilegeChecks.sysctls(SYSCTLS_32)),
+                    both(37, NEWEST, PrivilegeChecks.sysctls(SYSCTLS_37)),
                     both(0, NEWEST, HostChecks::hostProcesses),
                     restricted(8, 24, PrivilegeChecks::privilegeEscalation),
                     restricted(25, NEWEST, exceptWindows(PrivilegeChecks::privilegeEscalation)),

@@ -5,12 +5,14 @@ import java.util.Locale;
 import java.util.Optional;
 
 /// The levels of the Pod Security Standards, from the most permissive to the strictest.
-enum SecurityLevel {
+public enum SecurityLevel {
     PRIVILEGED,
     BASELINE,
     RESTRICTED;
 
-    static Optional<SecurityLevel> parse(String label) {
+    public static final String EXPECTED = "must be one of privileged, baseline, restricted";
+
+    public static Optional<SecurityLevel> parse(String label) {
         return Arrays.stream(values()).filter(level -> level.toString().equals(label)).findFirst();
     }
 

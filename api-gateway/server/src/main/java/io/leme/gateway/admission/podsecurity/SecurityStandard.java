@@ -1,5 +1,6 @@
 package io.leme.gateway.admission.podsecurity;
 
+import io.leme.machinery.meta.release.KubernetesRelease;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -7,13 +8,16 @@ import java.util.regex.Pattern;
 /// The standard that the pods of a namespace must meet.
 ///
 /// @param minor the checks are those of Kubernetes 1.MINOR, or of the newest version
-record SecurityStandard(SecurityLevel level, long minor) {
-    static final long LATEST = Long.MAX_VALUE;
+public record SecurityStandard(SecurityLevel level, long minor) {
+    public static final long LATEST = Long.MAX_VALUE;
+    public static final String EXPECTED_VERSION = "must be \"latest\" or \"v1.x\"";
+    static final SecurityStandard PRIVILEGED =
+            new SecurityStandard(SecurityLevel.PRIVILEGED, LATEST);
 
     private static final Pattern VERSION = Pattern.compile("v1\\.(0|[1-9][0-9]*)");
 
     /// Reads `latest` or `v1.MINOR`.
-    static Optional<Long> parseVersion(String label) {
+    public static Optional<Long> parseVersion(String label) {
         if (label.equals("latest")) {
             return Optional.of(LATEST);
         }
@@ -26,6 +30,24 @@ record SecurityStandard(SecurityLevel level, long minor) {
         } catch (NumberFormatException tooLarge) {
             return Optional.empty();
         }
+    }
+
+    boolean allowsEverything() {
+        return level == SecurityLevel.PRIVILEGED;
+    }
+
+    /// Whether both have the same checks, by their level and version.
+    boolean isEquivalentTo(SecurityStandard other) {
+        return equals(other) || (allowsEverything() && other.allowsEverything());
+    }
+
+    /// The standard whose checks apply: a release knows none of later ones.
+    SecurityStandard asOf(KubernetesRelease release) {
+        return withVersion(Math.min(minor, release.minor()));
+    }
+
+    String version() {
+        return minor == LATEST ? "latest" : "v1." + minor;
     }
 
     SecurityStandard withLevel(SecurityLevel other) {
@@ -45,6 +67,6 @@ record SecurityStandard(SecurityLevel level, long minor) {
 
     @Override
     public String toString() {
-        return level + ":" + (minor == LATEST ? "latest" : "v1." + minor);
+        return level + ":" + version();
     }
 }

@@ -11,8 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Validates requests by the `ValidatingAdmissionPolicy` objects: the plugin of the same name of
 /// kube-apiserver.
@@ -21,7 +19,6 @@ import org.slf4j.LoggerFactory;
 /// validations. Errors of parameters and of audit annotations deny whatever the actions are. The
 /// failure policy `Ignore` drops all errors.
 public final class ValidatingPolicies extends PolicyPlugin<ValidatingRules> {
-    private static final Logger LOG = LoggerFactory.getLogger(ValidatingPolicies.class);
 
     public ValidatingPolicies(PolicyContext context) {
         super(context, ValidatingRules::of);
@@ -35,13 +32,15 @@ public final class ValidatingPolicies extends PolicyPlugin<ValidatingRules> {
         }
         var evaluation = new PolicyEvaluation(context, request, StatusReason.INVALID);
         List<PolicyFailure> denials = new ArrayList<>();
+        var audit = new PolicyAudit();
         for (BoundPolicy<ValidatingRules> policy : policies) {
             for (PolicyInvocation<ValidatingRules> each : evaluation.invocations(policy, denials)) {
-                for (PolicyFailure violation : check(evaluation, each, denials)) {
-                    act(request, each.binding(), violation, denials);
+                for (PolicyFailure violation : check(evaluation, each, denials, audit)) {
+                    act(request, each.binding(), violation, denials, audit);
                 }
             }
         }
+        audit.publish();
         if (!denials.isEmpty()) {
             throw denied(request, denials.getFirst());
         }
@@ -53,7 +52,8 @@ public final class ValidatingPolicies extends PolicyPlugin<ValidatingRules> {
     private static List<PolicyFailure> check(
             PolicyEvaluation evaluation,
             PolicyInvocation<ValidatingRules> invocation,
-            List<PolicyFailure> denials) {
+            List<PolicyFailure> denials,
+            PolicyAudit audit) {
         AdmissionPolicy<ValidatingRules> policy = invocation.policy();
         Optional<Map<String, Object>> variables = evaluation.variables(invocation, denials);
         try {
@@ -64,7 +64,7 @@ public final class ValidatingPolicies extends PolicyPlugin<ValidatingRules> {
                     violations(invocation, evaluation.input(policy, variables.get()));
             if (!policy.rules().annotations().isEmpty()) {
                 List<PolicyFailure> errors =
-                        annotate(invocation, evaluation.input(policy, variables.get()));
+                        annotate(invocation, evaluation.input(policy, variables.get()), audit);
                 // A violation explains a denial better than an annotation that has failed.
                 if (violations.isEmpty()
                         || !invocation.binding().actions().contains(ValidationAction.DENY)) {
@@ -81,33 +81,34 @@ public final class ValidatingPolicies extends PolicyPlugin<ValidatingRules> {
             PolicyInvocation<ValidatingRules> invocation, PolicyInput input)
             throws EvaluationException {
         List<PolicyFailure> violations = new ArrayList<>();
-        for (PolicyValidation each : invocation.policy().rules().validations()) {
+        List<PolicyValidation> validations = invocation.policy().rules().validations();
+        for (int i = 0; i < validations.size(); i++) {
+            int index = i;
+            PolicyValidation each = validations.get(index);
             try {
                 each.check(input)
-                        .ifPresent(why -> violations.add(invocation.failure(why, each.reason())));
+                        .ifPresent(why ->
+                                violations.add(
+                                        invocation
+                                                .failure(why, each.reason())
+                                                .ofValidation(index)));
             } catch (EvaluationException failure) {
-                violations.addAll(error(invocation, failure));
+                error(invocation, failure).forEach(why -> violations.add(why.ofValidation(index)));
             }
             input.requireWithinBudget();
         }
         return violations;
     }
 
-    /// Logs the audit annotations, and returns their errors.
+    /// Evaluates the audit annotations, and returns their errors.
     private static List<PolicyFailure> annotate(
-            PolicyInvocation<ValidatingRules> invocation, PolicyInput input)
+            PolicyInvocation<ValidatingRules> invocation, PolicyInput input, PolicyAudit audit)
             throws EvaluationException {
         List<PolicyFailure> errors = new ArrayList<>();
         for (ValidatingRules.AuditAnnotation each : invocation.policy().rules().annotations()) {
             try {
                 String value = String.valueOf(input.evaluate(each.value(), each.text())).strip();
-                if (!value.isEmpty()) {
-                    LOG.debug(
-                            "Audit annotation {}/{}: {}",
-                            invocation.policy().name(),
-                            each.key(),
-                            value);
-                }
+                audit.addValue(invocation.policy().name(), each.key(), value);
             } catch (EvaluationException failure) {
                 errors.addAll(error(invocation, failure));
             }
@@ -131,13 +132,14 @@ public final class ValidatingPolicies extends PolicyPlugin<ValidatingRules> {
             AdmissionRequest request,
             PolicyBinding binding,
             PolicyFailure violation,
-            List<PolicyFailure> denials) {
+            List<PolicyFailure> denials,
+            PolicyAudit audit) {
         String text = "Validation failed for " + rule(violation) + ": " + violation.message();
         for (ValidationAction action : binding.actions()) {
             switch (action) {
                 case DENY -> denials.add(violation);
                 case WARN -> request.warnings().accept(text);
-                case AUDIT -> LOG.debug("{}", text);
+                case AUDIT -> audit.addFailure(binding, violation);
             }
         }
     }

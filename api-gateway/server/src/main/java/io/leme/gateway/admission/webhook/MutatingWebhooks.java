@@ -1,12 +1,14 @@
 package io.leme.gateway.admission.webhook;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.admission.AdmissionAudit;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.MutationRounds;
 import io.leme.gateway.admission.Reinvocations;
 import io.leme.gateway.admission.RuleSink;
 import io.leme.gateway.admission.match.RequestVariables;
+import io.leme.gateway.telemetry.RequestMeasurement;
 import io.leme.machinery.codec.patch.ObjectPatch;
 import io.leme.machinery.codec.patch.PatchConflictException;
 import io.leme.machinery.meta.status.ApiErrors;
@@ -29,6 +31,11 @@ public final class MutatingWebhooks implements AdmissionPlugin {
         return configurations;
     }
 
+    /// Replaces the configurations that come from files.
+    public void setStatic(List<ObjectNode> manifests) {
+        configurations.setStatic(manifests);
+    }
+
     @Override
     public boolean handlesConnect() {
         return true;
@@ -42,13 +49,27 @@ public final class MutatingWebhooks implements AdmissionPlugin {
         }
         Reinvocations<AdmissionWebhook> reinvocations = rounds.reinvocations(this);
         reinvocations.begin(rounds, request.object());
-        for (AdmissionWebhook webhook : webhooks) {
+        for (int index = 0; index < webhooks.size(); index++) {
+            AdmissionWebhook webhook = webhooks.get(index);
             if (reinvocations.skips(rounds, webhook)) {
                 continue;
             }
             Optional<RequestVariables> matched = webhook.match(request, context);
             if (matched.isPresent()) {
-                boolean changed = call(webhook, matched.get(), request);
+                String position = WebhookCall.position(rounds.isSecond() ? 1 : 0, index);
+                var call =
+                        new WebhookCall(
+                                webhook,
+                                WebhookCall.Type.MUTATING,
+                                position,
+                                context,
+                                AdmissionAudit.current());
+                boolean changed =
+                        RequestMeasurement.excluding(() ->
+                                call.run(
+                                        matched.get(),
+                                        request.warnings(),
+                                        patch -> change(webhook, patch, matched.get(), request)));
                 reinvocations.called(rounds, webhook, changed, webhook.reinvoked());
             }
         }
@@ -56,15 +77,14 @@ public final class MutatingWebhooks implements AdmissionPlugin {
     }
 
     /// Returns whether the webhook has changed the object.
-    private boolean call(
-            AdmissionWebhook webhook, RequestVariables variables, AdmissionRequest request) {
-        Optional<ObjectPatch> patch =
-                new WebhookCall(webhook, context.random()).run(variables, true, request.warnings());
+    private boolean change(
+            AdmissionWebhook webhook,
+            ObjectPatch patch,
+            RequestVariables variables,
+            AdmissionRequest request) {
         ObjectNode before = variables.object();
         ObjectNode object = request.object();
-        if (patch.isEmpty()) {
-            return false;
-        }
+
         if (before == null || object == null) {
             throw ApiErrors.internal(
                     "admission webhook \""
@@ -72,7 +92,7 @@ public final class MutatingWebhooks implements AdmissionPlugin {
                             + "\" attempted to modify the object, which is not supported for this"
                             + " operation");
         }
-        ObjectNode patched = apply(patch.get(), before);
+        ObjectNode patched = apply(patch, before);
         if (patched.equals(before)) {
             return false;
         }

@@ -1,9 +1,12 @@
 package io.leme.gateway.admission.webhook;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.admission.AdmissionAudit;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.RuleSink;
 import io.leme.gateway.admission.match.RequestVariables;
+import io.leme.gateway.telemetry.RequestMeasurement;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import java.util.ArrayList;
@@ -29,11 +32,16 @@ public final class ValidatingWebhooks implements AdmissionPlugin {
         return configurations;
     }
 
-    /// A webhook and the request as it gets it.
-    private record Question(AdmissionWebhook webhook, RequestVariables variables) {}
+    /// The call of a webhook, and the request as it gets it.
+    private record Question(WebhookCall call, RequestVariables variables) {}
 
     /// The warnings of a webhook count also if it refuses the request.
     private record Answer(List<String> warnings, Optional<ApiException> refusal) {}
+
+    /// Replaces the configurations that come from files.
+    public void setStatic(List<ObjectNode> manifests) {
+        configurations.setStatic(manifests);
+    }
 
     @Override
     public boolean handlesConnect() {
@@ -45,13 +53,15 @@ public final class ValidatingWebhooks implements AdmissionPlugin {
         List<Question> questions = new ArrayList<>();
         for (AdmissionWebhook webhook : configurations.of(request)) {
             webhook.match(request, context)
-                    .ifPresent(variables -> questions.add(new Question(webhook, variables)));
+                    .ifPresent(variables ->
+                            questions.add(
+                                    new Question(call(webhook, questions.size()), variables)));
         }
         if (questions.isEmpty()) {
             return;
         }
 
-        List<Answer> answers = askAll(questions);
+        List<Answer> answers = RequestMeasurement.excluding(() -> askAll(questions));
         answers.forEach(answer -> answer.warnings().forEach(request.warnings()));
         for (Answer answer : answers) {
             if (answer.refusal().isPresent()) {
@@ -60,12 +70,22 @@ public final class ValidatingWebhooks implements AdmissionPlugin {
         }
     }
 
+    /// @param index among the webhooks that are about the request
+    private WebhookCall call(AdmissionWebhook webhook, int index) {
+        return new WebhookCall(
+                webhook,
+                WebhookCall.Type.VALIDATING,
+                WebhookCall.position(0, index),
+                context,
+                AdmissionAudit.current());
+    }
+
     /// The first webhook is asked on the thread of the request.
-    private List<Answer> askAll(List<Question> questions) {
+    private static List<Answer> askAll(List<Question> questions) {
         List<FutureTask<Answer>> others = new ArrayList<>();
         for (Question question : questions.subList(1, questions.size())) {
             FutureTask<Answer> call = new FutureTask<>(() -> ask(question));
-            Thread.ofVirtual().name("webhook-" + question.webhook().name()).start(call);
+            Thread.ofVirtual().name("webhook-" + question.call().webhook().name()).start(call);
             others.add(call);
         }
         try {
@@ -77,12 +97,10 @@ public final class ValidatingWebhooks implements AdmissionPlugin {
         }
     }
 
-    private Answer ask(Question question) {
+    private static Answer ask(Question question) {
         List<String> warnings = new ArrayList<>();
         try {
-            var _ =
-                    new WebhookCall(question.webhook(), context.random())
-                            .run(question.variables(), false, warnings::add);
+            var _ = question.call().run(question.variables(), warnings::add, _ -> false);
             return new Answer(warnings, Optional.empty());
         } catch (ApiException refusal) {
             return new Answer(warnings, Optional.of(refusal));

@@ -3,16 +3,20 @@ package io.leme.gateway.admission.webhook;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.RuleSink;
+import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.User;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/// The webhooks of all configurations of one kind, in the order of their names.
+/// The webhooks of all configurations of one kind, in the order of their names. Those from files
+/// come first.
 ///
-/// Thread-safe: one thread writes, all requests read.
+/// Thread-safe: few threads write, all requests read.
 final class WebhookConfigurations implements RuleSink {
     private final WebhookContext context;
     private final TreeMap<String, List<AdmissionWebhook>> byConfiguration = new TreeMap<>();
+    private volatile List<AdmissionWebhook> ofFiles = List.of();
     private volatile List<AdmissionWebhook> all = List.of();
 
     WebhookConfigurations(WebhookContext context) {
@@ -21,15 +25,7 @@ final class WebhookConfigurations implements RuleSink {
 
     @Override
     public synchronized void put(String name, ObjectNode configuration) {
-        byConfiguration.put(
-                name,
-                configuration
-                        .path("webhooks")
-                        .valueStream()
-                        .map(each ->
-                                AdmissionWebhook.of(
-                                        name, each, context.connections(), context.language()))
-                        .toList());
+        byConfiguration.put(name, webhooks(name, configuration).toList());
         publish();
     }
 
@@ -39,20 +35,39 @@ final class WebhookConfigurations implements RuleSink {
         publish();
     }
 
-    private void publish() {
-        all = byConfiguration.values().stream().flatMap(List::stream).toList();
+    /// @param manifests in the order of their names
+    synchronized void setStatic(List<ObjectNode> manifests) {
+        ofFiles =
+                manifests.stream()
+                        .flatMap(each -> webhooks(ObjectMeta.of(each).name(), each))
+                        .toList();
+        publish();
     }
 
-    /// The webhooks that may be about a request. None are asked about the rules of admission, so
-    /// that nobody can lock everyone out, nor about the gateway's own objects, without which it
-    /// would not start.
+    private Stream<AdmissionWebhook> webhooks(String name, ObjectNode configuration) {
+        return configuration
+                .path("webhooks")
+                .valueStream()
+                .map(each ->
+                        AdmissionWebhook.of(name, each, context.connections(), context.language()));
+    }
+
+    private void publish() {
+        all =
+                Stream.concat(
+                                ofFiles.stream(),
+                                byConfiguration.values().stream().flatMap(List::stream))
+                        .toList();
+    }
+
+    /// The webhooks that may be about a request. Only those from files are asked about the rules of
+    /// admission, so that nobody can lock everyone out. None is asked about the gateway's own
+    /// objects, without which it would not start.
     List<AdmissionWebhook> of(AdmissionRequest request) {
         List<AdmissionWebhook> webhooks = all;
-        boolean exempt =
-                webhooks.isEmpty()
-                        || request.isOfPolicy()
-                        || request.isOfWebhookConfiguration()
-                        || request.requester().equals(User.GATEWAY);
-        return exempt ? List.of() : webhooks;
+        if (webhooks.isEmpty() || request.requester().equals(User.GATEWAY)) {
+            return List.of();
+        }
+        return request.isOfPolicy() || request.isOfWebhookConfiguration() ? ofFiles : webhooks;
     }
 }

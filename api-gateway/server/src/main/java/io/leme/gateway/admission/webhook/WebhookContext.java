@@ -4,10 +4,11 @@ import io.leme.gateway.admission.AdmissionExpressions;
 import io.leme.gateway.admission.ObjectLookup;
 import io.leme.gateway.admission.PermissionCheck;
 import io.leme.gateway.admission.ServedTypes;
+import io.leme.gateway.telemetry.AdmissionMetrics;
 import io.leme.gateway.webhook.WebhookConnections;
 import java.util.random.RandomGenerator;
 
-/// The dependencies that the webhooks share.
+/// The dependencies that the webhooks of one plugin share.
 ///
 /// @param lookup finds namespaces
 /// @param language of match conditions
@@ -19,4 +20,5 @@ public record WebhookContext(
         AdmissionExpressions language,
         PermissionCheck permissions,
         WebhookConnections connections,
+        AdmissionMetrics metrics,
         RandomGenerator random) {}

@@ -8,6 +8,7 @@ import io.leme.gateway.admission.node.MirrorPodCredentials;
 import io.leme.gateway.admission.optional.AlwaysPullImages;
 import io.leme.gateway.admission.optional.PodNodeSelector;
 import io.leme.gateway.admission.optional.PodTolerationRestriction;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -121,7 +122,9 @@ class PluginRefusalsTest extends PluginFixture {
     @ParameterizedTest
     @ValueSource(strings = {"{}", "7", "[1]", "[] []"})
     void aBrokenListOfAllowedTolerationsAllowsNoPod(String list) {
-        enable(new PodTolerationRestriction(lookup));
+        enable(
+                new PodTolerationRestriction(
+                        lookup, PodTolerationRestriction.ClusterTolerations.NONE));
         annotate("tolerationsWhitelist", list);
 
         assertThatThrownBy(() -> add("pods", "p", BOUND))
@@ -130,7 +133,7 @@ class PluginRefusalsTest extends PluginFixture {
 
     @Test
     void aBrokenNodeSelectorAllowsNoPod() {
-        enable(new PodNodeSelector(lookup));
+        enable(new PodNodeSelector(lookup, Map.of()));
         annotate("node-selector", "zone!=a");
 
         assertThatThrownBy(() -> add("pods", "p", BOUND)).hasMessageContaining("invalid selector");

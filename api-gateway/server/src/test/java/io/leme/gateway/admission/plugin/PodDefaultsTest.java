@@ -9,6 +9,7 @@ import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.AdmissionRequest.Operation;
 import io.leme.gateway.admission.ObjectLookup;
+import io.leme.gateway.admission.node.DefaultTolerationSeconds;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
@@ -61,8 +62,8 @@ class PodDefaultsTest {
                                 + "{'key':'node.kubernetes.io/not-ready',"
                                 + "'operator':'Exists'}]}}");
 
-        mutate(new DefaultTolerationSeconds(), "", "pods", pod, null);
-        mutate(new DefaultTolerationSeconds(), "", "pods", pod, pod.deepCopy());
+        mutate(new DefaultTolerationSeconds(300, 300), "", "pods", pod, null);
+        mutate(new DefaultTolerationSeconds(300, 300), "", "pods", pod, pod.deepCopy());
 
         assertThat(pod.at("/spec/tolerations")).hasSize(3);
         assertThat(pod.at("/spec/tolerations/2"))

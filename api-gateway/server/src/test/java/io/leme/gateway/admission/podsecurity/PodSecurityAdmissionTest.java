@@ -12,6 +12,8 @@ import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.generic.ResourceDependencies;
+import io.leme.gateway.telemetry.AdmissionMetrics;
+import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.machinery.codec.patch.PatchReader;
 import io.leme.machinery.codec.patch.PatchType;
 import io.leme.machinery.codec.schema.KindSchemas;
@@ -19,6 +21,7 @@ import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.WriteOptions;
+import io.leme.machinery.meta.release.KubernetesRelease;
 import io.leme.machinery.meta.status.ApiErrors;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
@@ -60,6 +63,10 @@ class PodSecurityAdmissionTest extends EngineFixture {
                                             new ClientRequests(
                                                     new PodSecurityAdmission(
                                                             new CatalogLookup(this::readable),
+                                                            PodSecurityConfiguration.NONE,
+                                                            KubernetesRelease.NEWEST,
+                                                            new AdmissionMetrics(
+                                                                    new RequestMetrics()),
                                                             nanoTime::get)))),
                             InstantSource.fixed(NOW),
                             new Random(7)),
@@ -109,7 +116,9 @@ class PodSecurityAdmissionTest extends EngineFixture {
                     """)
     void modesWithoutValidLabelsHaveDefaults(String given, String expected) {
         var standards =
-                NamespaceStandards.of(tree("{'metadata':{'labels':{" + labels(given) + "}}}"));
+                NamespaceStandards.of(
+                        tree("{'metadata':{'labels':{" + labels(given) + "}}}"),
+                        PodSecurityConfiguration.NONE);
 
         assertThat(standards.enforce() + " " + standards.audit() + " " + standards.warn())
                 .isEqualTo(expected);
@@ -256,6 +265,8 @@ class PodSecurityAdmissionTest extends EngineFixture {
                         "n",
                         new CatalogLookup(() -> catalog)
                                 .all(resource("", "pods").definition().resource(), "n"),
+                        PodSecurityConfiguration.NONE.exemptions(),
+                        KubernetesRelease.NEWEST,
                         () -> nanoTime.getAndAdd(600_000_000));
 
         assertThat(pods.warnings(new SecurityStandard(SecurityLevel.BASELINE, 0)))
@@ -277,7 +288,12 @@ class PodSecurityAdmissionTest extends EngineFixture {
         pods.add(tree(pod.formatted("last", ON_HOST)));
 
         assertThat(
-                        new ExistingPods("n", pods, () -> 0)
+                        new ExistingPods(
+                                        "n",
+                                        pods,
+                                        PodSecurityConfiguration.NONE.exemptions(),
+                                        KubernetesRelease.NEWEST,
+                                        () -> 0)
                                 .warnings(new SecurityStandard(SecurityLevel.BASELINE, 0)))
                 .startsWith(
                         "new PodSecurity enforce level only checked against the first 3000 of 3001"

@@ -8,6 +8,8 @@ import io.leme.gateway.admission.AdmissionFixture;
 import io.leme.gateway.admission.OnlyPods;
 import io.leme.gateway.admission.plugin.LimitRanger;
 import io.leme.gateway.cel.RequestExpressions;
+import io.leme.gateway.telemetry.AdmissionMetrics;
+import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.gateway.webhook.NoServices;
 import io.leme.gateway.webhook.WebhookConnections;
 import io.leme.machinery.codec.ApiObject;
@@ -40,6 +42,7 @@ class AdmissionWebhooksTest extends AdmissionFixture {
                     new RequestExpressions(System::nanoTime),
                     new OnlyPods(),
                     new WebhookConnections(new NoServices()),
+                    new AdmissionMetrics(new RequestMetrics()),
                     new Random(7));
     private final MutatingWebhooks mutating = new MutatingWebhooks(context);
     private final ValidatingWebhooks validating = new ValidatingWebhooks(context);
