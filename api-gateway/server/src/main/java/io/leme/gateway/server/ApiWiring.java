@@ -8,7 +8,9 @@ import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.TrustSettings;
 import io.leme.gateway.kind.network.ServiceNetwork;
 import io.leme.gateway.server.access.AccessFileException;
+import io.leme.gateway.telemetry.QueueMetrics;
 import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.workqueue.QueueObserver;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -35,7 +37,8 @@ record ApiWiring(
     static ApiWiring open(ServerSettings settings, int port, WiringContext context)
             throws IOException, InterruptedException {
         try {
-            return runStages(settings, port, context);
+            return ScopedValue.where(QueueObserver.SOURCE, new QueueMetrics(context.metrics()))
+                    .call(() -> runStages(settings, port, context));
         } catch (InterruptedException | RuntimeException e) {
             context.closer().close();
             if (e instanceof AccessFileException) {

@@ -15,6 +15,7 @@ import io.leme.gateway.server.store.ResourceStores;
 import io.leme.gateway.storage.etcd.Compactor;
 import io.leme.gateway.storage.format.StorageEncoding;
 import io.leme.gateway.storage.format.StorageFormat;
+import io.leme.gateway.telemetry.StoreCallMetrics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -71,7 +72,9 @@ record StorageStage(
             clients.put(endpoints, connection.client());
         }
 
-        var stores = new ResourceStores(settings, clients, format);
+        var stores =
+                new ResourceStores(
+                        settings, clients, format, new StoreCallMetrics(context.metrics()));
         var caches =
                 closer.add(
                         new CachedObjectStores(stores, CacheSettings.STANDARD, context.memory()));

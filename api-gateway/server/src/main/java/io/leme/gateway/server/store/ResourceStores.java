@@ -15,6 +15,7 @@ import io.leme.gateway.storage.keyed.KeySpace;
 import io.leme.gateway.storage.keyed.StorageFailure;
 import io.leme.gateway.storage.route.KeyRoutes;
 import io.leme.gateway.storage.route.ReadOnlyKeySpace;
+import io.leme.gateway.telemetry.StoreCallMetrics;
 import io.leme.machinery.meta.GroupResource;
 import java.util.HashMap;
 import java.util.List;
@@ -39,13 +40,18 @@ public final class ResourceStores implements ObjectStores {
 
     private final ServerSettings settings;
     private final StorageFormat format;
+    private final StoreCallMetrics metrics;
     private final Map<List<String>, EtcdKeySpace> stores = new HashMap<>();
     private final EtcdKeySpace main;
     private final KeyRoutes routes;
 
     /// @param clients of all stores, by their endpoints
     public ResourceStores(
-            ServerSettings settings, Map<List<String>, LemeClient> clients, StorageFormat format) {
+            ServerSettings settings,
+            Map<List<String>, LemeClient> clients,
+            StorageFormat format,
+            StoreCallMetrics metrics) {
+        this.metrics = metrics;
         this.settings = settings;
         this.format = format;
         clients.forEach((endpoints, client) -> stores.put(endpoints, new EtcdKeySpace(client)));
@@ -66,7 +72,8 @@ public final class ResourceStores implements ObjectStores {
         if (!store.equals(main)) {
             Thread.startVirtualThread(() -> reportLeftBehind(type));
         }
-        KeySpace writer = writer(type.resource(), store);
+        KeySpace writer =
+                new MeasuredKeySpace(writer(type.resource(), store), type.resource(), metrics);
         return new KeyObjectStore(
                 stores.size() == 1 ? writer : routes.route(type.keyPrefix(), store, writer),
                 type,
