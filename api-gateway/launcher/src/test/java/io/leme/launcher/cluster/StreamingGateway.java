@@ -8,6 +8,7 @@ import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.optional.AlwaysPullImages;
+import io.leme.gateway.audit.AuditTrail;
 import io.leme.gateway.authn.TokenFileAuthenticator;
 import io.leme.gateway.authn.TokenScope;
 import io.leme.gateway.authz.Action;
@@ -180,7 +181,7 @@ final class StreamingGateway implements AutoCloseable {
                         new ReaderOnlyReads(),
                         new RuleFreshness(() -> true, Duration.ZERO, () -> 0, 0),
                         TestFlows.withSeats(100),
-                        _ -> {},
+                        AuditTrail.NONE,
                         deadlines,
                         Clock.systemUTC()),
                 new RequestMetrics(),

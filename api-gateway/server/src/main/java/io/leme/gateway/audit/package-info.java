@@ -1,11 +1,14 @@
-/// The audit log: one event per request.
+/// Audit: the events of `audit.k8s.io/v1` that a policy asks for.
 ///
-/// An *audit id* identifies a request in the client, the gateway and the log.
+/// The *policy* chooses a *level* for each request, which says whether its bodies are recorded. A
+/// request has an event for each *stage* that it reaches. A *backend* encodes events and hands them
+/// to a sink, which is the log or a webhook. An *audit id* identifies a request in the client, the
+/// gateway and the events.
 ///
-/// Invariants: an event is recorded when its request has been answered, successfully or not, and
-/// contains neither bodies nor credentials.
+/// Invariants: an event is one line, whatever the caller has sent. It contains no credentials of
+/// the caller. Every event that is lost is counted.
 ///
-/// Used by the outermost handler of the chain.
+/// Used by the handler chain, and for requests from within the process.
 @NullMarked
 package io.leme.gateway.audit;
 

@@ -1,5 +1,6 @@
 package io.leme.gateway.http;
 
+import io.leme.gateway.audit.RequestAudit;
 import io.leme.gateway.http.request.RequestInfo;
 import io.leme.machinery.meta.User;
 import java.time.Duration;
@@ -31,6 +32,8 @@ public final class Exchange {
     private @Nullable User impersonator;
     private boolean served;
     private int cutWarningsChars;
+    private String auditId = "";
+    private Optional<RequestAudit> audit = Optional.empty();
     private Runnable createCheck = () -> {};
     private Optional<Duration> watchTimeout = Optional.empty();
 
@@ -69,6 +72,24 @@ public final class Exchange {
     public void impersonate(User other) {
         impersonator = user;
         user = other;
+    }
+
+    /// Identifies the request in audit events; empty outside of the full chain.
+    public String auditId() {
+        return auditId;
+    }
+
+    public void setAuditId(String id) {
+        auditId = id;
+    }
+
+    /// Empty if the gateway has no audit policy.
+    public Optional<RequestAudit> audit() {
+        return audit;
+    }
+
+    public void setAudit(RequestAudit opened) {
+        audit = Optional.of(opened);
     }
 
     /// Marks that the requested resource exists.

@@ -1,6 +1,7 @@
 package io.leme.gateway.inprocess;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.audit.RequestAudit;
 import io.leme.gateway.authz.Action;
 import io.leme.gateway.http.filter.AuthorizationFilter;
 import io.leme.gateway.registry.DeleteResult;
@@ -33,11 +34,14 @@ import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.ApiStatus;
 import io.leme.machinery.meta.status.RouteErrors;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Passes requests to the resources of this gateway without HTTP. They are authorized, decoded,
-/// admitted and validated like all others. They bypass priority and fairness, the audit log and the
+/// admitted, validated and audited like all others. They bypass priority and fairness and the
 /// request metrics.
 final class InProcessTransport implements ApiTransport {
+    private static final int OK = 200;
+
     private final ServedApi api;
     private final User user;
 
@@ -52,6 +56,56 @@ final class InProcessTransport implements ApiTransport {
 
     @Override
     public ObjectNode send(ApiRequest request) {
+        if (!api.audit().isEnabled()) {
+            return dispatch(request);
+        }
+        return call(request)
+                .record(
+                        api.audit(),
+                        audit -> {
+                            switch (request) {
+                                case ApiRequest.Get _ -> {}
+                                case ApiRequest.Create create ->
+                                        audit.setRequestObject(create.object());
+                                case ApiRequest.Update update ->
+                                        audit.setRequestObject(update.object());
+                                case ApiRequest.Patch patch -> audit.setRequestPatch(patch.patch());
+                                case ApiRequest.Delete delete ->
+                                        audit.setRequestObject(delete.options().toObject());
+                                case ApiRequest.Post post -> audit.setRequestObject(post.body());
+                            }
+                            return dispatch(request);
+                        });
+    }
+
+    private InProcessCall call(ApiRequest request) {
+        ApiKind kind = request.kind();
+        String subresource = request.subresource();
+        return switch (request) {
+            case ApiRequest.Get get -> call("get", kind, get.name(), subresource, false);
+            case ApiRequest.Create create ->
+                    call("create", kind, ObjectMeta.of(create.object()).namespace());
+            case ApiRequest.Update update ->
+                    call("update", kind, update.name(), subresource, false);
+            case ApiRequest.Patch patch -> call("patch", kind, patch.name(), subresource, false);
+            case ApiRequest.Delete(_, var name, var how) ->
+                    call("delete", kind, name, "", how.dryRun());
+            case ApiRequest.Post post -> call("create", kind, post.name(), subresource, false);
+        };
+    }
+
+    private InProcessCall call(String verb, ApiKind kind, String namespace) {
+        return call(verb, kind, new NamespacedName(namespace, ""), "", false);
+    }
+
+    private InProcessCall call(
+            String verb, ApiKind kind, NamespacedName name, String subresource, boolean dryRun) {
+        var resource = new GroupVersionResource(kind.group(), kind.version(), kind.resource());
+        return new InProcessCall(
+                user, options.fieldManager(), verb, resource, name, subresource, dryRun);
+    }
+
+    private ObjectNode dispatch(ApiRequest request) {
         ApiKind kind = request.kind();
         Resource resource = resource(kind);
         if (!request.subresource().isEmpty()
@@ -115,8 +169,15 @@ final class InProcessTransport implements ApiTransport {
 
     @Override
     public Listing list(ApiKind kind, String namespace, LabelSelector selector) {
-        authorize(action("list", kind, namespace));
-        ResourceList list = resource(kind).list(namespace, listOptions(selector, "", false));
+        Supplier<ResourceList> read =
+                () -> {
+                    authorize(action("list", kind, namespace));
+                    return resource(kind).list(namespace, listOptions(selector, "", false));
+                };
+        ResourceList list =
+                api.audit().isEnabled()
+                        ? call("list", kind, namespace).record(api.audit(), _ -> read.get())
+                        : read.get();
         return new Listing(
                 list.items().stream().map(item -> new KubeObject(kind, item.tree())).toList(),
                 list.resourceVersion());
@@ -125,10 +186,31 @@ final class InProcessTransport implements ApiTransport {
     @Override
     public void watch(ApiKind kind, long resourceVersion, WatchListener listener)
             throws InterruptedException {
-        authorize(action("watch", kind, ""));
         ListOptions from =
                 listOptions(LabelSelector.EVERYTHING, Long.toString(resourceVersion), true);
-        try (ObjectWatch watch = resource(kind).watch("", from)) {
+        Supplier<ObjectWatch> open =
+                () -> {
+                    authorize(action("watch", kind, ""));
+                    return resource(kind).watch("", from);
+                };
+        if (!api.audit().isEnabled()) {
+            follow(kind, open.get(), listener);
+            return;
+        }
+        RequestAudit audit = call("watch", kind, "").receive(api.audit());
+        ObjectWatch watch = InProcessCall.within(audit, open);
+        audit.respond(OK);
+        try {
+            follow(kind, watch, listener);
+        } finally {
+            api.audit().completeLater(audit);
+        }
+    }
+
+    /// Closes the watch at its end.
+    private static void follow(ApiKind kind, ObjectWatch watch, WatchListener listener)
+            throws InterruptedException {
+        try (watch) {
             while (!Thread.interrupted()) {
                 switch (watch.next()) {
                     case WatchSignal.Changed(var type, var changed) -> {
@@ -179,7 +261,7 @@ final class InProcessTransport implements ApiTransport {
     }
 
     private RequestContext authorize(Action.OnResource action) {
-        AuthorizationFilter.require(api.authorizer(), user, action);
+        AuthorizationFilter.authorize(api.authorizer(), user, action);
         return new RequestContext(
                 user,
                 _ -> {},

@@ -1,5 +1,6 @@
 package io.leme.gateway.inprocess;
 
+import io.leme.gateway.audit.AuditTrail;
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.machinery.apiclient.ApiTransport;
@@ -14,12 +15,14 @@ import java.util.function.Supplier;
 ///
 /// @param catalog the resources that are served at the moment
 /// @param memory in which the objects of informers count as well
+/// @param audit records the requests
 public record ServedApi(
         Supplier<ResourceCatalog> catalog,
         Authorizer authorizer,
         ObjectDecoder decoder,
         PatchReader patches,
-        MemoryBudget memory)
+        MemoryBudget memory,
+        AuditTrail audit)
         implements ApiTransport.Factory {
     public ServedApi(
             Supplier<ResourceCatalog> catalog,
@@ -31,7 +34,13 @@ public record ServedApi(
                 authorizer,
                 new ObjectDecoder(schemas),
                 new PatchReader(schemas.builtIn()),
-                memory);
+                memory,
+                AuditTrail.NONE);
+    }
+
+    /// The same API, whose requests are recorded in a trail.
+    public ServedApi audited(AuditTrail trail) {
+        return new ServedApi(catalog, authorizer, decoder, patches, memory, trail);
     }
 
     @Override

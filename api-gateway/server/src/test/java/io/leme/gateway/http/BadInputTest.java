@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionChain;
+import io.leme.gateway.audit.AuditTrail;
 import io.leme.gateway.authn.Credentials;
 import io.leme.gateway.authn.TokenFileAuthenticator;
 import io.leme.gateway.authn.TokenScope;
@@ -98,7 +99,7 @@ class BadInputTest {
                                 new BuiltInRules(),
                                 new RuleFreshness(() -> true, Duration.ZERO, () -> 0, 0),
                                 TestFlows.withSeats(100),
-                                _ -> {},
+                                AuditTrail.NONE,
                                 deadlines,
                                 clock),
                         metrics,

@@ -2,6 +2,7 @@ package io.leme.gateway.http;
 
 import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.admission.AdmissionPlugin;
+import io.leme.gateway.audit.AuditTrail;
 import io.leme.gateway.authn.Credentials;
 import io.leme.gateway.authn.TokenFileAuthenticator;
 import io.leme.gateway.authn.TokenScope;
@@ -77,7 +78,7 @@ final class InProcessApi implements AutoCloseable {
                                 new NoCreationForWriter(),
                                 new RuleFreshness(() -> true, Duration.ZERO, () -> 0, 0),
                                 TestFlows.withSeats(100),
-                                _ -> {},
+                                AuditTrail.NONE,
                                 deadlines,
                                 clock),
                         new RequestMetrics(),

@@ -50,6 +50,13 @@ public final class PatchReader {
         return JsonPatch.of(parse(body, UNREADABLE));
     }
 
+    /// The JSON of a patch of any type but server-side apply, as it is applied.
+    public static JsonNode document(byte[] body) throws IOException {
+        try (JsonParser parser = PARSERS.of(WellFormedJson.of(body))) {
+            return TreeReader.read(parser, Set.of()).tree();
+        }
+    }
+
     /// The type of a patch.
     ///
     /// @throws io.leme.machinery.meta.status.ApiException UnsupportedMediaType
@@ -67,8 +74,8 @@ public final class PatchReader {
     }
 
     private static JsonNode parse(byte[] body, String prefix) {
-        try (JsonParser parser = PARSERS.of(WellFormedJson.of(body))) {
-            return TreeReader.read(parser, Set.of()).tree();
+        try {
+            return document(body);
         } catch (IOException broken) {
             throw ApiErrors.badRequest(prefix + JsonSyntax.problem(body, broken));
         }

@@ -9,6 +9,7 @@ import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.request.Query;
 import io.leme.gateway.http.request.RequestInfo;
+import io.leme.machinery.audit.AuditAnnotations;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.status.ApiErrors;
@@ -20,6 +21,8 @@ import java.util.Set;
 /// Authorizes requests; refuses with 403 and the message of Kubernetes.
 public final class AuthorizationFilter implements Filter {
     private static final Set<String> SELECTING_VERBS = Set.of("list", "watch", "deletecollection");
+    private static final String DECISION = "authorization.k8s.io/decision";
+    private static final String REASON = "authorization.k8s.io/reason";
 
     private final Authorizer authorizer;
 
@@ -30,7 +33,7 @@ public final class AuthorizationFilter implements Filter {
     @Override
     public Reply handle(Exchange exchange, Handler next) {
         Action action = action(exchange);
-        require(authorizer, exchange.user(), action);
+        authorize(authorizer, exchange.user(), action);
         if (action instanceof Action.OnResource resource) {
             exchange.setCreateCheck(
                     () -> require(authorizer, exchange.user(), resource.as("create")));
@@ -38,9 +41,25 @@ public final class AuthorizationFilter implements Filter {
         return next.handle(exchange);
     }
 
+    /// Like [#require], for the action of the request itself, whose audit events show the decision.
+    public static void authorize(Authorizer authorizer, User user, Action action) {
+        Decision decision = authorizer.decide(user, action);
+        AuditAnnotations annotations = AuditAnnotations.current();
+        if (decision instanceof Decision.Failed) {
+            annotations.add(REASON, "internal error");
+        } else {
+            annotations.add(DECISION, decision instanceof Decision.Allowed ? "allow" : "forbid");
+            annotations.add(REASON, decision.reason());
+        }
+        enforce(decision, user, action);
+    }
+
     /// @throws ApiException Forbidden if the user may not do the action
     public static void require(Authorizer authorizer, User user, Action action) {
-        Decision decision = authorizer.decide(user, action);
+        enforce(authorizer.decide(user, action), user, action);
+    }
+
+    private static void enforce(Decision decision, User user, Action action) {
         switch (decision) {
             case Decision.Allowed _ -> {}
             case Decision.NoOpinion _, Decision.Denied _ ->

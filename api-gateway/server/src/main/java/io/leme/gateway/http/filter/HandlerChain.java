@@ -5,12 +5,13 @@ import io.leme.gateway.authn.Authenticator;
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.flow.RequestLimiter;
 import io.leme.gateway.http.Handler;
+import io.leme.gateway.http.audit.AuditFilter;
+import io.leme.gateway.http.audit.AuditIdFilter;
 import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.machinery.codec.ProtobufWriter;
-import io.leme.machinery.meta.RandomUuid;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 
 /// All filters in the order of execution. It is the order of kube-apiserver, which clients can
 /// observe: an audit ID on every response, and 401 before 429 before 403 before 404.
@@ -41,28 +42,31 @@ public final class HandlerChain {
     /// @param writer encodes errors for clients that accept protobuf
     public static Handler around(
             Handler handler, Parts parts, RequestMetrics metrics, ProtobufWriter writer) {
-        return Filter.chain(
-                List.of(
-                        new AuditFilter(
-                                parts.trail(),
-                                parts.clock(),
-                                () -> RandomUuid.of(ThreadLocalRandom.current())),
-                        new CacheControlFilter(),
-                        new GzipFilter(),
-                        new MetricsFilter(metrics, parts.clock()),
-                        new WarningFilter(),
-                        new ErrorFilter(writer),
-                        new RequestInfoFilter(),
-                        parts.deadlines(),
-                        new RuleFreshnessFilter(
-                                parts.rules(),
-                                new AuthenticationFilter(parts.authenticator()),
-                                RuleFreshnessFilter.STANDARD_WAIT),
-                        new ImpersonationFilter(parts.authorizer()),
-                        new FlowControlFilter(parts.flows()),
-                        new AuthorizationFilter(parts.authorizer()),
-                        new MemoryFilter()),
-                handler);
+        List<Filter> filters = new ArrayList<>();
+        filters.add(new AuditIdFilter(parts.clock())::handle);
+        filters.add(new CacheControlFilter());
+        filters.add(new GzipFilter());
+        filters.add(new MetricsFilter(metrics, parts.clock()));
+        filters.add(new WarningFilter());
+        filters.add(new ErrorFilter(writer));
+        filters.add(new RequestInfoFilter());
+        if (parts.trail().isEnabled()) {
+            filters.add(new AuditFilter(parts.trail())::handle);
+        }
+        filters.add(parts.deadlines());
+        filters.add(
+                new RuleFreshnessFilter(
+                        parts.rules(),
+                        new AuthenticationFilter(parts.authenticator()),
+                        RuleFreshnessFilter.STANDARD_WAIT));
+        if (parts.trail().isEnabled()) {
+            filters.add(AuditFilter::receive);
+        }
+        filters.add(new ImpersonationFilter(parts.authorizer()));
+        filters.add(new FlowControlFilter(parts.flows()));
+        filters.add(new AuthorizationFilter(parts.authorizer()));
+        filters.add(new MemoryFilter());
+        return Filter.chain(filters, handler);
     }
 
     /// The chain until authentication and authorization are available, around a handler whose

@@ -37,6 +37,9 @@ final class ImpersonationFilter implements Filter {
             Action request = AuthorizationFilter.action(exchange);
             ImpersonationMode mode = grantingMode(exchange.user(), wanted.get(), request);
             exchange.impersonate(wanted.get().user(mode));
+            String constraint = mode.isConstrained() ? mode.verb() : "";
+            exchange.audit()
+                    .ifPresent(audit -> audit.setImpersonatedUser(exchange.user(), constraint));
         }
         return next.handle(exchange);
     }

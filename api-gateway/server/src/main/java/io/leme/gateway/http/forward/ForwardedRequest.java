@@ -3,6 +3,7 @@ package io.leme.gateway.http.forward;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.HttpField;
 import io.leme.gateway.http.Request;
+import io.leme.gateway.http.audit.AuditIdFilter;
 import io.leme.machinery.meta.User;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -29,8 +30,8 @@ record ForwardedRequest(Exchange exchange) {
     /// gateway compresses it for the caller.
     private static final Pattern DROPPED =
             Pattern.compile(
-                    ":.*|accept-encoding|authorization|connection|content-length|expect|host"
-                            + "|http2-settings|impersonate-.*|keep-alive|proxy-.*|te|trailer"
+                    ":.*|accept-encoding|audit-id|authorization|connection|content-length|expect"
+                            + "|host|http2-settings|impersonate-.*|keep-alive|proxy-.*|te|trailer"
                             + "|transfer-encoding|upgrade|sec-websocket-(key|protocol|version)"
                             + "|x-forwarded-(for|host|proto|uri)"
                             + "|x-remote-.*|x-stream-protocol-version");
@@ -64,6 +65,9 @@ record ForwardedRequest(Exchange exchange) {
         }
         fields.add(new HttpField("x-forwarded-uri", path()));
         fields.add(new HttpField("x-forwarded-proto", "https"));
+        if (!exchange.auditId().isEmpty()) {
+            fields.add(new HttpField(AuditIdFilter.AUDIT_ID, exchange.auditId()));
+        }
         addCaller(fields);
         addUser(fields);
         return fields;

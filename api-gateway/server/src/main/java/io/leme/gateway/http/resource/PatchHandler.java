@@ -35,6 +35,7 @@ final class PatchHandler {
                 WriteOptions.forPatch(call.request().query())
                         .managedBy(call.request().header("user-agent"));
         byte[] body = call.request().body().get();
+        ResourceAudit.requestPatch(call, type);
         var patch = read(call, type, body);
         var written =
                 call.resource()
@@ -64,6 +65,7 @@ final class PatchHandler {
     /// Applies the configuration in the body (server-side apply).
     private Resource.Written apply(ResourceCall call) {
         var options = WriteOptions.forApply(call.request().query());
+        ResourceAudit.requestPatch(call, PatchType.APPLY);
         var configuration = bodies.configuration(call, options);
         if (configuration.path("metadata").has("managedFields")) {
             throw ApiErrors.badRequest("metadata.managedFields must be nil");

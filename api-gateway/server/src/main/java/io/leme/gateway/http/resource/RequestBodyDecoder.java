@@ -2,6 +2,7 @@ package io.leme.gateway.http.resource;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.registry.ResourceDefinition;
+import io.leme.machinery.audit.AuditLevel;
 import io.leme.machinery.codec.BodyFormat;
 import io.leme.machinery.codec.DecodedObject;
 import io.leme.machinery.codec.ObjectDecoder;
@@ -37,15 +38,20 @@ final class RequestBodyDecoder {
         DecodedObject decoded =
                 decoder.decode(format(call), body, kind(call), options.fieldValidation());
         decoded.warnings().forEach(call.exchange()::warn);
+        ResourceAudit.requestObject(call, decoded.object());
         return decoded.object();
     }
 
     /// The options of a delete: from the body, or from the query if there is no body.
     ApiDeleteOptions deleteOptions(ResourceCall call) {
         byte[] body = call.request().body().get();
-        return body.length == 0
-                ? ApiDeleteOptions.fromQuery(call.request().query())
-                : ApiDeleteOptions.fromBody(decoder.decodeDeleteOptions(format(call), body));
+        if (body.length == 0) {
+            return ApiDeleteOptions.fromQuery(call.request().query());
+        }
+        ObjectNode options = decoder.decodeDeleteOptions(format(call), body);
+        ResourceAudit.at(AuditLevel.REQUEST, call)
+                .ifPresent(audit -> audit.setRequestObject(options));
+        return ApiDeleteOptions.fromBody(options);
     }
 
     /// The options of a write. The field manager defaults to the user agent.

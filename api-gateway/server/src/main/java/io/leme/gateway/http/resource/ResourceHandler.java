@@ -79,7 +79,9 @@ public final class ResourceHandler implements Handler {
         if (verb == null) {
             throw RouteErrors.methodNotAllowed();
         }
-        return verb.apply(new ResourceCall(exchange, info, resource.get()));
+        var call = new ResourceCall(exchange, info, resource.get());
+        ResourceAudit.deprecated(call);
+        return verb.apply(call);
     }
 
     private Reply notFound(RequestInfo.OfResource info) {

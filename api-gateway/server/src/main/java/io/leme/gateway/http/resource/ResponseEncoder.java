@@ -1,6 +1,7 @@
 package io.leme.gateway.http.resource;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.audit.RequestAudit;
 import io.leme.gateway.http.HttpField;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.body.EncodingCache;
@@ -13,6 +14,7 @@ import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.ResourceList;
 import io.leme.gateway.registry.ScaleView;
+import io.leme.machinery.audit.AuditLevel;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.codec.ProtobufWriter;
@@ -23,6 +25,7 @@ import io.leme.machinery.memory.RequestMemory;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /// Encodes objects and lists as replies, in the negotiated encoding and representation.
 final class ResponseEncoder {
@@ -64,6 +67,9 @@ final class ResponseEncoder {
                 ListDocument table =
                         table(call, version)
                                 .table(TableConverter.metadata(object), List.of(object), items);
+                auditOfResponse(call)
+                        .ifPresent(
+                                audit -> audit.setResponseList(List.of(object), table::writeJson));
                 yield streamed(code, negotiated, content(call, negotiated, table));
             }
         };
@@ -76,12 +82,17 @@ final class ResponseEncoder {
 
     /// Encodes a JSON tree that is no object of the resource, such as a Status.
     Reply tree(ResourceCall call, NegotiatedMediaType negotiated, int code, ObjectNode tree) {
+        call.exchange().audit().ifPresent(audit -> audit.setResponseObject(tree));
         return text(call, negotiated, code, JsonText.compact(tree));
     }
 
     /// Encodes a list.
     Reply list(ResourceCall call, NegotiatedMediaType negotiated, ResourceList list) {
         requireWorkspace(call, negotiated, list.items());
+        auditOfResponse(call)
+                .ifPresent(audit ->
+                        audit.setResponseList(
+                                list.items(), document(call, negotiated, list)::writeJson));
         boolean binary = negotiated.encoding() == NegotiatedMediaType.Encoding.PROTOBUF;
         var protobuf = new ProtobufListEncoder(writer, items);
         StreamedBody.Content content =
@@ -90,24 +101,29 @@ final class ResponseEncoder {
                             sharing(protobuf.objects(call.definition().kind(), list));
                     case Representation.Metadata(String version) when binary ->
                             sharing(protobuf.metadata(version, list));
-                    case Representation.Plain _ ->
-                            content(
-                                    call,
-                                    negotiated,
-                                    ObjectListEncoder.document(
-                                            call.definition(), list, isCustom(call)));
-                    case Representation.Metadata(String version) ->
-                            content(
-                                    call,
-                                    negotiated,
-                                    PartialObjectMetadata.document(list, version));
-                    case Representation.Table(String version) -> {
-                        ObjectNode metadata = ObjectListEncoder.metadata(list);
-                        var table = table(call, version).table(metadata, list.items(), items);
-                        yield sharing(content(call, negotiated, table));
-                    }
+                    case Representation.Plain _, Representation.Metadata _ ->
+                            content(call, negotiated, document(call, negotiated, list));
+                    case Representation.Table _ ->
+                            sharing(content(call, negotiated, document(call, negotiated, list)));
                 };
         return streamed(OK, negotiated, content);
+    }
+
+    private ListDocument document(
+            ResourceCall call, NegotiatedMediaType negotiated, ResourceList list) {
+        return switch (negotiated.representation()) {
+            case Representation.Plain _ ->
+                    ObjectListEncoder.document(call.definition(), list, isCustom(call));
+            case Representation.Metadata(String version) ->
+                    PartialObjectMetadata.document(list, version);
+            case Representation.Table(String version) ->
+                    table(call, version)
+                            .table(ObjectListEncoder.metadata(list), list.items(), items);
+        };
+    }
+
+    private static Optional<RequestAudit> auditOfResponse(ResourceCall call) {
+        return ResourceAudit.at(AuditLevel.REQUEST_RESPONSE, call);
     }
 
     private StreamedBody.Content sharing(StreamedBody.Content content) {
@@ -158,6 +174,7 @@ final class ResponseEncoder {
 
     /// Streams indented forms, because they can be many times as long as the text.
     private Reply text(ResourceCall call, NegotiatedMediaType negotiated, int code, byte[] json) {
+        auditOfResponse(call).ifPresent(audit -> audit.setResponseObject(json));
         return switch (negotiated.encoding()) {
             case JSON ->
                     call.isPretty()

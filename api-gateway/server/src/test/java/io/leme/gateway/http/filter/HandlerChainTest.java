@@ -3,6 +3,7 @@ package io.leme.gateway.http.filter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.audit.AuditTrail;
 import io.leme.gateway.authn.Credentials;
 import io.leme.gateway.authn.TokenFileAuthenticator;
 import io.leme.gateway.authn.TokenScope;
@@ -270,7 +271,7 @@ class HandlerChainTest {
                         new BuiltInRules(),
                         new RuleFreshness(() -> true, Duration.ZERO, () -> 0, 0),
                         flows,
-                        _ -> {},
+                        AuditTrail.NONE,
                         deadlines,
                         InstantSource.system()),
                 new RequestMetrics(),

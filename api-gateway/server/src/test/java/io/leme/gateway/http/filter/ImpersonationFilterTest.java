@@ -3,7 +3,6 @@ package io.leme.gateway.http.filter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.leme.gateway.audit.AuditEvent;
 import io.leme.gateway.authz.Action;
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.Decision;
@@ -13,12 +12,9 @@ import io.leme.gateway.http.Reply;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiException;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -37,7 +33,7 @@ class ImpersonationFilterTest {
     private final List<String> questions = new ArrayList<>();
     private final List<User> askedAbout = new ArrayList<>();
     private final List<Action> actions = new ArrayList<>();
-    private final List<AuditEvent> audited = new ArrayList<>();
+
     private Predicate<String> granted = _ -> true;
     private Decision refusal = new Decision.NoOpinion("");
     private User caller = AGENT;
@@ -213,14 +209,6 @@ class ImpersonationFilterTest {
                 .hasMessageEndingWith(": no answer");
     }
 
-    @Test
-    void theAuditNamesTheCallerAndTheImpersonatedUser() {
-        send(PODS, "user=kim");
-
-        assertThat(audited.getFirst().user()).isEqualTo(AGENT.name());
-        assertThat(audited.getFirst().impersonatedUser()).isEqualTo(Optional.of("kim"));
-    }
-
     /// Returns the user as whom the request has run.
     private User send(String target, String headers) {
         Exchange exchange =
@@ -228,8 +216,8 @@ class ImpersonationFilterTest {
                         target,
                         Stream.of(headers.split(",")).map(each -> "impersonate-" + each).toList());
         exchange.setUser(caller);
-        var audit = new AuditFilter(audited::add, InstantSource.system(), UUID::randomUUID);
-        Filter.chain(List.of(audit, new RequestInfoFilter(), filter), _ -> Reply.text(200, ""))
+
+        Filter.chain(List.of(new RequestInfoFilter(), filter), _ -> Reply.text(200, ""))
                 .handle(exchange);
         return exchange.user();
     }

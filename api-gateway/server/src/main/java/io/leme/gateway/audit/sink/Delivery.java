@@ -1,0 +1,35 @@
+package io.leme.gateway.audit.sink;
+
+import io.leme.gateway.config.AuditSettings;
+import io.leme.gateway.telemetry.AuditMetrics;
+import io.leme.machinery.memory.MemoryBudget;
+
+/// Hands encoded events to a sink. Thread-safe.
+public interface Delivery extends AutoCloseable {
+    /// @return false if the request must not go on
+    boolean deliver(byte[] event);
+
+    /// Delivers what still waits, for a limited time, and closes the sink.
+    @Override
+    void close();
+
+    /// @param maxBatchBytes a larger event is a batch by itself
+    /// @param memory in which buffered events count as resident
+    static Delivery open(
+            AuditSink sink,
+            AuditSettings.Mode mode,
+            long maxBatchBytes,
+            MemoryBudget memory,
+            AuditMetrics metrics) {
+        return switch (mode) {
+            case AuditSettings.Mode.Blocking(boolean strict) ->
+                    new BlockingDelivery(sink, strict, new LostEvents(sink.plugin(), metrics));
+            case AuditSettings.Mode.Batch batch ->
+                    BatchDelivery.start(
+                            sink,
+                            new BatchBuffer(batch, maxBatchBytes, memory),
+                            metrics,
+                            BatchDelivery.FLUSH_LIMIT);
+        };
+    }
+}

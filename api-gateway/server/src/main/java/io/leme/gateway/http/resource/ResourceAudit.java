@@ -1,0 +1,88 @@
+package io.leme.gateway.http.resource;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.audit.RequestAudit;
+import io.leme.gateway.registry.ObjectForm;
+import io.leme.gateway.registry.VersionConversion;
+import io.leme.machinery.audit.AuditLevel;
+import io.leme.machinery.codec.patch.PatchReader;
+import io.leme.machinery.codec.patch.PatchType;
+import io.leme.machinery.codec.syntax.YamlReader;
+import io.leme.machinery.meta.GroupVersionKind;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Tells the audit of a request for a resource about its bodies, as kube-apiserver records them.
+final class ResourceAudit {
+    private static final Pattern REMOVAL = Pattern.compile("unavailable in v(\\d+\\.\\d+)\\+");
+
+    private ResourceAudit() {}
+
+    /// The audit of a request, if it has that level or a higher one.
+    static Optional<RequestAudit> at(AuditLevel level, ResourceCall call) {
+        return call.exchange().audit().filter(audit -> audit.records(level));
+    }
+
+    /// The object of a create or update is recorded with its defaults.
+    static void requestObject(ResourceCall call, ObjectNode object) {
+        at(AuditLevel.METADATA, call)
+                .ifPresent(audit ->
+                        audit.setRequestObject(
+                                audit.records(AuditLevel.REQUEST)
+                                        ? defaulted(call, object)
+                                        : object));
+    }
+
+    /// Defaults are defined for the stored version, but no conversion webhook is called for them.
+    private static ObjectNode defaulted(ResourceCall call, ObjectNode object) {
+        Optional<ObjectForm> form = call.resource().form();
+        if (form.isEmpty() || !GroupVersionKind.of(object).equals(call.definition().kind())) {
+            return object;
+        }
+        VersionConversion conversion = form.get().conversion();
+        if (conversion.mayBlock()) {
+            return object;
+        }
+        ObjectNode stored = conversion.toStored(object.deepCopy());
+        form.get().defaults().accept(stored);
+        return conversion.treeToServed(stored);
+    }
+
+    /// A patch that can't be read is left out: the request is about to be refused for it.
+    static void requestPatch(ResourceCall call, PatchType type) {
+        Optional<RequestAudit> audit = at(AuditLevel.REQUEST, call);
+        if (audit.isEmpty()) {
+            return;
+        }
+        byte[] body = call.request().body().get();
+        try {
+            audit.get()
+                    .setRequestPatch(
+                            type == PatchType.APPLY
+                                    ? YamlReader.read(body).tree()
+                                    : PatchReader.document(body));
+        } catch (IOException unreadable) {
+            // The decoder reports it.
+        }
+    }
+
+    /// Marks a request for a deprecated version.
+    static void deprecated(ResourceCall call) {
+        Optional<RequestAudit> audit = at(AuditLevel.METADATA, call);
+        if (audit.isPresent() && !call.definition().deprecation().isEmpty()) {
+            Matcher removal = REMOVAL.matcher(call.definition().deprecation());
+            audit.get()
+                    .setLastAnnotations(
+                            removal.find()
+                                    ? Map.of(
+                                            "k8s.io/deprecated",
+                                            "true",
+                                            "k8s.io/removed-release",
+                                            removal.group(1))
+                                    : Map.of("k8s.io/deprecated", "true"));
+        }
+    }
+}

@@ -1,0 +1,166 @@
+package io.leme.gateway.inprocess;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.audit.AuditTrail;
+import io.leme.gateway.registry.DeleteResult;
+import io.leme.gateway.registry.RequestContext;
+import io.leme.gateway.registry.Resource;
+import io.leme.gateway.registry.ResourceDefinition;
+import io.leme.gateway.registry.ResourceList;
+import io.leme.gateway.registry.generic.WriteAudit;
+import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.codec.patch.ObjectPatch;
+import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.option.ApiDeleteOptions;
+import io.leme.machinery.meta.option.ListOptions;
+import io.leme.machinery.meta.option.WriteOptions;
+
+/// Records the writes that the gateway's controllers make by calling a resource directly. They are
+/// not authorized, so their events have no decision.
+public final class AuditedWrites implements Resource {
+    private static final String USER_AGENT = "leme";
+
+    private final Resource resource;
+    private final AuditTrail trail;
+
+    private AuditedWrites(Resource resource, AuditTrail trail) {
+        this.resource = resource;
+        this.trail = trail;
+    }
+
+    /// The audit of direct writes, which costs nothing if the trail is not enabled.
+    public static WriteAudit to(AuditTrail trail) {
+        return trail.isEnabled() ? resource -> new AuditedWrites(resource, trail) : WriteAudit.NONE;
+    }
+
+    @Override
+    public ResourceDefinition definition() {
+        return resource.definition();
+    }
+
+    @Override
+    public ApiObject create(
+            RequestContext context, String namespace, ObjectNode object, WriteOptions options) {
+        return call(context, "create", new NamespacedName(namespace, ""), "", options.dryRun())
+                .record(
+                        trail,
+                        audit -> {
+                            audit.setRequestObject(object);
+                            return resource.create(context, namespace, object, options);
+                        });
+    }
+
+    @Override
+    public Written update(
+            RequestContext context,
+            NamespacedName name,
+            String subresource,
+            ObjectNode object,
+            WriteOptions options) {
+        return call(context, "update", name, subresource, options.dryRun())
+                .record(
+                        trail,
+                        audit -> {
+                            audit.setRequestObject(object);
+                            return resource.update(context, name, subresource, object, options);
+                        });
+    }
+
+    @Override
+    public Written patch(
+            RequestContext context,
+            NamespacedName name,
+            String subresource,
+            ObjectPatch patch,
+            WriteOptions options) {
+        return call(context, "patch", name, subresource, options.dryRun())
+                .record(
+                        trail,
+                        audit -> {
+                            patch.document().ifPresent(audit::setRequestPatch);
+                            return resource.patch(context, name, subresource, patch, options);
+                        });
+    }
+
+    @Override
+    public Written apply(
+            RequestContext context,
+            NamespacedName name,
+            String subresource,
+            ObjectNode configuration,
+            WriteOptions options) {
+        return call(context, "patch", name, subresource, options.dryRun())
+                .record(
+                        trail,
+                        audit -> {
+                            audit.setRequestPatch(configuration);
+                            return resource.apply(
+                                    context, name, subresource, configuration, options);
+                        });
+    }
+
+    @Override
+    public ObjectNode act(
+            RequestContext context,
+            NamespacedName name,
+            String subresource,
+            ObjectNode body,
+            WriteOptions options) {
+        return call(context, "create", name, subresource, options.dryRun())
+                .record(
+                        trail,
+                        audit -> {
+                            audit.setRequestObject(body);
+                            return resource.act(context, name, subresource, body, options);
+                        });
+    }
+
+    @Override
+    public DeleteResult delete(
+            RequestContext context, NamespacedName name, ApiDeleteOptions options) {
+        return call(context, "delete", name, "", options.dryRun())
+                .record(
+                        trail,
+                        audit -> {
+                            audit.setRequestObject(options.toObject());
+                            return resource.delete(context, name, options);
+                        });
+    }
+
+    @Override
+    public ResourceList deleteCollection(
+            RequestContext context,
+            String namespace,
+            ListOptions selection,
+            ApiDeleteOptions options) {
+        return call(
+                        context,
+                        "deletecollection",
+                        new NamespacedName(namespace, ""),
+                        "",
+                        options.dryRun())
+                .record(
+                        trail,
+                        audit -> {
+                            audit.setRequestObject(options.toObject());
+                            return resource.deleteCollection(
+                                    context, namespace, selection, options);
+                        });
+    }
+
+    private InProcessCall call(
+            RequestContext context,
+            String verb,
+            NamespacedName name,
+            String subresource,
+            boolean dryRun) {
+        return new InProcessCall(
+                context.requester(),
+                USER_AGENT,
+                verb,
+                definition().resource(),
+                name,
+                subresource,
+                dryRun);
+    }
+}
