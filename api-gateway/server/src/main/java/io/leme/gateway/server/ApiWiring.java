@@ -64,7 +64,7 @@ record ApiWiring(
         AuditTrail audit = AuditWiring.open(settings.audit(), context);
         var storage = StorageStage.open(settings, context);
         var access = AccessStage.open(storage, trust, api, listen, context);
-        var registry = RegistryStage.open(storage, access, network, api.release(), context);
+        var registry = RegistryStage.open(storage, access, network, api.release(), audit, context);
         var controllers =
                 new ControllerStage.Starter(storage, access, registry, settings, context)
                         .start(address);

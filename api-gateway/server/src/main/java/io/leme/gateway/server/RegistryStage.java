@@ -1,7 +1,9 @@
 package io.leme.gateway.server;
 
 import io.leme.gateway.admission.AdmissionChain;
+import io.leme.gateway.audit.AuditTrail;
 import io.leme.gateway.config.ReleaseSettings;
+import io.leme.gateway.inprocess.AuditedWrites;
 import io.leme.gateway.kind.BuiltInKinds;
 import io.leme.gateway.kind.core.TokenRequests;
 import io.leme.gateway.kind.network.ServiceNetwork;
@@ -32,11 +34,16 @@ record RegistryStage(
             AccessStage access,
             ServiceNetwork network,
             ReleaseSettings release,
+            AuditTrail audit,
             WiringContext context) {
         AdmissionChain writes = access.admission().writes();
         var dependencies =
                 new ResourceDependencies(
-                        context.schemas(), writes, context.clock(), new SecureRandom());
+                        context.schemas(),
+                        writes,
+                        context.clock(),
+                        new SecureRandom(),
+                        AuditedWrites.to(audit));
         var lookup = new CatalogLookup(access.catalog());
         var tokens =
                 new TokenRequests(lookup, access.authentication().accounts(), Clock.systemUTC());
