@@ -59,7 +59,7 @@ public final class EncryptionFile {
             throw new AccessFileException(
                     file, "the encryption provider configuration file is empty");
         }
-        ConfigField top = ConfigField.parse(file, text);
+        ConfigField top = parse(file, text);
         EncryptionProviderReader.only(top, "apiVersion", "kind", "resources");
         // The documentation of Kubernetes once had this name, so kube-apiserver still takes it.
         if (!top.at("kind").text().equals("EncryptionConfig")
@@ -71,6 +71,17 @@ public final class EncryptionFile {
                 atLeastOne(top.at("resources")).stream().map(new EncryptionFile()::rule).toList();
         top.requireValid();
         return new EncryptionConfig(rules, hash(text));
+    }
+
+    /// Some errors of YAML quote the text, so all that looks like a key is taken out of them.
+    private static ConfigField parse(Path file, String text) {
+        try {
+            return ConfigField.parse(file, text);
+        } catch (AccessFileException wrong) {
+            String problem = String.valueOf(wrong.getMessage()).replace(file + ": ", "");
+            throw new AccessFileException(
+                    file, problem.replaceAll("[A-Za-z0-9+/]{16,}=*", "REDACTED"));
+        }
     }
 
     private static String hash(String text) {
