@@ -1,6 +1,7 @@
 package io.leme.gateway.authn;
 
 import io.leme.machinery.meta.NamespacedName;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
@@ -20,6 +21,8 @@ public record ServiceAccountClaims(
         List<Bound> boundTo,
         Instant issuedAt,
         Instant expiresAt) {
+    private static final Duration MOUNTED_LIFETIME = Duration.ofSeconds(3607);
+
     /// An object that a token is bound to.
     ///
     /// @param kind `Pod`, `Secret` or `Node`
@@ -32,5 +35,13 @@ public record ServiceAccountClaims(
         if (audiences.isEmpty()) {
             throw new IllegalArgumentException("a token is for somebody");
         }
+    }
+
+    /// Whether this is the token that admission mounts into a pod, which has a lifetime that nobody
+    /// else asks for.
+    boolean isMounted(List<String> ownAudiences) {
+        return Duration.between(issuedAt, expiresAt).equals(MOUNTED_LIFETIME)
+                && boundTo.stream().anyMatch(bound -> bound.kind().equals("Pod"))
+                && ownAudiences.containsAll(audiences);
     }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.common.jwt.JsonWebToken;
 import io.leme.common.jwt.SigningAlgorithm;
+import io.leme.machinery.audit.AuditAnnotations;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.format.NameRules;
@@ -27,6 +28,8 @@ public final class ServiceAccountTokens implements Authenticator {
     private static final long LEEWAY_SECONDS = 60;
 
     private static final String KUBERNETES_CLAIM = "kubernetes.io";
+    private static final String WARN_AFTER = "warnafter";
+    private static final Duration EXTENDED_LIFETIME = Duration.ofDays(365);
     private static final String USER_PREFIX = "system:serviceaccount:";
 
     private final TokenKeys keys;
@@ -82,9 +85,19 @@ public final class ServiceAccountTokens implements Authenticator {
                 .toList();
     }
 
-    /// Signs a token.
+    /// Signs a token. If its expiration is extended, its use after the time that was asked for is
+    /// audited.
     public String issue(ServiceAccountClaims claims) {
-        return keys.sign(keyId, payload(claims).toString());
+        ObjectNode payload = payload(claims);
+        if (scope.extendExpiration() && claims.isMounted(scope.audiences())) {
+            payload.withObjectProperty(KUBERNETES_CLAIM).set(WARN_AFTER, payload.get("exp"));
+            payload.put("exp", claims.issuedAt().plus(EXTENDED_LIFETIME).getEpochSecond());
+        }
+        AuditAnnotations.current()
+                .add(
+                        "authentication.kubernetes.io/issued-credential-id",
+                        "JTI=" + payload.path("jti").asText());
+        return keys.sign(keyId, payload.toString());
     }
 
     private ObjectNode payload(ServiceAccountClaims claims) {
@@ -123,7 +136,8 @@ public final class ServiceAccountTokens implements Authenticator {
             List<String> audiences = audiences(payload.get(), credentials.audiences());
             User user =
                     SecretTokens.isOne(payload.get())
-                            ? new SecretTokens(subjects.objects()).user(token, payload.get())
+                            ? new SecretTokens(subjects.objects(), clock, scope.lookup())
+                                    .user(token, payload.get())
                             : boundUser(payload.get());
             return new AuthenticationResult.Known(user, audiences);
         } catch (AccessRuleException e) {
@@ -156,6 +170,10 @@ public final class ServiceAccountTokens implements Authenticator {
     private List<String> audiences(JsonNode payload, List<String> accepted)
             throws AccessRuleException {
         List<String> named = TokenClaims.audiences(payload);
+        if (named.isEmpty()) {
+            AuditAnnotations.current()
+                    .add("authentication.k8s.io/legacy-token", payload.path("sub").asText(""));
+        }
         List<String> own = named.isEmpty() ? scope.audiences() : named;
         List<String> matching = scope.matching(own, accepted);
         if (matching.isEmpty()) {
@@ -173,6 +191,16 @@ public final class ServiceAccountTokens implements Authenticator {
         requireTimely(payload);
         JsonNode claim = payload.path(KUBERNETES_CLAIM);
         subjects.require(claim);
+        long now = clock.instant().getEpochSecond();
+        long stale =
+                now - TokenClaims.time(claim, WARN_AFTER).filter(time -> time != 0).orElse(now);
+        if (stale > 0) {
+            AuditAnnotations.current()
+                    .add(
+                            "authentication.k8s.io/stale-token",
+                            "subject: %s, seconds after warning threshold: %d"
+                                    .formatted(payload.path("sub").asText(""), stale));
+        }
         JsonNode account = claim.path("serviceaccount");
         var name =
                 new NamespacedName(

@@ -11,4 +11,7 @@ public interface TokenObjects {
     ///
     /// @param resource of the core group, such as `pods`
     Optional<ObjectNode> find(String resource, NamespacedName name);
+
+    /// Sets a label of a secret, if objects can be written. A failure does not concern the caller.
+    default void label(NamespacedName secret, String key, String value) {}
 }

@@ -9,8 +9,14 @@ import java.util.Optional;
 /// @param issuers the first one is in new tokens; tokens of all of them are accepted
 /// @param audiences names of the gateway itself; a token without another audience is for the first
 /// @param maxLifetime of new tokens; empty for no limit
+/// @param extendExpiration whether the tokens that are mounted into pods last a year
+/// @param lookup whether a token of a secret needs that secret and its account
 public record TokenScope(
-        List<String> issuers, List<String> audiences, Optional<Duration> maxLifetime) {
+        List<String> issuers,
+        List<String> audiences,
+        Optional<Duration> maxLifetime,
+        boolean extendExpiration,
+        boolean lookup) {
     private static final List<String> CLUSTER =
             List.of("https://kubernetes.default.svc.cluster.local");
 
@@ -23,6 +29,12 @@ public record TokenScope(
         }
         issuers = List.copyOf(issuers);
         audiences = List.copyOf(audiences);
+    }
+
+    /// With the defaults of kube-apiserver for the rest.
+    public TokenScope(
+            List<String> issuers, List<String> audiences, Optional<Duration> maxLifetime) {
+        this(issuers, audiences, maxLifetime, true, true);
     }
 
     /// Without a limit for the lifetime.

@@ -29,6 +29,10 @@ record TokenSubjects(TokenObjects objects, InstantSource clock) {
         if (isDeleted(account(objects, name, reference.path("uid").asText("")))) {
             throw deleted(name);
         }
+        if (claim.hasNonNull("validatingwebhookconfiguration")
+                || claim.hasNonNull("mutatingwebhookconfiguration")) {
+            throw new AccessRuleException("tokens that are bound to webhooks can't be verified");
+        }
         if (claim.hasNonNull("secret")) {
             requireBound("secret", namespace, claim);
         }

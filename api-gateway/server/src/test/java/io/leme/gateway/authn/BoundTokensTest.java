@@ -2,6 +2,8 @@ package io.leme.gateway.authn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.machinery.audit.AuditAnnotations;
+import io.leme.machinery.audit.AuditLevel;
 import io.leme.machinery.meta.NamespacedName;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -88,6 +90,51 @@ class BoundTokensTest {
                                         .containsEntry(EXTRA + "pod-uid", List.of("u2"))
                                         .containsKey(EXTRA + "credential-id")
                                         .hasSize(5));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true,Pod,3607,api,true",
+        "false,Pod,3607,api,false",
+        "true,Secret,3607,api,false",
+        "true,Pod,3600,api,false",
+        "true,Pod,3607,vault,false"
+    })
+    void onlyTheTokenThatIsMountedIntoAPodOutlastsItsTime(
+            boolean extend, String kind, int seconds, String audience, boolean outlasts) {
+        var name = new NamespacedName("team", "x");
+        objects.add("pods", name, "u2").add("secrets", name, "u2");
+        var scope = new TokenScope(List.of("api"), List.of("api"), Optional.empty(), extend, true);
+        var later =
+                new ServiceAccountTokens(
+                        keys(),
+                        scope,
+                        InstantSource.fixed(NOW.plusSeconds(4000)),
+                        UUID::randomUUID,
+                        objects);
+        String token =
+                later.issue(
+                        new ServiceAccountClaims(
+                                ROBOT,
+                                "u1",
+                                List.of(audience),
+                                List.of(new ServiceAccountClaims.Bound(kind, "x", "u2")),
+                                NOW,
+                                NOW.plusSeconds(seconds)));
+        var audit = new AuditAnnotations(AuditLevel.METADATA);
+
+        AuthenticationResult result =
+                audit.around(() ->
+                        later.authenticate(
+                                new Credentials(List.of(), Optional.of(token), List.of(audience))));
+
+        assertThat(result instanceof AuthenticationResult.Known).isEqualTo(outlasts);
+        assertThat(audit.toMap().get("authentication.k8s.io/stale-token"))
+                .isEqualTo(
+                        outlasts
+                                ? "subject: system:serviceaccount:team:robot, seconds"
+                                        + " after warning threshold: 393"
+                                : null);
     }
 
     private boolean isKnown(String token) {

@@ -20,6 +20,11 @@ final class KnownObjects implements TokenObjects {
         return Optional.ofNullable(objects.get(key(resource, name)));
     }
 
+    @Override
+    public void label(NamespacedName secret, String key, String value) {
+        objects.get(key("secrets", secret)).withObject("/metadata/labels").put(key, value);
+    }
+
     KnownObjects add(String resource, NamespacedName name, String uid) {
         ObjectNode object = JsonNodeFactory.instance.objectNode();
         object.putObject("metadata").put("name", name.name()).put("uid", uid);

@@ -2,6 +2,8 @@ package io.leme.gateway.authn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.machinery.audit.AuditAnnotations;
+import io.leme.machinery.audit.AuditLevel;
 import io.leme.machinery.meta.NamespacedName;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -93,6 +95,40 @@ class SecretTokensTest {
 
         var shown = new Credentials(List.of(), Optional.of(token), List.of("vault"));
         assertThat(tokens.authenticate(shown)).isInstanceOf(AuthenticationResult.Refused.class);
+    }
+
+    @Test
+    void theUseOfATokenIsNotedInItsSecretAndAudited() {
+        String token = signed(PAYLOAD);
+        store(token);
+        var audit = new AuditAnnotations(AuditLevel.METADATA);
+
+        var _ = audit.around(() -> verdict(token));
+
+        assertThat(objects.find("secrets", SECRET).orElseThrow().at("/metadata/labels"))
+                .hasToString("{\"kubernetes.io/legacy-token-last-used\":\"2026-11-23\"}");
+        assertThat(audit.toMap())
+                .isEqualTo(
+                        Map.of(
+                                "authentication.k8s.io/legacy-token",
+                                "system:serviceaccount:team:robot",
+                                "authentication.k8s.io/legacy-token-manual-secret",
+                                "robot-token"));
+    }
+
+    @Test
+    void withoutLookupATokenNeedsNoSecret() {
+        List<String> names = TokenScope.STANDARD.issuers();
+        var trusting =
+                new ServiceAccountTokens(
+                        keys,
+                        new TokenScope(names, names, Optional.empty(), true, false),
+                        InstantSource.fixed(NOW),
+                        UUID::randomUUID,
+                        new KnownObjects());
+
+        assertThat(trusting.authenticate(new Credentials(List.of(), Optional.of(signed(PAYLOAD)))))
+                .isInstanceOf(AuthenticationResult.Known.class);
     }
 
     private void store(String token) {
