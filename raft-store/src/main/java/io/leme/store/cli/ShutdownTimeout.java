@@ -21,7 +21,14 @@ public final class ShutdownTimeout {
     /// Has to be called by the thread that stops the process, before it starts. Exits with 4 after
     /// 25 s.
     public static void start() {
-        start(LIMIT, () -> Runtime.getRuntime().halt(TOOK_TOO_LONG));
+        start(Duration.ZERO);
+    }
+
+    /// Like [#start()], for a process that is configured to wait while it stops.
+    ///
+    /// @param wait added to the limit
+    public static void start(Duration wait) {
+        start(LIMIT.plus(wait), () -> Runtime.getRuntime().halt(TOOK_TOO_LONG));
     }
 
     /// @param halt called after `limit`, if the process still runs

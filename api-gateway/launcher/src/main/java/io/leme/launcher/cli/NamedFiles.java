@@ -3,6 +3,7 @@ package io.leme.launcher.cli;
 import io.leme.gateway.authn.TokenScope;
 import io.leme.gateway.authz.BuiltInRules;
 import io.leme.gateway.config.ApiSettings;
+import io.leme.gateway.config.AuditSettings;
 import io.leme.gateway.config.FrontProxySettings;
 import io.leme.gateway.config.StoreAccess;
 import io.leme.gateway.config.TokenKeyFiles;
@@ -14,8 +15,11 @@ import io.leme.gateway.config.access.WebhookSettings;
 import io.leme.gateway.server.CredentialFiles;
 import io.leme.gateway.server.StartupException;
 import io.leme.gateway.server.access.AccessFileException;
+import io.leme.gateway.server.access.AdmissionConfiguration;
+import io.leme.gateway.server.access.AuditPolicyFile;
 import io.leme.gateway.server.access.AuthorizationFile;
 import io.leme.gateway.server.access.AuthorizerChain;
+import io.leme.gateway.server.access.EncryptionFile;
 import io.leme.gateway.server.access.WebhookKubeconfig;
 import io.leme.launcher.flag.GatewaySettings;
 import io.leme.machinery.pki.IdentityFiles;
@@ -45,6 +49,9 @@ public final class NamedFiles {
             checkStore(settings.store());
             checkCertificates(settings);
             settings.tokenKeys().ifPresent(NamedFiles::checkTokenKeys);
+            read(settings.storage().encryption().file(), EncryptionFile::read);
+            checkAudit(settings.audit());
+            checkAdmission(settings.api());
             checkProviders(settings.api());
             checkAuthorization(settings.api().authorization());
         } catch (PkiException | AccessFileException e) {
@@ -59,6 +66,17 @@ public final class NamedFiles {
         read(tokens, file -> CredentialFiles.tokenFile(file, TokenScope.STANDARD));
     }
 
+    private static void checkAudit(AuditSettings audit) {
+        read(audit.policy(), AuditPolicyFile::read);
+        read(audit.webhook().map(AuditSettings.Webhook::kubeconfig), WebhookKubeconfig::read);
+    }
+
+    private static void checkAdmission(ApiSettings api) {
+        if (api.admission().file().map(Files::isRegularFile).orElse(true)) {
+            var _ = AdmissionConfiguration.read(api.admission(), api.release().features());
+        }
+    }
+
     private static void checkStore(StoreAccess store) {
         try {
             store.identity().ifPresent(NamedFiles::checkPair);
@@ -70,10 +88,13 @@ public final class NamedFiles {
 
     private static void checkCertificates(GatewaySettings settings) {
         settings.identity().ifPresent(NamedFiles::checkPair);
+        settings.serving().connections().sniCertificates().forEach(each -> checkPair(each.files()));
         read(settings.clientAuthority(), PemFiles::certificates);
         settings.kubelets().identity().map(Supplier::get).ifPresent(NamedFiles::checkPair);
         read(settings.kubelets().authority(), PemFiles::certificates);
-        settings.frontProxy().map(FrontProxySettings::identity).ifPresent(NamedFiles::checkPair);
+        settings.frontProxy()
+                .flatMap(FrontProxySettings::clientIdentity)
+                .ifPresent(NamedFiles::checkPair);
         read(settings.frontProxy().map(FrontProxySettings::authority), PemFiles::certificates);
         settings.frontProxy()
                 .filter(proxy -> proxy.names().isEmpty())
@@ -83,8 +104,9 @@ public final class NamedFiles {
                                 file -> requireDisjoint(file, proxy.authority())));
     }
 
-    /// Aggregated servers believe every holder of a certificate of the front proxy's authority, so
-    /// that must not be the authority of ordinary users, unless the names are limited.
+    /// The gateway and aggregated servers believe every holder of a certificate of the front
+    /// proxy's authority, so that must not be the authority of ordinary users, unless the names are
+    /// limited.
     private static void requireDisjoint(Path clients, Path proxies) {
         if (Files.isRegularFile(proxies)
                 && !Collections.disjoint(

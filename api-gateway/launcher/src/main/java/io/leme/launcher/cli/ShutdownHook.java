@@ -3,6 +3,7 @@ package io.leme.launcher.cli;
 import io.leme.common.lifecycle.Closer;
 import io.leme.store.cli.ShutdownTimeout;
 import io.leme.store.cli.StopSignals;
+import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -13,14 +14,19 @@ final class ShutdownHook {
     private ShutdownHook() {}
 
     static void register(Closer closer) {
-        StopSignals.onExit("stop", () -> close(closer));
+        register(closer, Duration.ZERO);
     }
 
-    private static void close(Closer closer) {
+    /// @param wait the most that the closer is configured to wait for
+    static void register(Closer closer, Duration wait) {
+        StopSignals.onExit("stop", () -> close(closer, wait));
+    }
+
+    private static void close(Closer closer, Duration wait) {
         if (closer.isClosed()) {
             return;
         }
-        ShutdownTimeout.start();
+        ShutdownTimeout.start(wait);
         LOG.info("Stopping");
         closer.close();
         LOG.info("Stopped");

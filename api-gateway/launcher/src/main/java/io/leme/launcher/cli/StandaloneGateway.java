@@ -27,7 +27,7 @@ public final class StandaloneGateway {
     public void start(GatewaySettings settings) throws IOException, InterruptedException {
         SystemdNotifier systemd = SystemdNotifier.ofProcess();
         var closer = new Closer();
-        ShutdownHook.register(closer);
+        ShutdownHook.register(closer, settings.serving().shutdown().longest());
         try {
             var schemas = CompletableFuture.supplyAsync(GatewayServer::schemas);
             NamedFiles.check(settings);
@@ -61,7 +61,8 @@ public final class StandaloneGateway {
     private GatewayCredentials credentials(
             GatewaySettings settings, Closer closer, SystemdNotifier systemd) throws IOException {
         try (var _ = new StartupProgress(progressTo, systemd, "making keys")) {
-            PortCheck.require(settings.host(), Map.of("--secure-port", settings.port()));
+            int port = settings.serving().connections().sharePort() ? 0 : settings.port();
+            PortCheck.require(settings.host(), Map.of("--secure-port", port));
             return GatewayCredentials.prepare(settings, closer);
         }
     }

@@ -45,6 +45,17 @@ final class TokenOptions {
                     "DURATION",
                     "0s",
                     "Longest lifetime of new tokens, at least 1h; 0s is no limit.");
+    private static final Option EXTEND =
+            Option.ofSwitch(
+                    "--service-account-extend-token-expiration",
+                    "true",
+                    "Whether the tokens mounted into pods stay valid for a year, for"
+                            + " programs that read them only once.");
+    private static final Option LOOKUP =
+            Option.ofSwitch(
+                    "--service-account-lookup",
+                    "true",
+                    "Whether a token of a secret is valid only while that secret contains it.");
     private static final Option BOOTSTRAP =
             Option.ofSwitch(
                     "--enable-bootstrap-token-auth",
@@ -52,7 +63,16 @@ final class TokenOptions {
                     "Whether nodes may join by bootstrap tokens in secrets of kube-system.");
 
     static final List<Option> ALL =
-            List.of(ISSUER, KEYS_URI, SIGNING_KEY, KEYS, AUDIENCES, MAX_LIFETIME, BOOTSTRAP);
+            List.of(
+                    ISSUER,
+                    KEYS_URI,
+                    SIGNING_KEY,
+                    KEYS,
+                    AUDIENCES,
+                    MAX_LIFETIME,
+                    EXTEND,
+                    LOOKUP,
+                    BOOTSTRAP);
 
     private TokenOptions() {}
 
@@ -65,7 +85,9 @@ final class TokenOptions {
                 values.list(ISSUER),
                 values.list(AUDIENCES),
                 Optional.of(keysUri).filter(uri -> !uri.isEmpty()),
-                maxLifetime(values, problems));
+                maxLifetime(values, problems),
+                values.isOn(EXTEND),
+                values.isOn(LOOKUP));
     }
 
     private static Optional<Duration> maxLifetime(OptionValues values, List<String> problems) {

@@ -1,6 +1,9 @@
 package io.leme.machinery.pki;
 
 import io.leme.common.x509.DistinguishedName;
+import io.leme.common.x509.ParsedCertificate;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.util.List;
 
 /// The parts of the subject of a certificate or a signing request that say who its user is.
@@ -14,6 +17,11 @@ public record CertificateSubject(String commonName, List<String> organizations, 
     public CertificateSubject {
         organizations = List.copyOf(organizations);
         uids = List.copyOf(uids);
+    }
+
+    /// @throws CertificateException if the certificate is malformed
+    public static CertificateSubject of(X509Certificate certificate) throws CertificateException {
+        return of(ParsedCertificate.subjectOf(certificate));
     }
 
     static CertificateSubject of(DistinguishedName name) {

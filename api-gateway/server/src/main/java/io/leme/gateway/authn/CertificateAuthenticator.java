@@ -27,7 +27,7 @@ public final class CertificateAuthenticator implements Authenticator {
 
     private static final Duration CACHE_DURATION = Duration.ofMinutes(1);
 
-    private final Map<List<X509Certificate>, Known> known = new ConcurrentHashMap<>();
+    private volatile Map<List<X509Certificate>, Known> known = new ConcurrentHashMap<>();
     private final ClientAuthorities authorities;
     private final Clock clock;
 
@@ -40,6 +40,11 @@ public final class CertificateAuthenticator implements Authenticator {
     public CertificateAuthenticator(Supplier<List<X509Certificate>> authorities, Clock clock) {
         this.authorities = new ClientAuthorities(authorities);
         this.clock = clock;
+    }
+
+    /// Has all chains verified again. To be called after the authorities have changed.
+    public void forget() {
+        known = new ConcurrentHashMap<>();
     }
 
     @Override
@@ -56,15 +61,17 @@ public final class CertificateAuthenticator implements Authenticator {
     }
 
     private AuthenticationResult verify(List<X509Certificate> chain, Instant now) {
+        // Taken first, so that a verdict by the previous authorities is forgotten with them.
+        Map<List<X509Certificate>, Known> cache = known;
         try {
             ClientAuthorities.Holder holder = authorities.verify(chain, now);
             AuthenticationResult verdict = user(holder.subject(), chain.getFirst());
-            if (known.size() >= MAX_CACHED) {
-                known.clear();
+            if (cache.size() >= MAX_CACHED) {
+                cache.clear();
             }
             Instant soon = now.plus(CACHE_DURATION);
             Instant end = holder.notAfter();
-            known.put(chain, new Known(verdict, soon.isBefore(end) ? soon : end));
+            cache.put(chain, new Known(verdict, soon.isBefore(end) ? soon : end));
             return verdict;
         } catch (GeneralSecurityException e) {
             return new AuthenticationResult.Refused(

@@ -116,14 +116,27 @@ public record ApiSettings(
     /// @param audiences names of the gateway itself; empty for the issuers
     /// @param keysUri where others get the public keys of the issuer; empty for the gateway
     /// @param maxLifetime of new tokens; empty for no limit
+    /// @param extendExpiration whether the tokens that are mounted into pods last a year
+    /// @param lookup whether a token of a secret needs that secret and its account
     public record TokenNames(
             List<String> issuers,
             List<String> audiences,
             Optional<String> keysUri,
-            Optional<Duration> maxLifetime) {
+            Optional<Duration> maxLifetime,
+            boolean extendExpiration,
+            boolean lookup) {
         public TokenNames {
             issuers = List.copyOf(issuers);
             audiences = List.copyOf(audiences);
+        }
+
+        /// With the defaults of kube-apiserver for the rest.
+        public TokenNames(
+                List<String> issuers,
+                List<String> audiences,
+                Optional<String> keysUri,
+                Optional<Duration> maxLifetime) {
+            this(issuers, audiences, keysUri, maxLifetime, true, true);
         }
     }
 

@@ -1,16 +1,29 @@
 package io.leme.gateway.config;
 
+import io.leme.gateway.config.serving.ProxyHeaders;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
-/// The certificate by which aggregated API servers know the gateway.
+/// The certificates of those who speak for other users: proxies in front of the gateway, and the
+/// gateway in front of aggregated API servers.
 ///
-/// @param identity client certificate and its key
+/// @param clientIdentity the gateway's certificate for aggregated API servers; empty for none
 /// @param authority signs certificates of this kind. Who has one can speak for any user, so it
 ///   should sign no others.
-/// @param names common names that the servers accept; empty for all
-public record FrontProxySettings(KeyPairFiles identity, Path authority, List<String> names) {
+/// @param names common names that are accepted; empty for all
+/// @param headers in which proxies name the user
+public record FrontProxySettings(
+        Optional<KeyPairFiles> clientIdentity,
+        Path authority,
+        List<String> names,
+        ProxyHeaders headers) {
     public FrontProxySettings {
         names = List.copyOf(names);
+    }
+
+    /// For a gateway that believes no proxy.
+    public FrontProxySettings(KeyPairFiles identity, Path authority, List<String> names) {
+        this(Optional.of(identity), authority, names, ProxyHeaders.NONE);
     }
 }

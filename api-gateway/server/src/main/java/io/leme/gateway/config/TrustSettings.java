@@ -9,10 +9,16 @@ import java.util.Optional;
 /// @param tokens file of bearer tokens; empty for none
 /// @param serviceAccounts keys that sign and verify service account tokens
 /// @param rootAuthority CA of the gateway's own certificate, published to pods; empty if unknown
-/// @param frontProxy certificate for aggregated API servers; empty for none
+/// @param frontProxy certificates of those who speak for other users; empty for none
 public record TrustSettings(
         Optional<Path> clientAuthority,
         Optional<Path> tokens,
         TokenKeyFiles serviceAccounts,
         Optional<Path> rootAuthority,
-        Optional<FrontProxySettings> frontProxy) {}
+        Optional<FrontProxySettings> frontProxy) {
+
+    /// Empty unless a proxy in front of the gateway may name the user.
+    public Optional<FrontProxySettings> believedProxy() {
+        return frontProxy.filter(proxy -> !proxy.headers().user().isEmpty());
+    }
+}

@@ -1,28 +1,37 @@
 package io.leme.gateway.controller;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.config.serving.ProxyHeaders;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.TextList;
 import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.pki.PemFiles;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,8 +44,8 @@ import org.slf4j.LoggerFactory;
 /// - `kube-apiserver-legacy-service-account-token-tracking` has the day since which the use of
 ///   tokens in secrets counts. Without it the controller manager removes none.
 ///
-/// Gateways of one store may have different authorities: each adds its own, and removes those that
-/// have expired.
+/// The API servers of one store may have different authorities and names: each adds its own, and
+/// removes the authorities that have expired.
 public final class AuthenticationConfigMaps {
     private static final Logger LOG = LoggerFactory.getLogger(AuthenticationConfigMaps.class);
     private static final String NAMESPACE = "kube-system";
@@ -44,6 +53,9 @@ public final class AuthenticationConfigMaps {
     private static final String TRACKING = "kube-apiserver-legacy-service-account-token-tracking";
     private static final String CLIENT_AUTHORITY = "client-ca-file";
     private static final String PROXY_AUTHORITY = "requestheader-client-ca-file";
+
+    /// That of kube-apiserver, which would add an authority again that is removed earlier.
+    private static final Duration EXPIRY_LEEWAY = Duration.ofMinutes(5);
 
     private static final GroupVersionResource CONFIG_MAPS =
             new GroupVersionResource("", "v1", "configmaps");
@@ -62,8 +74,12 @@ public final class AuthenticationConfigMaps {
     /// @param proxies sign the certificate that it shows to aggregated API servers; empty if it has
     ///   none
     /// @param proxyNames common names of such certificates; empty for all
+    /// @param headers in which their holders name the user
     public record Authorities(
-            List<X509Certificate> clients, List<X509Certificate> proxies, List<String> proxyNames) {
+            List<X509Certificate> clients,
+            List<X509Certificate> proxies,
+            List<String> proxyNames,
+            ProxyHeaders headers) {
         public Authorities {
             clients = List.copyOf(clients);
             proxies = List.copyOf(proxies);
@@ -72,7 +88,9 @@ public final class AuthenticationConfigMaps {
     }
 
     /// Failures are only logged, because the gateway itself works without these objects.
-    public void publish(Authorities authorities) {
+    ///
+    /// @return whether both are published
+    public boolean publish(Authorities authorities) {
         try {
             ObjectNode tracking = SystemObjectsBootstrap.object("v1", "ConfigMap", TRACKING);
             String today = clock.instant().atOffset(ZoneOffset.UTC).toLocalDate().toString();
@@ -83,8 +101,23 @@ public final class AuthenticationConfigMaps {
             add(authorities, callers.putObject("data"));
             ensuring.ensure(CONFIG_MAPS, NAMESPACE, callers);
             add(authorities);
+            return true;
         } catch (ApiException failure) {
             LOG.warn("Can't publish how callers are authenticated: {}", failure.status().message());
+            return false;
+        }
+    }
+
+    /// The resource version of the authorities in the cache; empty if they are not there.
+    public String version() {
+        try {
+            return ensuring.resource(CONFIG_MAPS)
+                    .get(new NamespacedName(NAMESPACE, AUTHENTICATION), "0")
+                    .meta()
+                    .resourceVersion();
+        } catch (ApiException failure) {
+            failure.throwUnless(StatusReason.NOT_FOUND);
+            return "";
         }
     }
 
@@ -115,11 +148,14 @@ public final class AuthenticationConfigMaps {
         }
         if (!authorities.proxies().isEmpty()) {
             addTo(data, PROXY_AUTHORITY, authorities.proxies());
-            data.put("requestheader-allowed-names", inJson(authorities.proxyNames()));
-            data.put("requestheader-username-headers", "[\"X-Remote-User\"]");
-            data.put("requestheader-uid-headers", "[\"X-Remote-Uid\"]");
-            data.put("requestheader-group-headers", "[\"X-Remote-Group\"]");
-            data.put("requestheader-extra-headers-prefix", "[\"X-Remote-Extra-\"]");
+            ProxyHeaders headers = authorities.headers();
+            addNames(data, "requestheader-allowed-names", authorities.proxyNames());
+            addNames(data, "requestheader-username-headers", headers.user());
+            if (!headers.uid().isEmpty()) {
+                addNames(data, "requestheader-uid-headers", headers.uid());
+            }
+            addNames(data, "requestheader-group-headers", headers.groups());
+            addNames(data, "requestheader-extra-headers-prefix", headers.extraPrefixes());
         }
     }
 
@@ -127,10 +163,27 @@ public final class AuthenticationConfigMaps {
         data.put(field, merged(data.path(field).asText(""), authorities));
     }
 
-    private static String inJson(List<String> names) {
-        ArrayNode array = JsonNodeFactory.instance.arrayNode();
-        names.forEach(array::add);
-        return array.toString();
+    /// Appends the missing names to a list in JSON. A list that has all keeps its text.
+    private static void addNames(ObjectNode data, String field, List<String> names) {
+        Optional<List<String>> known = names(data.path(field).asText(""));
+        if (known.isEmpty() || !known.get().containsAll(names)) {
+            ArrayNode all = JsonNodeFactory.instance.arrayNode();
+            Stream.concat(known.orElse(List.of()).stream(), names.stream())
+                    .distinct()
+                    .forEach(all::add);
+            data.put(field, all.toString());
+        }
+    }
+
+    /// Empty if the text is no list.
+    private static Optional<List<String>> names(String json) {
+        try {
+            return Optional.of(JsonText.parseAny(json.getBytes(StandardCharsets.UTF_8)))
+                    .filter(JsonNode::isArray)
+                    .map(TextList::of);
+        } catch (IOException _) {
+            return Optional.empty();
+        }
     }
 
     /// Text that can't be read is replaced.
@@ -145,11 +198,11 @@ public final class AuthenticationConfigMaps {
             LOG.warn("Replacing unreadable authorities in {}", AUTHENTICATION, e);
         }
         all.addAll(authorities);
-        Instant now = clock.instant();
+        Instant limit = clock.instant().minus(EXPIRY_LEEWAY);
         var text = new StringBuilder();
         for (Certificate each : all) {
             if (each instanceof X509Certificate authority
-                    && authority.getNotAfter().toInstant().isAfter(now)) {
+                    && authority.getNotAfter().toInstant().isAfter(limit)) {
                 text.append(PemFiles.text(authority));
             }
         }

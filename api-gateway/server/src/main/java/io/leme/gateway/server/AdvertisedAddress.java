@@ -1,10 +1,11 @@
 package io.leme.gateway.server;
 
-import java.net.Inet4Address;
+import io.leme.machinery.meta.format.IpAddress;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
+import java.net.URI;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -14,7 +15,9 @@ import org.slf4j.LoggerFactory;
 ///
 /// @param listen with the port that was opened
 /// @param configured address for other machines; empty to derive it
-public record AdvertisedAddress(InetSocketAddress listen, Optional<String> configured) {
+/// @param externalHost takes the place of that address in URLs, with or without a port
+public record AdvertisedAddress(
+        InetSocketAddress listen, Optional<String> configured, Optional<String> externalHost) {
     private static final Set<String> ALSO_LOCAL =
             Set.of("localhost", "127.0.0.1", "::1", "0.0.0.0", "::");
 
@@ -28,6 +31,11 @@ public record AdvertisedAddress(InetSocketAddress listen, Optional<String> confi
 
     /// The address for clients on other machines; empty if they can't reach the server.
     Optional<String> host() {
+        return host(4);
+    }
+
+    /// @param family 4 or 6: of the address to look for if the server listens on all
+    Optional<String> host(int family) {
         InetAddress known = configured.map(InetAddress::ofLiteral).orElse(listen.getAddress());
         if (!known.isAnyLocalAddress()) {
             return Optional.of(known)
@@ -37,9 +45,9 @@ public record AdvertisedAddress(InetSocketAddress listen, Optional<String> confi
         try {
             return NetworkInterface.networkInterfaces()
                     .flatMap(NetworkInterface::inetAddresses)
-                    .filter(Inet4Address.class::isInstance)
+                    .filter(each -> new IpAddress(each).family() == family)
                     .filter(each -> !each.isLoopbackAddress() && !each.isLinkLocalAddress())
-                    .map(InetAddress::getHostAddress)
+                    .map(each -> each.getHostAddress().replaceFirst("%.*", ""))
                     .findFirst();
         } catch (SocketException e) {
             LOG.debug("This machine's addresses can't be read", e);
@@ -49,6 +57,10 @@ public record AdvertisedAddress(InetSocketAddress listen, Optional<String> confi
 
     /// Where others reach the server.
     String url() {
+        if (externalHost.isPresent()) {
+            String url = "https://" + externalHost.get();
+            return URI.create(url).getPort() < 0 ? url + ":" + listen.getPort() : url;
+        }
         return url(host().orElse("localhost"), listen.getPort());
     }
 

@@ -58,7 +58,9 @@ record ApiWiring(
         ApiSettings api = settings.api();
         TrustSettings trust = settings.trust();
         var listen = new InetSocketAddress(settings.listen().getAddress(), port);
-        var address = new AdvertisedAddress(listen, api.advertisedAddress());
+        var address =
+                new AdvertisedAddress(
+                        listen, api.advertisedAddress(), settings.serving().externalHost());
         var network = new ServiceNetwork(api.services().network());
 
         AuditTrail audit = AuditWiring.open(settings.audit(), context);

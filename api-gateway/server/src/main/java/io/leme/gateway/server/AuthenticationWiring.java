@@ -1,11 +1,11 @@
 package io.leme.gateway.server;
 
 import io.leme.common.lifecycle.Closer;
-import io.leme.gateway.admission.ObjectLookup;
 import io.leme.gateway.authn.AuthenticationResult;
 import io.leme.gateway.authn.Authenticator;
 import io.leme.gateway.authn.BootstrapTokenAuthenticator;
 import io.leme.gateway.authn.CertificateAuthenticator;
+import io.leme.gateway.authn.FrontProxyAuthenticator;
 import io.leme.gateway.authn.ServiceAccountTokens;
 import io.leme.gateway.authn.TokenObjects;
 import io.leme.gateway.authn.TokenScope;
@@ -22,13 +22,16 @@ import io.leme.gateway.config.access.AnonymousAccess;
 import io.leme.gateway.config.access.IdentityProviders;
 import io.leme.gateway.config.access.OpenIdSettings;
 import io.leme.gateway.config.access.WebhookSettings;
+import io.leme.gateway.registry.CatalogLookup;
 import io.leme.gateway.server.access.AuthenticationFile;
+import io.leme.gateway.server.access.CatalogTokenObjects;
 import io.leme.gateway.server.access.WebhookKubeconfig;
+import io.leme.gateway.server.serving.ReloadedPem;
 import io.leme.gateway.webhook.ReviewCache;
-import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.pki.PemFiles;
 import io.leme.machinery.workqueue.PeriodicTask;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,11 +51,9 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
 
     /// @param closer receives all that is started
     static AuthenticationWiring of(
-            TrustSettings trust, ApiSettings api, ObjectLookup objects, Closer closer) {
+            TrustSettings trust, ApiSettings api, CatalogLookup objects, Closer closer) {
         TokenScope scope = scope(api.tokens());
-        TokenObjects tokenObjects =
-                (resource, name) ->
-                        objects.find(new GroupVersionResource("", "v1", resource), name);
+        TokenObjects tokenObjects = new CatalogTokenObjects(objects, api.activity().maintains());
         var accounts =
                 new ServiceAccountTokens(
                         CredentialFiles.keys(trust.serviceAccounts()),
@@ -61,10 +62,13 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
                         UUID::randomUUID,
                         tokenObjects);
         List<Authenticator> authenticators = new ArrayList<>();
+        trust.believedProxy()
+                .map(proxy ->
+                        new FrontProxyAuthenticator(
+                                certificates(proxy.authority(), closer), proxy.names()))
+                .ifPresent(authenticators::add);
         trust.clientAuthority()
-                .map(file ->
-                        new CertificateAuthenticator(
-                                () -> PemFiles.certificates(file), Clock.systemUTC()))
+                .map(file -> certificates(file, closer))
                 .ifPresent(authenticators::add);
         trust.tokens()
                 .map(file -> CredentialFiles.tokenFile(file, scope))
@@ -76,6 +80,22 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
         }
         return new AuthenticationWiring(
                 withProviders(authenticators, api, scope, closer), accounts);
+    }
+
+    /// Verifies certificates by the authorities that a file has at the time.
+    private static CertificateAuthenticator certificates(Path file, Closer closer) {
+        var authorities = ReloadedPem.certificates(file);
+        var authenticator = new CertificateAuthenticator(authorities, Clock.systemUTC());
+        closer.add(
+                PeriodicTask.start(
+                        "authorities",
+                        ReloadedPem.INTERVAL,
+                        () -> {
+                            if (authorities.reload()) {
+                                authenticator.forget();
+                            }
+                        }));
+        return authenticator;
     }
 
     /// Asks the identity providers after the gateway's own authenticators.
@@ -136,7 +156,9 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
         return new TokenScope(
                 issuers,
                 names.audiences().isEmpty() ? issuers : names.audiences(),
-                names.maxLifetime());
+                names.maxLifetime(),
+                names.extendExpiration(),
+                names.lookup());
     }
 
     /// Decides about requests without credentials. [AuthenticationResult.Absent] lets them read

@@ -9,7 +9,6 @@ import io.leme.gateway.config.BuiltInController;
 import io.leme.gateway.config.FrontProxySettings;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.TrustSettings;
-import io.leme.gateway.controller.AuthenticationConfigMaps;
 import io.leme.gateway.controller.EventTtlController;
 import io.leme.gateway.controller.KubernetesServiceController;
 import io.leme.gateway.controller.LocalApiServices;
@@ -28,6 +27,7 @@ import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceInformer;
 import io.leme.gateway.registry.RuleListener;
 import io.leme.gateway.registry.generic.ResourceDependencies;
+import io.leme.gateway.server.serving.AuthorityPublisher;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PemFiles;
 import java.time.Clock;
@@ -137,15 +137,7 @@ record ControllerStage(
             int port = address.listen().getPort();
             new KubernetesServiceController(builtIn(), registry.network(), address.host(), port)
                     .publish();
-            new AuthenticationConfigMaps(builtIn(), Clock.systemUTC()).publish(authorities());
-        }
-
-        private AuthenticationConfigMaps.Authorities authorities() {
-            Optional<FrontProxySettings> proxy = trust.frontProxy();
-            return new AuthenticationConfigMaps.Authorities(
-                    trust.clientAuthority().map(PemFiles::certificates).orElse(List.of()),
-                    proxy.map(each -> PemFiles.certificates(each.authority())).orElse(List.of()),
-                    proxy.map(FrontProxySettings::names).orElse(List.of()));
+            closer.add(AuthorityPublisher.start(builtIn(), trust));
         }
 
         /// Returns when the stored custom kinds are served.
@@ -218,7 +210,7 @@ record ControllerStage(
             var lookup = new CatalogLookup(registry.catalog());
             Optional<IdentityFiles> identity =
                     trust.frontProxy()
-                            .map(FrontProxySettings::identity)
+                            .flatMap(FrontProxySettings::clientIdentity)
                             .map(files -> new IdentityFiles(files.certificate(), files.key()));
             return new RemoteServers(
                     lookup,

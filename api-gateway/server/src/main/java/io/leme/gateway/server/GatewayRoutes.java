@@ -48,10 +48,6 @@ final class GatewayRoutes {
 
     /// The routes before the store is available: health and version. Every other path answers 503
     /// with a `Retry-After`.
-    static Handler beforeStart(ReadinessChecks checks) {
-        return beforeStart(checks, Features.STANDARD);
-    }
-
     static Handler beforeStart(ReadinessChecks checks, Features features) {
         Handler unavailable =
                 _ -> {
@@ -80,7 +76,9 @@ final class GatewayRoutes {
         Map<String, Handler> others =
                 probes(checks.liveness(), checks, api.context().schemas().features());
         others.putAll(descriptions(catalog::enabled, api.context().schemas(), api.address()));
-        others.put("/metrics", new MetricsHandler(metrics));
+        var measured = new MetricsHandler(metrics);
+        others.put("/metrics", measured);
+        others.put("/metrics/slis", measured);
         others.putAll(
                 IssuerDiscovery.handlers(
                         api.access().authentication().accounts(),
@@ -122,7 +120,7 @@ final class GatewayRoutes {
     private static Map<String, Handler> descriptions(
             Supplier<ResourceCatalog> catalog, KindSchemas schemas, AdvertisedAddress address) {
         var writer = new ProtobufWriter(schemas.builtIn());
-        var documents = new OpenApiDocuments(schemas, VersionHandler.VERSION);
+        var documents = new OpenApiDocuments(schemas, schemas.features().release().toString());
         Handler discovery =
                 new CatalogHandler<DiscoveryHandler>(
                         catalog,
@@ -157,7 +155,7 @@ final class GatewayRoutes {
         probes.put("/version", new VersionHandler(features));
         probes.put("/livez", new HealthHandler("livez", liveness));
         probes.put("/healthz", new HealthHandler("healthz", checks.all()));
-        probes.put("/readyz", new HealthHandler("readyz", checks.all()));
+        probes.put("/readyz", new HealthHandler("readyz", checks.readiness()));
         return probes;
     }
 }

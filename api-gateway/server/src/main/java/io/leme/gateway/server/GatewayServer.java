@@ -2,37 +2,41 @@ package io.leme.gateway.server;
 
 import io.leme.common.lifecycle.Closer;
 import io.leme.gateway.cache.CachedObjectStores;
-import io.leme.gateway.config.KeyPairFiles;
+import io.leme.gateway.config.FrontProxySettings;
 import io.leme.gateway.config.ServerSettings;
+import io.leme.gateway.config.serving.ProxyHeaders;
+import io.leme.gateway.config.serving.RequestLimits;
 import io.leme.gateway.controller.flow.FlowConfigController;
 import io.leme.gateway.flow.FlowControl;
+import io.leme.gateway.flow.InFlightLimits;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.connect.ContainerSimulation;
+import io.leme.gateway.http.edge.BrowserHeaders;
+import io.leme.gateway.http.edge.FrontProxyHandler;
 import io.leme.gateway.http.engine.ArmeriaServer;
-import io.leme.gateway.http.engine.TlsSettings;
 import io.leme.gateway.http.filter.HandlerChain;
 import io.leme.gateway.http.filter.RequestDeadlineFilter;
+import io.leme.gateway.http.probe.VersionHandler;
 import io.leme.gateway.inprocess.ServedApi;
+import io.leme.gateway.server.serving.ServingCertificates;
 import io.leme.gateway.telemetry.MemoryMetrics;
 import io.leme.gateway.telemetry.RequestMetrics;
+import io.leme.gateway.telemetry.StateMetrics;
 import io.leme.machinery.codec.ProtobufWriter;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.codec.schema.ProtobufSchemas;
 import io.leme.machinery.memory.MemoryBudget;
-import io.leme.machinery.pki.Identity;
-import io.leme.machinery.pki.PemFiles;
-import io.leme.machinery.pki.PkiException;
+import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.workqueue.PeriodicTask;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
-import java.security.PrivateKey;
-import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -43,9 +47,6 @@ import org.slf4j.LoggerFactory;
 public final class GatewayServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GatewayServer.class);
 
-    /// Interval at which the certificate files are read again; the store's client uses the same.
-    private static final Duration CERTIFICATE_RELOAD_INTERVAL = Duration.ofMinutes(1);
-
     private static final Duration MEMORY_SWEEP_INTERVAL = Duration.ofSeconds(2);
 
     private final ServerSettings settings;
@@ -54,12 +55,12 @@ public final class GatewayServer implements AutoCloseable {
     private final ReadinessChecks checks;
     private final AtomicReference<Handler> handler;
     private final ArmeriaServer port;
-    private final PeriodicTask renewal;
 
     /// Everything behind the port.
     private final Closer closer = new Closer();
 
     private volatile @Nullable Thread starting;
+    private final AtomicBoolean ready = new AtomicBoolean();
     private volatile boolean closed;
 
     private GatewayServer(
@@ -75,11 +76,6 @@ public final class GatewayServer implements AutoCloseable {
         this.checks = checks;
         this.handler = handler;
         this.port = port;
-        this.renewal =
-                PeriodicTask.start(
-                        "certificates",
-                        CERTIFICATE_RELOAD_INTERVAL,
-                        () -> port.updateTls(tls(settings)));
     }
 
     /// Starts a gateway. Returns when it is ready, without a time limit for the store.
@@ -112,21 +108,28 @@ public final class GatewayServer implements AutoCloseable {
     /// @throws IOException if the port is not available
     public static GatewayServer open(ServerSettings settings, KindSchemas schemas)
             throws IOException {
-        var checks = new ReadinessChecks();
+        var checks = new ReadinessChecks(settings.serving().livezGracePeriod());
+        Features features = settings.api().release().features();
         var writer = new ProtobufWriter(schemas.builtIn());
         var handler =
                 new AtomicReference<>(
-                        HandlerChain.beforeStart(GatewayRoutes.beforeStart(checks), writer));
+                        HandlerChain.beforeStart(
+                                GatewayRoutes.beforeStart(checks, features), writer));
         var memory = MemoryBudget.ofHeap();
+        var certificates = ServingCertificates.of(settings);
+        Handler current = exchange -> handler.get().handle(exchange);
         var port =
                 ArmeriaServer.start(
                         settings.listen(),
-                        tls(settings),
-                        exchange -> handler.get().handle(exchange),
+                        certificates.current(),
+                        settings.serving(),
+                        BrowserHeaders.around(current, settings.serving().browsers()),
                         memory);
         LOG.info("The gateway listens on {}", port.address());
-        var served = new KindSchemas(schemas.builtIn(), settings.api().release().features());
-        return new GatewayServer(settings, served, checks, handler, port, memory);
+        var served = new KindSchemas(schemas.builtIn(), features);
+        var server = new GatewayServer(settings, served, checks, handler, port, memory);
+        server.closer.add(certificates.follow(port::updateTls));
+        return server;
     }
 
     /// Waits for the store, serves all requests, and returns when the gateway is ready.
@@ -173,17 +176,30 @@ public final class GatewayServer implements AutoCloseable {
         closer.add(PeriodicTask.start("memory", MEMORY_SWEEP_INTERVAL, () -> sweep(caches)));
         RequestMetrics metrics = api.context().metrics();
         metrics.bind(new MemoryMetrics(memory, caches::historyBytes));
-        var flows =
-                new FlowControl(
-                        FlowControl.STANDARD_SEATS, FlowControl.STANDARD_WAIT, metrics.flows());
+        metrics.bind(
+                new StateMetrics(
+                        VersionHandler.info(schemas.features()),
+                        Map::of,
+                        api.controllers().remote()::states));
+        RequestLimits limits = settings.serving().limits();
+        var flows = new FlowControl(limits.seats(), limits.seatWait(), metrics.flows());
         var flowConfig =
                 closer.add(FlowConfigController.start(catalog.get(), flows, Clock.systemUTC()));
-        var served = new ServedApi(catalog, api.access().authorizer(), schemas, memory);
+        var served =
+                new ServedApi(catalog, api.access().authorizer(), schemas, memory)
+                        .audited(api.audit());
         E extension = closer.add(extend.apply(served));
         catalog.addComputed(extension.resources());
         Handler chain = chain(api, flows, metrics, extension.containers());
         checks.attach(api);
-        handler.set(chain);
+        handler.set(
+                FrontProxyHandler.around(
+                        chain,
+                        settings.trust()
+                                .frontProxy()
+                                .map(FrontProxySettings::headers)
+                                .orElse(ProxyHeaders.NONE)));
+        ready.set(true);
         api.awaitReady();
         flowConfig.awaitFirstAttempt();
         return extension;
@@ -199,7 +215,8 @@ public final class GatewayServer implements AutoCloseable {
             FlowControl flows,
             RequestMetrics metrics,
             Optional<ContainerSimulation> containers) {
-        var deadlines = closer.add(new RequestDeadlineFilter());
+        RequestLimits limits = settings.serving().limits();
+        var deadlines = closer.add(new RequestDeadlineFilter(limits));
         var writer = new ProtobufWriter(schemas.builtIn());
         Optional<String> keysUri = settings.api().tokens().keysUri();
         return HandlerChain.around(
@@ -208,7 +225,9 @@ public final class GatewayServer implements AutoCloseable {
                         api.access().authenticator(),
                         api.access().authorizer(),
                         api.controllers().freshness(),
-                        flows,
+                        limits.priorityAndFairness()
+                                ? flows
+                                : new InFlightLimits(limits.maxReading(), limits.maxMutating()),
                         api.audit(),
                         deadlines,
                         Clock.systemUTC()),
@@ -221,7 +240,8 @@ public final class GatewayServer implements AutoCloseable {
         return port.address();
     }
 
-    /// Closes the port first, so that no request reaches a component that is already closed.
+    /// Announces the shutdown, and then closes the port before all else, so that no request reaches
+    /// a component that is already closed.
     @Override
     public void close() {
         closed = true;
@@ -229,25 +249,16 @@ public final class GatewayServer implements AutoCloseable {
         if (waiting != null) {
             waiting.interrupt();
         }
-        checks.lifecycle().beginShutdown();
-        renewal.close();
+        // Nobody sends requests to a gateway that has not been ready.
+        checks.lifecycle()
+                .beginShutdown(
+                        ready.getAndSet(false)
+                                ? settings.serving().shutdown().delay()
+                                : Duration.ZERO);
         try {
             port.close();
         } finally {
             closer.close();
         }
-    }
-
-    private static TlsSettings tls(ServerSettings settings) {
-        KeyPairFiles identity = settings.identity();
-        List<X509Certificate> chain = PemFiles.certificates(identity.certificate());
-        PrivateKey key = PemFiles.privateKey(identity.key());
-        if (!new Identity(chain.getFirst(), key).isPair()) {
-            throw new PkiException(
-                    identity.key() + " does not belong to " + identity.certificate());
-        }
-        List<X509Certificate> authorities =
-                settings.trust().clientAuthority().map(PemFiles::certificates).orElse(List.of());
-        return new TlsSettings(chain, key, authorities);
     }
 }

@@ -2,6 +2,7 @@ package io.leme.gateway.server;
 
 import io.leme.gateway.http.probe.HealthCheck;
 import io.leme.gateway.server.serving.Lifecycle;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -16,7 +17,13 @@ final class ReadinessChecks {
     private static final String HOOK = "poststarthook/";
 
     private final Lifecycle lifecycle = new Lifecycle();
+    private final long startNanos = System.nanoTime();
+    private final Duration livezGracePeriod;
     private volatile @Nullable ApiWiring api;
+
+    ReadinessChecks(Duration livezGracePeriod) {
+        this.livezGracePeriod = livezGracePeriod;
+    }
 
     Lifecycle lifecycle() {
         return lifecycle;
@@ -33,10 +40,19 @@ final class ReadinessChecks {
         return List.of(
                 HealthCheck.PING,
                 check("etcd", ApiWiring::storeFault),
-                check("informer-sync", ApiWiring::cacheFault));
+                check("informer-sync", opened -> opened.cacheFault().filter(_ -> isPastGrace())));
     }
 
-    /// The checks of `/readyz`. The system namespaces and priority classes are created before
+    private boolean isPastGrace() {
+        return System.nanoTime() - startNanos >= livezGracePeriod.toNanos();
+    }
+
+    /// The checks of `/readyz`.
+    List<HealthCheck> readiness() {
+        return Stream.concat(all().stream(), Stream.of(lifecycle.shutdownCheck())).toList();
+    }
+
+    /// The checks of `/healthz`. The system namespaces and priority classes are created before
     /// `attach` is called, so their checks always pass from then on.
     List<HealthCheck> all() {
         return Stream.concat(own().stream(), lifecycle.checks().stream()).toList();

@@ -3,6 +3,7 @@ package io.leme.gateway.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.gateway.config.serving.ProxyHeaders;
 import io.leme.gateway.controller.AuthenticationConfigMaps.Authorities;
 import io.leme.gateway.kind.EngineFixture;
 import io.leme.machinery.pki.PemFiles;
@@ -74,7 +75,12 @@ class AuthenticationConfigMapsTest extends EngineFixture {
         X509Certificate proxies = authority("proxies");
 
         new AuthenticationConfigMaps(catalog, InstantSource.fixed(NOW))
-                .publish(new Authorities(List.of(), List.of(proxies), List.of("front")));
+                .publish(
+                        new Authorities(
+                                List.of(),
+                                List.of(proxies),
+                                List.of("front"),
+                                ProxyHeaders.STANDARD));
 
         JsonNode data = data(AUTHENTICATION);
         assertThat(data.path("requestheader-client-ca-file").asText())
@@ -84,9 +90,37 @@ class AuthenticationConfigMapsTest extends EngineFixture {
                 .isEqualTo("[\"X-Remote-User\"]");
     }
 
+    @Test
+    void theNamesOfOtherServersStay() {
+        createIn(
+                configMaps,
+                "kube-system",
+                "{'metadata':{'name':'"
+                        + AUTHENTICATION
+                        + "'},'data':{'requestheader-group-headers':'["
+                        + " ]','requestheader-username-headers':'x'}}");
+        var maps = new AuthenticationConfigMaps(catalog, InstantSource.fixed(NOW));
+        List<X509Certificate> proxies = List.of(authority("proxies"));
+        var headers = new ProxyHeaders(List.of("X-User"), List.of(), List.of(), List.of());
+        var first = new Authorities(List.of(), proxies, List.of("one"), headers);
+
+        maps.publish(first);
+        maps.publish(new Authorities(List.of(), proxies, List.of("two", "one"), headers));
+        String version = version();
+        maps.publish(first);
+
+        assertThat(version()).isEqualTo(version);
+        JsonNode data = data(AUTHENTICATION);
+        assertThat(data.path("requestheader-allowed-names").asText())
+                .isEqualTo("[\"one\",\"two\"]");
+        assertThat(data.path("requestheader-username-headers").asText()).isEqualTo("[\"X-User\"]");
+        assertThat(data.path("requestheader-group-headers").asText()).isEqualTo("[ ]");
+        assertThat(data.has("requestheader-uid-headers")).isFalse();
+    }
+
     private void publish(Instant now, List<X509Certificate> authorities) {
         new AuthenticationConfigMaps(catalog, InstantSource.fixed(now))
-                .publish(new Authorities(authorities, List.of(), List.of()));
+                .publish(new Authorities(authorities, List.of(), List.of(), ProxyHeaders.NONE));
     }
 
     private String version() {

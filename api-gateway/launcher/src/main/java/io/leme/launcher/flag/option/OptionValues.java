@@ -119,6 +119,24 @@ public final class OptionValues {
         return duration.orElse(Duration.ZERO);
     }
 
+    /// A number that is not negative.
+    public int count(Option option) {
+        int number = number(option);
+        if (number < 0) {
+            problems.add(nameOf(option) + " can not be negative");
+        }
+        return Math.max(0, number);
+    }
+
+    /// A duration that is not negative.
+    public Duration period(Option option) {
+        Duration duration = duration(option);
+        if (duration.isNegative()) {
+            problems.add(nameOf(option) + " can not be negative");
+        }
+        return duration.isNegative() ? Duration.ZERO : duration;
+    }
+
     /// The value of a switch in one of the spellings that Go takes.
     public boolean isOn(Option option) {
         Optional<Boolean> value = GoBoolean.parse(text(option));

@@ -5,6 +5,7 @@ import io.leme.machinery.meta.selector.FieldSelector;
 import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.FieldError;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -183,6 +184,22 @@ public record ListOptions(
 
     private static FieldError forbiddenMatch(String why) {
         return FieldError.forbidden("resourceVersionMatch", why);
+    }
+
+    /// These options with a lifetime for the watch, unless they have one.
+    public ListOptions orTimeout(Duration timeout) {
+        return new ListOptions(
+                labelSelector,
+                fieldSelector,
+                resourceVersion,
+                match,
+                limit,
+                continueToken,
+                timeoutSeconds
+                        .filter(asked -> asked != 0)
+                        .or(() -> Optional.of(timeout.toSeconds())),
+                allowWatchBookmarks,
+                sendInitialEvents);
     }
 
     /// These options for the objects with one name.

@@ -1,15 +1,23 @@
 package io.leme.gateway.http.engine;
 
+import com.linecorp.armeria.common.Flags;
 import com.linecorp.armeria.common.metric.NoopMeterRegistry;
 import com.linecorp.armeria.common.util.EventLoopGroups;
+import com.linecorp.armeria.common.util.TransportType;
 import com.linecorp.armeria.server.Server;
 import com.linecorp.armeria.server.ServerBuilder;
 import com.linecorp.armeria.server.ServerPort;
+import io.leme.gateway.config.ServingSettings;
+import io.leme.gateway.config.serving.ConnectionSettings;
 import io.leme.gateway.http.Handler;
 import io.leme.machinery.memory.MemoryBudget;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.socket.nio.NioChannelOption;
+import io.netty.channel.unix.UnixChannelOption;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -21,7 +29,7 @@ import java.util.concurrent.locks.LockSupport;
 /// The HTTPS server: HTTP/1.1 and HTTP/2, with optional client certificates.
 ///
 /// On close, watches end first, so that their clients reconnect elsewhere; then requests in
-/// progress get a moment to complete.
+/// progress complete, as [io.leme.gateway.config.serving.ShutdownSettings] says.
 public final class ArmeriaServer implements AutoCloseable {
     /// The largest request body, as in kube-apiserver.
     static final int MAX_BODY_BYTES = 3 * 1024 * 1024;
@@ -30,7 +38,6 @@ public final class ArmeriaServer implements AutoCloseable {
     /// Bodies between both limits are read and then refused with a Status.
     private static final int MAX_READ_BYTES = 2 * MAX_BODY_BYTES;
 
-    private static final int MAX_STREAMS_PER_CONNECTION = 250;
     private static final int MAX_REQUEST_LINE = 64 * 1024;
     private static final int MAX_HEADER = 64 * 1024;
 
@@ -72,24 +79,36 @@ public final class ArmeriaServer implements AutoCloseable {
         this.currentTls = currentTls;
     }
 
+    /// Starts a server with the standard settings.
+    public static ArmeriaServer start(
+            InetSocketAddress address, TlsSettings settings, Handler handler, MemoryBudget memory)
+            throws IOException {
+        return start(address, settings, ServingSettings.STANDARD, handler, memory);
+    }
+
     /// Opens the port and starts to serve requests.
     ///
     /// @param address port 0 selects any free port
     /// @throws IOException if the port can't be opened
     public static ArmeriaServer start(
-            InetSocketAddress address, TlsSettings settings, Handler handler, MemoryBudget memory)
+            InetSocketAddress address,
+            TlsSettings settings,
+            ServingSettings serving,
+            Handler handler,
+            MemoryBudget memory)
             throws IOException {
-        var tls = new TlsTermination(settings);
+        var tls = new TlsTermination(settings, serving.connections().tls());
         ExecutorService workers =
                 Executors.newThreadPerTaskExecutor(
                         Thread.ofVirtual().name("request-", 0).factory());
-        var service = new ArmeriaService(handler, workers, memory.requests());
+        var service = new ArmeriaService(handler, workers, memory.requests(), serving);
         EventLoopGroup eventLoops = EventLoopGroups.newEventLoopGroup(EVENT_LOOPS, "http");
         ServerBuilder builder =
                 Server.builder()
                         .http(address)
                         .maxNumConnections((int) (memory.totalBytes() / CONNECTION_BYTES));
         configure(builder, tls, service, eventLoops);
+        configure(builder, serving.connections());
         Server server = builder.build();
         try {
             server.start().join();
@@ -124,7 +143,7 @@ public final class ArmeriaServer implements AutoCloseable {
 
     @Override
     public void close() {
-        service.stopStreams();
+        service.drain();
         awaitClosed(server.stop());
         workers.shutdownNow();
         stop(eventLoops);
@@ -152,6 +171,22 @@ public final class ArmeriaServer implements AutoCloseable {
                         TimeUnit.MILLISECONDS);
     }
 
+    private static void configure(ServerBuilder builder, ConnectionSettings settings) {
+        long window = (long) settings.maxStreams() * WINDOW_BYTES;
+        builder.http2MaxStreamsPerConnection(settings.maxStreams())
+                .http2InitialConnectionWindowSize((int) Math.min(window, Integer.MAX_VALUE));
+        if (settings.shareAddress()) {
+            builder.channelOption(ChannelOption.SO_REUSEADDR, true);
+        }
+        if (settings.sharePort()) {
+            builder.channelOption(
+                    Flags.transportType() == TransportType.NIO
+                            ? NioChannelOption.of(StandardSocketOptions.SO_REUSEPORT)
+                            : UnixChannelOption.SO_REUSEPORT,
+                    true);
+        }
+    }
+
     private static void configure(
             ServerBuilder builder,
             TlsTermination tls,
@@ -165,8 +200,6 @@ public final class ArmeriaServer implements AutoCloseable {
                 .http1MaxInitialLineLength(MAX_REQUEST_LINE)
                 .http1MaxHeaderSize(MAX_HEADER)
                 .http2MaxHeaderListSize(MAX_HEADER)
-                .http2MaxStreamsPerConnection(MAX_STREAMS_PER_CONNECTION)
-                .http2InitialConnectionWindowSize(MAX_STREAMS_PER_CONNECTION * WINDOW_BYTES)
                 .http2InitialStreamWindowSize(WINDOW_BYTES)
                 .gracefulShutdownTimeout(STOP_QUIET_PERIOD, STOP_TIMEOUT)
                 .meterRegistry(NoopMeterRegistry.get())

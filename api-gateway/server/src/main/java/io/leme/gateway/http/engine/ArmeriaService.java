@@ -6,11 +6,14 @@ import com.linecorp.armeria.common.HttpMethod;
 import com.linecorp.armeria.common.HttpRequest;
 import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.common.HttpResponseWriter;
+import com.linecorp.armeria.common.HttpStatus;
 import com.linecorp.armeria.common.ResponseHeaders;
 import com.linecorp.armeria.server.HttpService;
 import com.linecorp.armeria.server.RoutingContext;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import com.linecorp.armeria.server.websocket.WebSocketService;
+import io.leme.gateway.config.ServingSettings;
+import io.leme.gateway.config.serving.ConnectionSettings;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
@@ -21,12 +24,13 @@ import io.leme.machinery.memory.Reservation;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,23 +38,28 @@ import org.slf4j.LoggerFactory;
 /// Converts between Armeria's requests and responses and the gateway's exchanges and replies.
 ///
 /// Threads: Armeria calls on its event loops, and each exchange is handed to a virtual thread at
-/// once. The set of open streams is shared with the thread that stops the server.
+/// once. The thread that stops the server drains them.
 final class ArmeriaService implements HttpService {
     private static final Logger LOG = LoggerFactory.getLogger(ArmeriaService.class);
 
     /// A response up to this size goes into the socket's buffer, and is not waited for.
     private static final int SMALL_RESPONSE_BYTES = 16 * 1024;
 
+    /// Served until the port closes.
+    private static final List<String> PROBES = List.of("/readyz", "/livez", "/healthz", "/metrics");
+
     private final Handler handler;
     private final Executor workers;
     private final RequestPool memory;
     private final WebSocketStreams webSockets;
     private final ConnectionUpgrades upgrades = new ConnectionUpgrades();
-    private final Set<Reply.Source> openStreams = ConcurrentHashMap.newKeySet();
+    private final RequestDrain drain = new RequestDrain();
     private final Map<EventLoop, WatchWriteScheduler> writeSchedulers = new ConcurrentHashMap<>();
-    private volatile boolean stopping;
+    private final ServingSettings settings;
 
-    ArmeriaService(Handler handler, Executor workers, RequestPool memory) {
+    ArmeriaService(
+            Handler handler, Executor workers, RequestPool memory, ServingSettings settings) {
+        this.settings = settings;
         this.memory = memory;
         this.handler = handler;
         this.workers = workers;
@@ -59,7 +68,12 @@ final class ArmeriaService implements HttpService {
 
     @Override
     public HttpResponse serve(ServiceRequestContext context, HttpRequest request) {
-        if (stopping) {
+        if (context.sessionProtocol().isMultiplex() && !admitHttp2(context)) {
+            return HttpResponse.of(HttpStatus.HTTP_VERSION_NOT_SUPPORTED);
+        }
+        if (!drain.enter() && !isProbe(context.path())) {
+            drain.leave();
+            var _ = context.initiateConnectionShutdown();
             return shuttingDown();
         }
         var call = ArmeriaCall.of(context, request, memory);
@@ -72,6 +86,22 @@ final class ArmeriaService implements HttpService {
             start.run();
         }
         return HttpResponse.of(call.response());
+    }
+
+    /// Armeria detects HTTP/2 by its first bytes, also if the handshake has not offered it.
+    private boolean admitHttp2(ServiceRequestContext context) {
+        ConnectionSettings connections = settings.connections();
+        boolean served = connections.tls().http2();
+        double chance = connections.goawayChance();
+        if (!served || (chance > 0 && ThreadLocalRandom.current().nextDouble() < chance)) {
+            // Sends GOAWAY. The requests and watches on the connection go on.
+            var _ = context.initiateConnectionShutdown();
+        }
+        return served;
+    }
+
+    private static boolean isProbe(String path) {
+        return PROBES.stream().anyMatch(path::startsWith);
     }
 
     /// Responses to writes are complete, so that header and body are sent together.
@@ -91,30 +121,45 @@ final class ArmeriaService implements HttpService {
                 : HttpService.super.as(type);
     }
 
-    /// Ends all open streams, and those that are opened from now on.
-    void stopStreams() {
-        stopping = true;
-        openStreams.forEach(Reply.Source::stop);
+    /// Refuses new requests, ends all streams, and waits for the other requests.
+    void drain() {
+        drain.drain(settings.shutdown());
         upgrades.stop();
     }
 
     /// Response to requests that arrive while connections are being closed: clients should retry.
-    private static HttpResponse shuttingDown() {
+    private HttpResponse shuttingDown() {
         var status = ApiErrors.serviceUnavailable("the server is shutting down").status();
-        Reply.Full reply = StatusReply.json(status).with("retry-after", "1");
+        Reply.Full reply =
+                settings.shutdown().sendRetryAfter()
+                        ? Reply.text(
+                                        429,
+                                        "The apiserver is shutting down, please try again later.\n")
+                                .with("retry-after", "5")
+                        : StatusReply.json(status).with("retry-after", "1");
         return HttpResponse.of(headers(reply), HttpData.wrap(reply.body()));
     }
 
+    /// The drain waits for a request until its reply is sent, or turns out to be a stream.
     private void answerOrFail(ArmeriaCall call) {
+        boolean awaited = true;
         try (Reservation reservation = call.memory()) {
             Reply reply =
                     RequestMemory.with(
                             reservation, () -> handler.handle(new Exchange(call.request())));
             call.body().release();
+            if (reply instanceof Reply.Stream || reply instanceof Reply.Upgrade) {
+                awaited = false;
+                drain.leave();
+            }
             answer(call, reply);
         } catch (Throwable e) {
             call.response().completeExceptionally(e);
             throw e;
+        } finally {
+            if (awaited) {
+                drain.leave();
+            }
         }
     }
 
@@ -181,17 +226,14 @@ final class ArmeriaService implements HttpService {
         HttpResponseWriter writer = HttpResponse.streaming();
         writer.write(headers(reply));
         response.complete(writer);
-        openStreams.add(source);
+        drain.opened(source);
         var _ =
                 writer.whenComplete()
                         .whenComplete((_, _) -> {
                             source.stop();
-                            openStreams.remove(source);
+                            drain.closed(source);
                         });
         writeSchedulers.computeIfAbsent(loop, WatchWriteScheduler::new).open(nonBlocking, writer);
-        if (stopping) {
-            source.stop();
-        }
     }
 
     /// Writes a source to its end.
@@ -202,14 +244,11 @@ final class ArmeriaService implements HttpService {
 
     /// Writes a stream until it ends or the server stops.
     private boolean runUntilStopped(Reply.Source source, Reply.Sink sink) {
-        openStreams.add(source);
+        drain.opened(source);
         try {
-            if (stopping) {
-                source.stop();
-            }
             return run(source, sink);
         } finally {
-            openStreams.remove(source);
+            drain.closed(source);
         }
     }
 

@@ -1,28 +1,22 @@
 package io.leme.gateway.http.engine;
 
 import com.linecorp.armeria.common.RequestContext;
+import io.leme.gateway.config.serving.TlsPolicy;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.DecoderException;
-import io.netty.handler.codec.http2.Http2SecurityUtil;
 import io.netty.handler.flush.FlushConsolidationHandler;
-import io.netty.handler.ssl.ApplicationProtocolConfig;
-import io.netty.handler.ssl.ApplicationProtocolConfig.Protocol;
-import io.netty.handler.ssl.ApplicationProtocolConfig.SelectedListenerFailureBehavior;
-import io.netty.handler.ssl.ApplicationProtocolConfig.SelectorFailureBehavior;
-import io.netty.handler.ssl.ApplicationProtocolNames;
-import io.netty.handler.ssl.ClientAuth;
-import io.netty.handler.ssl.OpenSsl;
+import io.netty.handler.ssl.SniHandler;
 import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.handler.ssl.SslProvider;
-import io.netty.handler.ssl.SupportedCipherSuiteFilter;
+import io.netty.util.Mapping;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
@@ -38,23 +32,23 @@ import org.slf4j.LoggerFactory;
 /// Threads: any; each connection uses the context that is current when it is accepted.
 final class TlsTermination {
     private static final Logger LOG = LoggerFactory.getLogger(TlsTermination.class);
-    private static final List<String> VERSIONS = List.of("TLSv1.3", "TLSv1.2");
-    private static final List<String> TLS_13_CIPHER_SUITES =
-            List.of(
-                    "TLS_AES_128_GCM_SHA256",
-                    "TLS_AES_256_GCM_SHA384",
-                    "TLS_CHACHA20_POLY1305_SHA256");
+    private static final int MAX_CLIENT_HELLO_BYTES = 64 * 1024;
 
-    private volatile SslContext context;
+    /// The same as Netty allows for the rest of the handshake.
+    private static final long CLIENT_HELLO_TIMEOUT_MILLIS = 10_000;
+
+    private final TlsPolicy policy;
+    private volatile TlsContexts contexts;
 
     /// @throws IllegalArgumentException if the settings can't be used
-    TlsTermination(TlsSettings settings) {
-        this.context = context(settings);
+    TlsTermination(TlsSettings settings, TlsPolicy policy) {
+        this.policy = policy;
+        this.contexts = TlsContexts.of(settings, policy);
     }
 
     /// Replaces the certificates for new connections. Open connections keep theirs.
     void update(TlsSettings settings) {
-        context = context(settings);
+        contexts = TlsContexts.of(settings, policy);
     }
 
     /// Adds TLS to a new connection.
@@ -63,10 +57,20 @@ final class TlsTermination {
     /// ready. They are encrypted and sent together, when the event loop has written all of them.
     void install(ChannelPipeline pipeline) {
         pipeline.addFirst(
-                context.newHandler(pipeline.channel().alloc()),
+                handler(pipeline.channel()),
                 new HandshakeFailureHandler(),
                 new FlushConsolidationHandler(
                         FlushConsolidationHandler.DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES, true));
+    }
+
+    private ChannelHandler handler(Channel channel) {
+        TlsContexts current = contexts;
+        if (current.byName().isEmpty()) {
+            return current.standard().newHandler(channel.alloc());
+        }
+        InetAddress local = ((InetSocketAddress) channel.localAddress()).getAddress();
+        Mapping<String, SslContext> byName = name -> current.select(name, local);
+        return new SniHandler(byName, MAX_CLIENT_HELLO_BYTES, CLIENT_HELLO_TIMEOUT_MILLIS);
     }
 
     /// The certificates that the client of a request has presented; empty without.
@@ -83,29 +87,6 @@ final class TlsTermination {
         } catch (SSLPeerUnverifiedException e) {
             LOG.trace("The client sent no certificate", e);
             return List.of();
-        }
-    }
-
-    private static SslContext context(TlsSettings settings) {
-        List<String> cipherSuites = new ArrayList<>(TLS_13_CIPHER_SUITES);
-        cipherSuites.addAll(Http2SecurityUtil.CIPHERS);
-        try {
-            return SslContextBuilder.forServer(settings.key(), settings.chain())
-                    .sslProvider(OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK)
-                    .protocols(VERSIONS)
-                    .ciphers(cipherSuites, SupportedCipherSuiteFilter.INSTANCE)
-                    .clientAuth(ClientAuth.OPTIONAL)
-                    .trustManager(new AcceptAnyClientTrustManager(settings.clientAuthorities()))
-                    .applicationProtocolConfig(
-                            new ApplicationProtocolConfig(
-                                    Protocol.ALPN,
-                                    SelectorFailureBehavior.NO_ADVERTISE,
-                                    SelectedListenerFailureBehavior.ACCEPT,
-                                    ApplicationProtocolNames.HTTP_2,
-                                    ApplicationProtocolNames.HTTP_1_1))
-                    .build();
-        } catch (SSLException e) {
-            throw new IllegalArgumentException("the certificate or its key can't be used", e);
         }
     }
 

@@ -1,26 +1,38 @@
 package io.leme.gateway.http.filter;
 
 import io.leme.common.syntax.GoDuration;
+import io.leme.gateway.config.serving.RequestLimits;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import java.time.Duration;
+import java.util.concurrent.ThreadLocalRandom;
 
-/// Cancels requests that take too long: after the client's `timeout` parameter, and after a minute
-/// at most.
+/// Cancels requests that take too long: after the client's `timeout` parameter, and after the
+/// configured time at most.
 ///
 /// Threads: a timer thread interrupts the request's thread, whose blocking call then fails, and the
-/// response is 504. Long-running requests, such as watches and logs, are exempt.
+/// response is 504. Long-running requests, such as watches and logs, are exempt; a watch gets a
+/// lifetime instead.
 public final class RequestDeadlineFilter implements Filter, AutoCloseable {
-    private static final Duration LONGEST = Duration.ofSeconds(60);
+    private final RequestLimits limits;
 
     private final RequestDeadlines deadlines = new RequestDeadlines();
+
+    public RequestDeadlineFilter() {
+        this(RequestLimits.STANDARD);
+    }
+
+    public RequestDeadlineFilter(RequestLimits limits) {
+        this.limits = limits;
+    }
 
     @Override
     public Reply handle(Exchange exchange, Handler next) {
         if (exchange.info().isLongRunning()) {
+            exchange.setWatchTimeout(watchTimeout());
             return next.handle(exchange);
         }
 
@@ -45,13 +57,20 @@ public final class RequestDeadlineFilter implements Filter, AutoCloseable {
         deadlines.close();
     }
 
-    private static Duration limit(Exchange exchange) {
+    /// Chosen at random, so that watches that began together don't come back together.
+    private Duration watchTimeout() {
+        long least = limits.minWatchTimeout().toSeconds();
+        return Duration.ofSeconds(least + ThreadLocalRandom.current().nextLong(least));
+    }
+
+    private Duration limit(Exchange exchange) {
+        Duration longest = limits.timeout();
         String text = exchange.request().query().text("timeout");
         if (text.isEmpty()) {
-            return LONGEST;
+            return longest;
         }
         Duration asked = GoDuration.parse(text).orElseThrow(() -> unreadable(text));
-        return asked.isPositive() && asked.compareTo(LONGEST) < 0 ? asked : LONGEST;
+        return asked.isPositive() && asked.compareTo(longest) < 0 ? asked : longest;
     }
 
     private static ApiException unreadable(String text) {

@@ -4,6 +4,7 @@ import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.NotFoundPage;
 import io.leme.gateway.http.Reply;
+import io.leme.gateway.telemetry.RequestMeasurement;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -97,6 +98,7 @@ public final class HealthHandler implements Handler {
 
     private boolean passes(HealthCheck check) {
         Optional<String> fault = check.fault().get();
+        RequestMeasurement.recordHealthCheck(name, check.name(), fault.isEmpty());
         fault.ifPresent(reason -> LOG.info("{} check {} failed: {}", name, check.name(), reason));
         return fault.isEmpty();
     }

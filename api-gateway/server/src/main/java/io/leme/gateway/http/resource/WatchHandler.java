@@ -61,7 +61,8 @@ final class WatchHandler {
     /// The options of the watch. The deprecated path of a single object (`/watch/.../NAME`) selects
     /// it by name; an additional field selector must select the same name.
     private static ListOptions options(ResourceCall call) {
-        ListOptions options = ListOptions.forWatch(call.request().query());
+        ListOptions asked = ListOptions.forWatch(call.request().query());
+        ListOptions options = call.exchange().watchTimeout().map(asked::orTimeout).orElse(asked);
         String name = call.info().name();
         if (name.isEmpty()) {
             return options;

@@ -2,14 +2,19 @@ package io.leme.gateway.server.serving;
 
 import io.leme.common.lifecycle.Closer;
 import io.leme.gateway.http.probe.HealthCheck;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The health checks and shutdown hooks that the parts of a gateway add while they are wired.
 ///
 /// Threads: any.
 public final class Lifecycle {
+    private static final Logger LOG = LoggerFactory.getLogger(Lifecycle.class);
+
     private final List<HealthCheck> checks = new CopyOnWriteArrayList<>();
     private final Closer hooks = new Closer();
 
@@ -43,8 +48,19 @@ public final class Lifecycle {
                                 : Optional.empty());
     }
 
-    /// Runs the hooks, the last one first.
-    public void beginShutdown() {
+    /// Runs the hooks, the last one first, and returns when the delay is over too.
+    ///
+    /// @param delay in which load balancers notice that the gateway is not ready
+    public void beginShutdown(Duration delay) {
+        long start = System.nanoTime();
+        if (delay.isPositive()) {
+            LOG.info("Not ready any more; requests are served for another {} ms", delay.toMillis());
+        }
         hooks.close();
+        try {
+            Thread.sleep(delay.minusNanos(System.nanoTime() - start));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

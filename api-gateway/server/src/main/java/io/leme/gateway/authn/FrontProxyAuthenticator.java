@@ -1,0 +1,38 @@
+package io.leme.gateway.authn;
+
+import io.leme.machinery.meta.User;
+import java.util.List;
+
+/// Believes the user in the headers of a request if its caller has the certificate of a front
+/// proxy.
+///
+/// @param proxies verifies certificates by the authority of the proxies
+/// @param allowedNames common names of those certificates; empty for all
+public record FrontProxyAuthenticator(CertificateAuthenticator proxies, List<String> allowedNames)
+        implements Authenticator {
+    public FrontProxyAuthenticator {
+        allowedNames = List.copyOf(allowedNames);
+    }
+
+    @Override
+    public AuthenticationResult authenticate(Credentials credentials) {
+        if (credentials.proxiedUser().isEmpty() || credentials.certificates().isEmpty()) {
+            return new AuthenticationResult.Absent();
+        }
+        User user = credentials.proxiedUser().get();
+        AuthenticationResult proxy = proxies.authenticate(credentials);
+        return switch (proxy) {
+            case AuthenticationResult.Known(User holder, _) -> believe(holder.name(), user);
+            // The certificate is valid, but has no common name.
+            case AuthenticationResult.Absent _ -> believe("", user);
+            case AuthenticationResult.Refused _, AuthenticationResult.AnonymousOn _ -> proxy;
+        };
+    }
+
+    private AuthenticationResult believe(String commonName, User user) {
+        return allowedNames.isEmpty() || allowedNames.contains(commonName)
+                ? new AuthenticationResult.Known(user)
+                : new AuthenticationResult.Refused(
+                        "x509: subject with cn=" + commonName + " is not in the allowed list");
+    }
+}

@@ -1,0 +1,64 @@
+package io.leme.gateway.server.serving;
+
+import io.leme.gateway.config.FrontProxySettings;
+import io.leme.gateway.config.TrustSettings;
+import io.leme.gateway.config.serving.ProxyHeaders;
+import io.leme.gateway.controller.AuthenticationConfigMaps;
+import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.machinery.workqueue.PeriodicTask;
+import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+
+/// Keeps the authorities of a gateway in the config map `extension-apiserver-authentication`, also
+/// when their files change or somebody removes them there.
+///
+/// Threads: one at a time.
+public final class AuthorityPublisher {
+    private final AuthenticationConfigMaps maps;
+    private final Optional<FrontProxySettings> proxy;
+    private final Optional<ReloadedPem<List<X509Certificate>>> clients;
+    private final Optional<ReloadedPem<List<X509Certificate>>> proxies;
+
+    /// The version of the config map before the authorities were last added to it.
+    private Optional<String> checked = Optional.empty();
+
+    private AuthorityPublisher(ResourceCatalog catalog, TrustSettings trust) {
+        maps = new AuthenticationConfigMaps(catalog, Clock.systemUTC());
+        proxy = trust.frontProxy();
+        clients = trust.clientAuthority().map(ReloadedPem::certificates);
+        proxies = proxy.map(FrontProxySettings::authority).map(ReloadedPem::certificates);
+    }
+
+    /// Publishes the authorities now, and after each change until the result is closed.
+    public static PeriodicTask start(ResourceCatalog catalog, TrustSettings trust) {
+        var publisher = new AuthorityPublisher(catalog, trust);
+        boolean _ = publisher.publish();
+        return PeriodicTask.start("authority-publisher", ReloadedPem.INTERVAL, publisher::sync);
+    }
+
+    private void sync() {
+        boolean newClients = clients.map(ReloadedPem::reload).orElse(false);
+        boolean newProxies = proxies.map(ReloadedPem::reload).orElse(false);
+        if (newClients || newProxies) {
+            checked = Optional.empty();
+        }
+        Optional<String> version = Optional.of(maps.version());
+        if (!version.equals(checked) && publish()) {
+            checked = version;
+        }
+    }
+
+    /// Without configured headers, aggregated API servers are told those that the gateway sends.
+    private boolean publish() {
+        return maps.publish(
+                new AuthenticationConfigMaps.Authorities(
+                        clients.map(ReloadedPem::get).orElse(List.of()),
+                        proxies.map(ReloadedPem::get).orElse(List.of()),
+                        proxy.map(FrontProxySettings::names).orElse(List.of()),
+                        proxy.map(FrontProxySettings::headers)
+                                .filter(headers -> !headers.equals(ProxyHeaders.NONE))
+                                .orElse(ProxyHeaders.STANDARD)));
+    }
+}

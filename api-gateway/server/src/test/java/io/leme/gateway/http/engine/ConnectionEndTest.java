@@ -1,0 +1,125 @@
+package io.leme.gateway.http.engine;
+
+import static io.leme.fixtures.Eventually.assertEventually;
+import static java.net.http.HttpResponse.BodyHandlers.ofInputStream;
+import static java.net.http.HttpResponse.BodyHandlers.ofString;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.leme.gateway.config.serving.ConnectionSettings;
+import io.leme.gateway.config.serving.ShutdownSettings;
+import io.leme.gateway.config.serving.TlsPolicy;
+import io.leme.gateway.http.Exchange;
+import io.leme.gateway.http.Reply;
+import java.io.InputStream;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// How connections end: by GOAWAY, and in a shutdown.
+class ConnectionEndTest {
+    @TempDir static Path folder;
+
+    private final CountDownLatch entered = new CountDownLatch(1);
+    private final CompletableFuture<Boolean> released = new CompletableFuture<>();
+
+    @Test
+    void aShutdownRefusesNewRequestsEndsWatchesAndWaitsForTheRest() throws Exception {
+        var shutdown =
+                new ShutdownSettings(
+                        Duration.ZERO, true, Duration.ofMinutes(5), Duration.ofMinutes(5));
+        TestPort port =
+                TestPort.open(
+                        TestPort.tls(folder, Map.of()),
+                        ConnectionSettings.STANDARD,
+                        shutdown,
+                        this::handle);
+        try (var client = TestPort.client()) {
+            InputStream watch = client.send(port.get("/watch"), ofInputStream()).body();
+            var slow = client.sendAsync(port.get("/slow"), ofString());
+            entered.await();
+
+            var closed = CompletableFuture.runAsync(port::close, Thread::startVirtualThread);
+
+            assertThat(watch.readAllBytes()).isEmpty();
+            HttpResponse<String> late = client.send(port.get("/api"), ofString());
+            assertThat(late.statusCode()).isEqualTo(429);
+            assertThat(late.headers().firstValue("retry-after")).contains("5");
+            assertEventually(() ->
+                    assertThat(client.send(port.get("/livez"), ofString()).statusCode())
+                            .isEqualTo(200));
+            assertThat(closed).isNotDone();
+            released.complete(true);
+            assertThat(slow.get().statusCode()).isEqualTo(200);
+            closed.get();
+        }
+    }
+
+    @Test
+    void afterGoawayAClientConnectsAnewAndKeepsItsRequests() throws Exception {
+        var always = new ConnectionSettings(TlsPolicy.STANDARD, List.of(), 10, 1, false, false);
+        try (TestPort port =
+                        TestPort.open(
+                                TestPort.tls(folder, Map.of()),
+                                always,
+                                ShutdownSettings.AT_ONCE,
+                                this::handle);
+                var client = TestPort.client()) {
+            var slow = client.sendAsync(port.get("/slow"), ofString());
+            entered.await();
+            String first = client.send(port.get("/api"), ofString()).body();
+
+            assertEventually(() ->
+                    assertThat(client.send(port.get("/api"), ofString()).body())
+                            .isNotEqualTo(first));
+
+            released.complete(true);
+            assertThat(slow.get().statusCode()).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void serversThatPermitItShareAPort() throws Exception {
+        var sharing = new ConnectionSettings(TlsPolicy.STANDARD, List.of(), 10, 0, true, true);
+        TlsSettings tls = TestPort.tls(folder, Map.of());
+        try (TestPort one = TestPort.open(tls, sharing, ShutdownSettings.AT_ONCE, this::handle);
+                TestPort two =
+                        TestPort.open(
+                                one.server().address().getPort(),
+                                tls,
+                                sharing,
+                                ShutdownSettings.AT_ONCE,
+                                this::handle)) {
+            assertThat(two.server().address()).isEqualTo(one.server().address());
+        }
+    }
+
+    /// Answers with the address of the client, which tells its connection.
+    private Reply handle(Exchange exchange) {
+        if (exchange.request().path().equals("/watch")) {
+            return new Reply.Stream(200, List.of(), new SilentWatch(new CountDownLatch(1)));
+        }
+        if (exchange.request().path().equals("/slow")) {
+            entered.countDown();
+            released.join();
+        }
+        return Reply.text(200, exchange.request().remote());
+    }
+
+    private record SilentWatch(CountDownLatch stopped) implements Reply.Source {
+        @Override
+        public void writeTo(Reply.Sink sink) throws InterruptedException {
+            stopped.await();
+        }
+
+        @Override
+        public void stop() {
+            stopped.countDown();
+        }
+    }
+}

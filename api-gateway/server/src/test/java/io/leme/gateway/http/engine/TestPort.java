@@ -1,0 +1,119 @@
+package io.leme.gateway.http.engine;
+
+import io.leme.gateway.config.ServingSettings;
+import io.leme.gateway.config.serving.BrowserSettings;
+import io.leme.gateway.config.serving.ConnectionSettings;
+import io.leme.gateway.config.serving.RequestLimits;
+import io.leme.gateway.config.serving.ShutdownSettings;
+import io.leme.gateway.http.Handler;
+import io.leme.machinery.memory.MemoryBudget;
+import io.leme.machinery.pki.CertificateProfile;
+import io.leme.machinery.pki.Identity;
+import io.leme.machinery.pki.PkiDirectory;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+
+/// A server on the loopback, and clients that trust it.
+record TestPort(ArmeriaServer server) implements AutoCloseable {
+    static TestPort open(
+            TlsSettings tls,
+            ConnectionSettings connections,
+            ShutdownSettings shutdown,
+            Handler handler)
+            throws IOException {
+        return open(0, tls, connections, shutdown, handler);
+    }
+
+    static TestPort open(
+            int port,
+            TlsSettings tls,
+            ConnectionSettings connections,
+            ShutdownSettings shutdown,
+            Handler handler)
+            throws IOException {
+        var serving =
+                new ServingSettings(
+                        connections,
+                        RequestLimits.STANDARD,
+                        shutdown,
+                        BrowserSettings.NONE,
+                        Optional.empty(),
+                        Duration.ZERO,
+                        false);
+        var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+        return new TestPort(
+                ArmeriaServer.start(address, tls, serving, handler, MemoryBudget.ofHeap()));
+    }
+
+    static Identity identity(Path folder, String name) {
+        return PkiDirectory.open(folder, Clock.systemUTC(), new SecureRandom())
+                .identity(name, CertificateProfile.server(name, List.of("127.0.0.1")))
+                .read();
+    }
+
+    static TlsSettings tls(Path folder, Map<String, Identity> byName) {
+        Identity own = identity(folder, "standard");
+        return new TlsSettings(own.chain(), own.key(), List.of(), byName);
+    }
+
+    /// The result of a handshake.
+    record Agreed(String version, String suite, String protocol, String subject) {}
+
+    Agreed handshake(Consumer<SSLParameters> offer) throws IOException, GeneralSecurityException {
+        try (var socket =
+                (SSLSocket)
+                        context()
+                                .getSocketFactory()
+                                .createSocket("127.0.0.1", server.address().getPort())) {
+            SSLParameters parameters = socket.getSSLParameters();
+            parameters.setApplicationProtocols(new String[] {"h2", "http/1.1"});
+            offer.accept(parameters);
+            socket.setSSLParameters(parameters);
+            socket.startHandshake();
+            var session = socket.getSession();
+            return new Agreed(
+                    session.getProtocol(),
+                    session.getCipherSuite(),
+                    socket.getApplicationProtocol(),
+                    session.getPeerPrincipal().getName());
+        }
+    }
+
+    static HttpClient client() throws GeneralSecurityException {
+        return HttpClient.newBuilder().sslContext(context()).build();
+    }
+
+    HttpRequest get(String path) {
+        return HttpRequest.newBuilder(
+                        URI.create("https://127.0.0.1:" + server.address().getPort() + path))
+                .build();
+    }
+
+    private static SSLContext context() throws GeneralSecurityException {
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
+        return context;
+    }
+
+    @Override
+    public void close() {
+        server.close();
+    }
+}
