@@ -1,15 +1,15 @@
 package io.leme.launcher;
 
 import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
 import io.leme.gateway.webhook.WebhookClient;
 import io.leme.launcher.cli.CommandRunner;
 import io.leme.launcher.cli.StandaloneGateway;
 import io.leme.launcher.flag.GatewaySettings;
 import io.leme.store.cli.MemoryWatchdog;
 import io.leme.store.cli.StopSignals;
-import java.io.IOException;
 import java.util.List;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// `leme gateway`: the gateway alone, with a store that runs elsewhere.
@@ -19,31 +19,42 @@ public final class GatewayMain {
     public static void main(String[] arguments) {
         StopSignals.exitWithZero();
         WebhookClient.allowHostField();
-        int code =
-                new CommandRunner("leme gateway", System.err)
-                        .run(GatewayMain::run, List.of(arguments));
+        exitOnFailure(GatewayMain::run, List.of(arguments));
+    }
+
+    /// Reports a failure on the standard error of this moment.
+    private static void exitOnFailure(CommandRunner.Command command, List<String> arguments) {
+        int code = new CommandRunner("leme gateway", System.err).run(command, arguments);
         if (code != CommandRunner.DONE) {
             System.exit(code);
         }
     }
 
-    private static void run(List<String> arguments) throws IOException, InterruptedException {
+    private static void run(List<String> arguments) {
         switch (GatewaySettings.parse(arguments)) {
             case GatewaySettings.Request.Print(String text) -> System.out.print(text);
-            case GatewaySettings.Request.Start(GatewaySettings settings) -> {
-                if (settings.debug()) {
-                    logMore();
-                }
-                settings.notices().forEach(LoggerFactory.getLogger(GatewayMain.class)::warn);
-                MemoryWatchdog.start();
-                new StandaloneGateway(System.out, System.err).start(settings);
-            }
+            case GatewaySettings.Request.Start(GatewaySettings settings) -> start(settings);
         }
     }
 
-    private static void logMore() {
-        if (LoggerFactory.getLogger("io.leme") instanceof Logger ours) {
-            ours.setLevel(Level.DEBUG);
+    private static void start(GatewaySettings settings) {
+        var logs = (LoggerContext) LoggerFactory.getILoggerFactory();
+        Logger log = logs.getLogger(GatewayMain.class);
+        if (settings.debug()) {
+            logs.getLogger("io.leme").setLevel(Level.DEBUG);
         }
+        boolean json = settings.serving().jsonLog();
+        if (json) {
+            JsonLog.install(logs, System.err);
+            System.setErr(JsonLog.lines(log::error));
+        }
+        // Standard output stays as it is, because the audit log may be written there.
+        var gateway =
+                json
+                        ? new StandaloneGateway(JsonLog.lines(log::info), JsonLog.lines(log::info))
+                        : new StandaloneGateway(System.out, System.err);
+        settings.notices().forEach(log::warn);
+        MemoryWatchdog.start();
+        exitOnFailure(_ -> gateway.start(settings), List.of());
     }
 }
