@@ -93,7 +93,8 @@ public record UpCertificates(
                         "kubernetes.default",
                         "kubernetes.default.svc",
                         "kubernetes.default.svc.cluster.local",
-                        services.first());
+                        // In the JDK's form, in which existing certificates are compared.
+                        services.first().address().getHostAddress());
         return Stream.concat(hosts.stream(), names).distinct().toList();
     }
 

@@ -106,7 +106,7 @@ public final class KubernetesServiceController {
     private ObjectNode range() {
         ObjectNode range =
                 SystemObjectsBootstrap.object("networking.k8s.io/v1", "ServiceCIDR", NAME);
-        range.putObject("spec").putArray("cidrs").add(services.toString());
+        range.putObject("spec").putArray("cidrs").add(services.ranges().getFirst().toString());
         return range;
     }
 
@@ -135,7 +135,7 @@ public final class KubernetesServiceController {
                 .put("provider", "kubernetes");
         ObjectNode spec = service.putObject("spec");
         spec.put("type", ServiceType.CLUSTER_IP.text())
-                .put("clusterIP", services.first())
+                .put("clusterIP", services.first().toString())
                 .put("ipFamilyPolicy", IpFamilyPolicy.SINGLE_STACK.text())
                 .put("sessionAffinity", "None");
         spec.putArray("ports")

@@ -1,111 +1,175 @@
 package io.leme.gateway.kind.network;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.machinery.meta.NamespacedName;
+import io.leme.gateway.kind.network.allocation.ClusterIpAllocator;
+import io.leme.gateway.kind.network.allocation.IpFamily;
+import io.leme.gateway.kind.network.allocation.NodePortAllocator;
+import io.leme.gateway.kind.network.allocation.ServiceValues;
 import io.leme.machinery.meta.ObjectMeta;
+import io.leme.machinery.meta.TextList;
 import io.leme.machinery.meta.WriteGuard;
+import io.leme.machinery.meta.format.IpAddress;
 import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.FieldError;
+import io.leme.machinery.meta.status.GoText;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.IntFunction;
-import java.util.random.RandomGenerator;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The values that one attempt to write a service allocates, and the guards of that write.
+/// The values that one attempt to write a service allocates, and the guards of that write. What
+/// can't be had is refused with the error of kube-apiserver.
 final class ServiceAllocation {
-    /// Values that are tried blindly, before the allocated ones are listed.
-    private static final int RANDOM_TRIES = 8;
-
-    private static final int MAX_TRIES = 256;
-
     /// A transaction of the store has at most 128 comparisons. Further new values of one write are
-    /// protected only by [AllocationStore#ORPHAN_AGE].
+    /// protected only by the age that an orphan must have.
     private static final int MAX_GUARDS = 120;
 
-    private final ObjectMeta service;
+    private static final String PORT_TAKEN = "provided port is already allocated";
+
+    private final ServiceAllocator allocator;
+    private final ClusterIpAllocator addresses;
+    private final NodePortAllocator ports;
+    private final ObjectNode service;
+    private final ObjectMeta meta;
+    private final boolean isNew;
     private final boolean dryRun;
-    private final RandomGenerator random;
 
     /// These need no guard, because the write succeeds only while the service has them.
-    private final Set<String> stored;
+    private final ServiceValues stored;
 
-    private final Set<String> own;
+    private final Set<IpAddress> newAddresses = new HashSet<>();
+    private final Set<Integer> newPorts = new HashSet<>();
     private final List<WriteGuard> guards = new ArrayList<>();
 
     /// @param current previous state; null for a new service
     ServiceAllocation(
+            ServiceAllocator allocator,
             ObjectNode service,
             @Nullable ObjectNode current,
-            boolean dryRun,
-            RandomGenerator random) {
-        this.service = ObjectMeta.of(service);
+            boolean dryRun) {
+        this.allocator = allocator;
+        this.addresses = allocator.allocators().addresses();
+        this.ports = allocator.allocators().ports();
+        this.service = service;
+        this.meta = ObjectMeta.of(service);
+        this.isNew = current == null;
         this.dryRun = dryRun;
-        this.random = random;
-        this.stored = current == null ? Set.of() : ServiceAllocator.allocatedValues(current);
-        this.own = ServiceAllocator.allocatedValues(service);
-    }
-
-    boolean isDryRun() {
-        return dryRun;
+        this.stored = ServiceValues.of(current);
     }
 
     List<WriteGuard> guards() {
-        return List.copyOf(guards);
+        return guards.stream().limit(MAX_GUARDS).toList();
     }
 
-    /// @return whether the service has the value now; also true when it had it before
-    boolean allocate(AllocationStore allocations, String value) {
-        if (dryRun) {
-            return allocations.isFree(value, service.uid());
+    /// What has been allocated so far.
+    ServiceValues allocated() {
+        return dryRun ? ServiceValues.of(null) : new ServiceValues(newAddresses, newPorts);
+    }
+
+    void address(IpAddress address) {
+        if (!stored.addresses().contains(address)) {
+            requireInRange(address);
+            if (!tryAddress(address)) {
+                throw refused(address, "provided IP is already allocated");
+            }
         }
-        Optional<WriteGuard> guard =
-                allocations.allocate(value, NamespacedName.of(service), service.uid());
-        if (!stored.contains(value) && guards.size() < MAX_GUARDS) {
-            guard.ifPresent(guards::add);
+    }
+
+    IpAddress anyAddress(IpFamily family) {
+        return addresses
+                .offer(family, allocator.random(), this::tryAddress)
+                .orElseThrow(() -> full("serviceIP for Service " + GoText.quoted(meta.name())));
+    }
+
+    void port(String path, int port) {
+        if (!hasPort(port)) {
+            requireInRange(path, port);
+            if (!tryPort(port)) {
+                throw invalid(FieldError.invalid(path, port, PORT_TAKEN));
+            }
         }
+    }
+
+    /// Follows the requested node ports, none of which it may be.
+    void healthPort(String path, int port) {
+        if (newPorts.contains(port)) {
+            throw invalid(FieldError.invalid(path, port, PORT_TAKEN));
+        }
+        port(path, port);
+    }
+
+    int anyPort() {
+        return ports.candidates(allocator.random())
+                .filter(each -> !hasPort(each) && tryPort(each))
+                .findFirst()
+                .orElseThrow(() -> full("nodePort"));
+    }
+
+    private boolean hasPort(int port) {
+        return stored.ports().contains(port) || newPorts.contains(port);
+    }
+
+    private boolean tryAddress(IpAddress address) {
+        boolean got =
+                dryRun ? addresses.isFree(address, meta) : keep(addresses.allocate(address, meta));
+        return got && newAddresses.add(address);
+    }
+
+    private boolean tryPort(int port) {
+        boolean got = dryRun ? ports.isFree(port, meta) : keep(ports.allocate(port, meta, isNew));
+        return got && newPorts.add(port);
+    }
+
+    private boolean keep(Optional<WriteGuard> guard) {
+        guard.ifPresent(guards::add);
         return guard.isPresent();
     }
 
-    /// Allocates a value that no service has, this one included, for another of its ports.
-    ///
-    /// @param value of the range, by its index
-    /// @param count of the values in the range
-    String allocateAny(AllocationStore allocations, IntFunction<String> value, int count) {
-        Stream<String> blind =
-                Stream.generate(() -> value.apply(random.nextInt(count))).limit(RANDOM_TRIES);
-        String found =
-                allocateFirst(allocations, blind)
-                        .or(() -> allocateFirst(allocations, candidates(allocations, value, count)))
-                        .orElseThrow(() -> ApiErrors.internal("failed to allocate: range is full"));
-        own.add(found);
-        return found;
+    /// kube-apiserver has another allocator for dry runs, with other words.
+    void requireInRange(IpAddress address) {
+        if (!addresses.isInRange(address)) {
+            throw refused(
+                    address,
+                    allocator
+                            .network()
+                            .range(IpFamily.of(address))
+                            .filter(_ -> dryRun)
+                            .map(range ->
+                                    ("the provided IP (%s) is not in the valid range."
+                                                    + " The range of valid IPs is %s")
+                                            .formatted(address, range))
+                            .orElse("the provided network does not match the current range"));
+        }
     }
 
-    private Optional<String> allocateFirst(AllocationStore allocations, Stream<String> candidates) {
-        return candidates
-                .filter(each -> !own.contains(each))
-                .limit(MAX_TRIES)
-                .filter(each -> allocate(allocations, each))
-                .findFirst();
+    void requireInRange(String path, int port) {
+        if (!ports.range().contains(port)) {
+            throw invalid(
+                    FieldError.invalid(
+                            path,
+                            port,
+                            "provided port is not in the valid range. The range of valid ports is "
+                                    + ports.range()));
+        }
     }
 
-    /// The free values, then those that may have been left behind.
-    private Stream<String> candidates(
-            AllocationStore allocations, IntFunction<String> value, int count) {
-        Map<String, Boolean> isOld = allocations.allocated();
-        return Stream.concat(
-                fromAnywhere(value, count).filter(each -> !isOld.containsKey(each)),
-                fromAnywhere(value, count).filter(each -> isOld.getOrDefault(each, false)));
+    private ApiException refused(IpAddress address, String why) {
+        List<String> asked = TextList.of(service.path("spec").path(ServiceClusterIps.ALL));
+        return invalid(
+                FieldError.invalid(
+                        "spec." + ServiceClusterIps.ALL,
+                        FieldError.Verbatim.ofTexts(asked),
+                        "failed to allocate IP " + address + ": " + why));
     }
 
-    private Stream<String> fromAnywhere(IntFunction<String> value, int count) {
-        int start = random.nextInt(count);
-        return IntStream.range(0, count)
-                .mapToObj(i -> value.apply((int) (((long) start + i) % count)));
+    private ApiException invalid(FieldError error) {
+        return ServiceFamilies.invalid(service, List.of(error));
+    }
+
+    private static ApiException full(String what) {
+        return ApiErrors.internal("failed to allocate a " + what + ": range is full");
     }
 }

@@ -1,54 +1,51 @@
 package io.leme.gateway.kind.network;
 
+import io.leme.gateway.kind.network.allocation.AddressRange;
+import io.leme.gateway.kind.network.allocation.IpFamily;
 import io.leme.machinery.meta.format.IpAddress;
 import io.leme.machinery.meta.format.IpNetwork;
-import java.math.BigInteger;
+import io.leme.machinery.meta.format.PortRange;
+import java.util.List;
+import java.util.Optional;
 
-/// The IPv4 network of the services' addresses. Its first and its last address belong to none.
+/// The configured addresses and ports of services.
 ///
-/// @param network its address has no bits after the prefix
-public record ServiceNetwork(IpNetwork network) {
-    /// The network of a gateway that is told no other.
+/// @param ranges one, or one for each IP family; the first has the default family
+public record ServiceNetwork(List<AddressRange> ranges, PortRange nodePorts) {
+    private static final PortRange STANDARD_PORTS = new PortRange(30_000, 32_767);
+
+    /// That of a gateway that is told no other.
     public static final ServiceNetwork STANDARD =
             new ServiceNetwork(IpNetwork.parse("10.96.0.0/16").orElseThrow());
 
-    private static final int ADDRESS_BITS = 32;
-    private static final int OCTET = 0xFF;
-
     public ServiceNetwork {
-        if (network.address().family() != 4 || network.prefixLength() > ADDRESS_BITS - 2) {
-            throw new IllegalArgumentException(network + " has no addresses for services");
+        ranges = List.copyOf(ranges);
+        if (ranges.isEmpty()
+                || ranges.stream().map(AddressRange::family).distinct().count() < ranges.size()) {
+            throw new IllegalArgumentException("not one network for each IP family: " + ranges);
         }
     }
 
-    /// How many addresses services can have.
-    int size() {
-        return (1 << (ADDRESS_BITS - network.prefixLength())) - 2;
-    }
-
-    /// The address with this index, from 0 on.
-    String address(int index) {
-        byte[] base = network.address().address().getAddress();
-        int value = new BigInteger(base).intValue() + index + 1;
-        return "%d.%d.%d.%d"
-                .formatted(value >>> 24, value >>> 16 & OCTET, value >>> 8 & OCTET, value & OCTET);
+    /// One network, with the standard node ports.
+    public ServiceNetwork(IpNetwork network) {
+        this(List.of(new AddressRange(network)), STANDARD_PORTS);
     }
 
     /// The address of the service `kubernetes`.
-    public String first() {
-        return address(0);
+    public IpAddress first() {
+        return ranges.getFirst().address(0);
     }
 
-    boolean contains(String text) {
-        return IpAddress.parse(text)
-                .filter(network::contains)
-                .filter(address -> !address.equals(network.address()))
-                .filter(address -> !address.toString().equals(address(size())))
-                .isPresent();
+    /// The family of services that name none.
+    public IpFamily defaultFamily() {
+        return ranges.getFirst().family();
     }
 
-    @Override
-    public String toString() {
-        return network.toString();
+    Optional<AddressRange> range(IpFamily family) {
+        return ranges.stream().filter(each -> each.family() == family).findFirst();
+    }
+
+    boolean isDualStack() {
+        return ranges.size() > 1;
     }
 }

@@ -1,5 +1,7 @@
 package io.leme.gateway.kind.network;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.rules.KindRules;
 import io.leme.gateway.kind.validation.EndpointAddressValidation;
@@ -22,14 +24,14 @@ public record ServiceRules(ServiceAllocator allocation) implements KindRules {
     @Override
     public void defaults(ObjectNode service) {
         if (service.path("spec") instanceof ObjectNode spec) {
-
             ServiceTypes.defaults(spec);
         }
     }
 
     @Override
     public void prepareForCreate(ObjectNode service) {
-        ServiceClusterIps.defaults(service.withObjectProperty("spec"));
+        ServiceClusterIps.normalize(service.withObjectProperty("spec"));
+        families().settle(service, MissingNode.getInstance());
     }
 
     @Override
@@ -38,11 +40,20 @@ public record ServiceRules(ServiceAllocator allocation) implements KindRules {
             if (subresource.isEmpty() && !ServiceTypes.isLoadBalancer(spec)) {
                 service.withObjectProperty("status").putObject("loadBalancer");
             }
-            ServiceClusterIps.defaults(spec);
-            ServiceTypes.dropFieldsOfOldType(spec, current.path("spec"));
-            ServiceClusterIps.retainOnUpdate(spec, current.path("spec"));
-            ServiceAllocator.retainPortsOnUpdate(spec, current.path("spec"));
+            JsonNode before = specOnRead(current);
+            ServiceTypes.dropFieldsOfOldType(spec, before);
+            ServiceClusterIps.retainOnUpdate(spec, before);
+            ServicePorts.retainOnUpdate(spec, before);
+            families().settle(service, before);
         }
+    }
+
+    private JsonNode specOnRead(ObjectNode current) {
+        return families().withDefaults(current.path("spec"));
+    }
+
+    private ServiceFamilies families() {
+        return new ServiceFamilies(allocation.network());
     }
 
     @Override
@@ -58,8 +69,6 @@ public record ServiceRules(ServiceAllocator allocation) implements KindRules {
         }
         if (ServiceTypes.isExternalName(spec.value())) {
             external(spec);
-        } else {
-            ServiceClusterIps.check(spec);
         }
         for (ValidatedField address : spec.at("externalIPs").elements()) {
             IpAddressValidation.address(address);
@@ -132,15 +141,7 @@ public record ServiceRules(ServiceAllocator allocation) implements KindRules {
     public void validateUpdate(ValidatedField service, ObjectNode current) {
         ValidatedField spec = service.at("spec");
         ServiceTypes.checkChange(spec, current.path("spec"));
-        String before = current.at("/spec/clusterIP").asText("");
-        ValidatedField addresses = spec.at("clusterIPs");
-        String after = service.tree().at("/spec/clusterIP").asText("");
-        boolean given = !before.isEmpty() && !after.isEmpty();
-        if (given && !before.equals(after)) {
-            addresses
-                    .first()
-                    .invalid(ServiceClusterIps.shown(List.of(after)), "may not change once set");
-        }
+        ServiceClusterIps.checkChange(spec, specOnRead(current));
     }
 
     @Override

@@ -1,8 +1,7 @@
 /// The rules of services, ingresses and network policies, and the allocation of cluster IPs and
 /// node ports.
 ///
-/// Each allocated address or port is a key of its own in the store, so that several gateways never
-/// give it to two services.
+/// The subpackage `allocation` keeps the records by which no two services get the same value.
 ///
 /// Called by `registry.kind`.
 @NullMarked

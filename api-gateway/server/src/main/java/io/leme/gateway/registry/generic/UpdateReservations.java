@@ -3,24 +3,25 @@ package io.leme.gateway.registry.generic;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.registry.ResourceStrategy;
 import io.leme.gateway.storage.ObjectUpdate;
+import io.leme.gateway.storage.ObjectUpdate.Decision;
 import io.leme.gateway.storage.UpdateOutcome;
 import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Follows the attempts of one update, and then releases what the object had reserved before, and
-/// what the attempts have reserved in vain.
+/// Follows the attempts of one update. It releases what an attempt has reserved in vain, before the
+/// next one begins, and in the end what the object no longer needs. Nothing is released twice.
 final class UpdateReservations implements ObjectUpdate {
     private final ResourceStrategy strategy;
     private final ObjectUpdate update;
 
-    /// The proposed states that have reserved something.
-    private final List<ObjectNode> proposed = new ArrayList<>();
+    /// The state that the last attempt has proposed, if it may have reserved something.
+    private @Nullable ObjectNode proposed;
 
+    /// The state from which the last attempt began.
     private @Nullable ObjectNode before;
 
     UpdateReservations(ResourceStrategy strategy, ObjectUpdate update) {
@@ -30,27 +31,43 @@ final class UpdateReservations implements ObjectUpdate {
 
     @Override
     public Decision decide(Optional<ApiObject> current) {
+        releaseProposed();
         before = current.map(ApiObject::tree).orElse(null);
         Decision decision = update.decide(current);
-        if (decision instanceof Decision.Write(ObjectNode next, var guards) && !guards.isEmpty()) {
-            proposed.add(next);
-        }
+        proposed =
+                switch (decision) {
+                    case Decision.Write(ObjectNode next, var guards) ->
+                            guards.isEmpty() ? null : next;
+                    case Decision.Delete(ObjectNode last, _) -> last;
+                    case Decision.Keep _ -> null;
+                };
         return decision;
     }
 
     void releaseAfter(UpdateOutcome outcome) {
         boolean gone = outcome.effect() == UpdateOutcome.Effect.DELETED;
-        ObjectNode remaining = gone ? null : outcome.object().tree();
-        if (before != null) {
-            strategy.release(before, remaining);
+        if (gone) {
+            releaseProposed();
         }
-        proposed.forEach(each -> strategy.release(each, remaining));
+        if (before != null) {
+            strategy.release(before, gone ? null : outcome.object().tree());
+        }
     }
 
     /// After a timeout the object may be stored, now or later, and then needs what was reserved.
     void releaseAfter(ApiException failure) {
         if (!failure.is(StatusReason.TIMEOUT)) {
-            proposed.forEach(each -> strategy.release(each, before));
+            releaseProposed();
+        }
+    }
+
+    /// Without its resourceVersion, the strategy can tell the state from one that was stored.
+    private void releaseProposed() {
+        if (proposed != null) {
+            ObjectNode unstored = proposed.deepCopy();
+            proposed = null;
+            ObjectMeta.of(unstored).set("resourceVersion", "");
+            strategy.release(unstored, before);
         }
     }
 }
