@@ -27,7 +27,8 @@ class DualStackTest extends ServiceFixture {
     private static final String V6 = "fd00::/64";
     private static final String PORTS = "30000-32767";
     private static final String BOTH =
-            "'ipFamilyPolicy':'RequireDualStack','clusterIP':'10.0.0.7','clusterIPs':['10.0.0.7','fd00::7']";
+            "'ipFamilyPolicy':'RequireDualStack',"
+                    + "'clusterIP':'10.0.0.7','clusterIPs':['10.0.0.7','fd00::7']";
 
     /// The rows share gateways, which are costly to build.
     @Test
@@ -136,7 +137,8 @@ class DualStackTest extends ServiceFixture {
         put(SERVICES + "default/a", old);
         JsonNode expected =
                 tree(
-                        "{'clusterIPs':['10.0.0.7'],'ipFamilies':['IPv4'],'ipFamilyPolicy':'SingleStack'}");
+                        "{'clusterIPs':['10.0.0.7'],'ipFamilies':['IPv4'],"
+                                + "'ipFamilyPolicy':'SingleStack'}");
 
         ApiObject read =
                 new ServiceDefaultsOnRead(gateway.served().services().network())

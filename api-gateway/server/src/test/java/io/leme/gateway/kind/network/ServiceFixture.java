@@ -102,7 +102,9 @@ public abstract class ServiceFixture extends EngineFixture {
     protected static ObjectNode service(String name, String spec) {
         ObjectNode service =
                 tree(
-                        ("{'kind':'Service','apiVersion':'v1','metadata':{'name':'%s','namespace':'default'},'spec':{%s}}")
+                        ("{'kind':'Service','apiVersion':'v1',"
+                                        + "'metadata':{'name':'%s','namespace':'default'},"
+                                        + "'spec':{%s}}")
                                 .formatted(name, spec));
         service.withObjectProperty("spec")
                 .putIfAbsent("ports", tree("{'a':[{'port':80}]}").path("a"));

@@ -71,7 +71,8 @@ class SharedAllocationsTest extends ServiceFixture {
     void theProtocolsOfAPortShareItsNodePort() {
         gateway.create(
                 "a",
-                "'type':'NodePort','ports':[{'name':'t','port':53},{'name':'u','port':53,'protocol':'UDP'}]");
+                "'type':'NodePort','ports':[{'name':'t','port':53},"
+                        + "{'name':'u','port':53,'protocol':'UDP'}]");
 
         assertThat(bits()).hasSize(1);
     }
@@ -164,7 +165,8 @@ class SharedAllocationsTest extends ServiceFixture {
         createIn(
                 resource("networking.k8s.io", "ipaddresses"),
                 "",
-                "{'metadata':{'name':'10.0.0.9'},'spec':{'parentRef':{'resource':'gateways','name':'g'}}}");
+                "{'metadata':{'name':'10.0.0.9'},"
+                        + "'spec':{'parentRef':{'resource':'gateways','name':'g'}}}");
 
         IntStream.range(0, 3).forEach(_ -> gateway.repair());
         assertThat(bits()).containsExactly(FIRST, FIRST + 5);
@@ -205,7 +207,8 @@ class SharedAllocationsTest extends ServiceFixture {
         createIn(
                 cidrs,
                 "",
-                "{'metadata':{'name':'old','finalizers':['a.b/c']},'spec':{'cidrs':['10.2.0.0/30']}}");
+                "{'metadata':{'name':'old','finalizers':['a.b/c']},"
+                        + "'spec':{'cidrs':['10.2.0.0/30']}}");
         cidrs.delete(RequestContext.GATEWAY, name("", "old"), ApiDeleteOptions.DEFAULT);
 
         IntStream.range(0, 4).forEach(i -> small.create("s" + i, ""));
@@ -286,7 +289,8 @@ class SharedAllocationsTest extends ServiceFixture {
                 stored(BITMAP)
                         .orElse(
                                 tree(
-                                        "{'kind':'RangeAllocation','apiVersion':'v1','metadata':{},'range':'30000-30019'}"));
+                                        "{'kind':'RangeAllocation','apiVersion':'v1',"
+                                                + "'metadata':{},'range':'30000-30019'}"));
         put(BITMAP, bitmap.put("data", Base64.getEncoder().encodeToString(bits.toByteArray())));
     }
 
@@ -329,7 +333,8 @@ class SharedAllocationsTest extends ServiceFixture {
                 """
                 {'kind':'%s','apiVersion':'%s',
                  'metadata':{'name':'%s','uid':'%s','creationTimestamp':'%s'},
-                 'spec':{'parentRef':{'group':'','resource':'services','namespace':'default','name':'%s'}}}
+                 'spec':{'parentRef':{'group':'','resource':'services','namespace':'default',
+                  'name':'%s'}}}
                 """
                         .formatted(
                                 kind, version, value, uid, KubernetesTime.seconds(NOW), service));

@@ -1,0 +1,77 @@
+package io.leme.gateway.controller.apiserver;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.gateway.kind.network.allocation.StoreSharing;
+import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.meta.KubernetesTime;
+import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.option.ListOptions;
+import java.nio.charset.StandardCharsets;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.UUID;
+
+/// The lease in `kube-system` that says that this API server exists, and the removal of those of
+/// servers that have been gone for an hour.
+public final class IdentityLease {
+    private static final String NAMESPACE = "kube-system";
+    private static final int DURATION_SECONDS = 3600;
+    private static final int MAX_LABEL_LENGTH = 63;
+
+    private final Optional<SystemObject> object;
+    private final String host;
+    private final String holder;
+    private final InstantSource clock;
+
+    /// The name differs from that of a kube-apiserver on the same machine, and of other gateways
+    /// there, and stays the same over restarts.
+    ///
+    /// @param host name of this machine
+    /// @param port of this gateway
+    public IdentityLease(ResourceCatalog catalog, String host, int port, InstantSource clock) {
+        UUID hash = UUID.nameUUIDFromBytes((host + ":" + port).getBytes(StandardCharsets.UTF_8));
+        var name = new NamespacedName(NAMESPACE, "apiserver-" + hash.toString().replace("-", ""));
+        this.object = SystemObject.of(catalog, "coordination.k8s.io", "leases", name);
+        this.host =
+                host.substring(0, Math.min(host.length(), MAX_LABEL_LENGTH))
+                        .replaceAll("[^A-Za-z0-9]+$", "");
+        this.holder = name.name() + "_" + UUID.randomUUID();
+        this.clock = clock;
+    }
+
+    public void renew() {
+        String now = KubernetesTime.microseconds(clock.instant());
+        object.ifPresent(each ->
+                each.maintain(lease -> {
+                    lease.withObject("/metadata/labels")
+                            .put(StoreSharing.IDENTITY_LABEL, StoreSharing.IDENTITY)
+                            .put(StoreSharing.GATEWAY_LABEL, "true")
+                            .put("kubernetes.io/hostname", host);
+                    lease.withObjectProperty("spec")
+                            .put("holderIdentity", holder)
+                            .put("leaseDurationSeconds", DURATION_SECONDS)
+                            .put("renewTime", now);
+                }));
+    }
+
+    /// Deletes the expired identity leases of gateways and kube-apiservers.
+    public void collectGarbage() {
+        object.map(SystemObject::resource)
+                .ifPresent(leases -> {
+                    for (ApiObject lease : leases.list(NAMESPACE, ListOptions.ALL).items()) {
+                        if (StoreSharing.IDENTITY.equals(lease.label(StoreSharing.IDENTITY_LABEL))
+                                && isExpired(lease.tree().path("spec"))) {
+                            new SystemObject(leases, lease.name()).delete(lease.tree());
+                        }
+                    }
+                });
+    }
+
+    private boolean isExpired(JsonNode spec) {
+        return KubernetesTime.parse(spec.path("renewTime").asText(""))
+                .map(renewed -> renewed.plusSeconds(spec.path("leaseDurationSeconds").asLong(0)))
+                .filter(end -> !end.isBefore(clock.instant()))
+                .isEmpty();
+    }
+}

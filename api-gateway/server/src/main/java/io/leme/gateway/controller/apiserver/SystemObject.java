@@ -1,0 +1,102 @@
+package io.leme.gateway.controller.apiserver;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.registry.RequestContext;
+import io.leme.gateway.registry.Resource;
+import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.machinery.codec.patch.ObjectPatch;
+import io.leme.machinery.meta.GroupVersionKind;
+import io.leme.machinery.meta.GroupVersionResource;
+import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.ObjectMeta;
+import io.leme.machinery.meta.option.ApiDeleteOptions;
+import io.leme.machinery.meta.option.WriteOptions;
+import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.StatusReason;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// One object that every API server maintains.
+record SystemObject(Resource resource, NamespacedName name) {
+    static final NamespacedName KUBERNETES = new NamespacedName("default", "kubernetes");
+
+    /// Empty if its resource is not served.
+    static Optional<SystemObject> of(
+            ResourceCatalog catalog, String group, String plural, NamespacedName name) {
+        return catalog.find(new GroupVersionResource(group, "v1", plural))
+                .map(each -> new SystemObject(each, name));
+    }
+
+    /// The most recent state, read only.
+    Optional<ObjectNode> find() {
+        try {
+            return Optional.of(resource.get(name, "").tree());
+        } catch (ApiException failure) {
+            failure.throwUnless(StatusReason.NOT_FOUND);
+            return Optional.empty();
+        }
+    }
+
+    /// Creates the object if it does not exist.
+    ///
+    /// @param fill gets an object with only its kind and name
+    /// @return its state, read only
+    ObjectNode ensure(Consumer<ObjectNode> fill) {
+        return find().orElseGet(() -> {
+            ObjectNode object = blank();
+            fill.accept(object);
+            try {
+                return resource.create(
+                                RequestContext.GATEWAY,
+                                name.namespace(),
+                                object,
+                                WriteOptions.DEFAULT)
+                        .tree();
+            } catch (ApiException failure) {
+                // Another server may have been faster. The create can then fail for another reason
+                // than its name: an address that it asks for is no longer free.
+                return find().orElseThrow(() -> failure);
+            }
+        });
+    }
+
+    /// Creates or changes the object, and writes nothing if the change leaves it as it is.
+    ///
+    /// @param change is repeated if another server has written the object meanwhile
+    /// @return its state, read only
+    ObjectNode maintain(Consumer<ObjectNode> change) {
+        ObjectPatch patch =
+                current -> {
+                    ObjectNode changed = current.deepCopy();
+                    change.accept(changed);
+                    return changed;
+                };
+        ObjectNode stored = ensure(change);
+        ObjectNode wanted = stored.deepCopy();
+        change.accept(wanted);
+        return wanted.equals(stored)
+                ? stored
+                : resource.patch(RequestContext.GATEWAY, name, "", patch, WriteOptions.DEFAULT)
+                        .object()
+                        .tree();
+    }
+
+    /// Deletes the object unless it has changed since this state.
+    void delete(ObjectNode state) {
+        long version = Long.parseLong(ObjectMeta.of(state).resourceVersion());
+        try {
+            resource.delete(RequestContext.GATEWAY, name, ApiDeleteOptions.DEFAULT.at(version));
+        } catch (ApiException failure) {
+            failure.throwUnless(StatusReason.NOT_FOUND, StatusReason.CONFLICT);
+        }
+    }
+
+    ObjectNode blank() {
+        GroupVersionKind kind = resource.definition().kind();
+        ObjectNode object = JsonNodeFactory.instance.objectNode();
+        object.put("kind", kind.kind()).put("apiVersion", kind.apiVersion());
+        ObjectMeta.of(object).set("name", name.name());
+        return object;
+    }
+}
