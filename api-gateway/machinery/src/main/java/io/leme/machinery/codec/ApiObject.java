@@ -38,6 +38,11 @@ public final class ApiObject {
     private volatile byte @Nullable [] json;
     private volatile @Nullable Completed completed;
 
+    /// Set before the object is shared, and not passed on to the objects that are made from it.
+    private @Nullable ReadError readError;
+
+    private boolean hidesFields;
+
     /// Names and values of selectable fields, in turns; interned, because many objects agree.
     private volatile String[] fields = NO_FIELDS;
 
@@ -48,6 +53,12 @@ public final class ApiObject {
     private volatile int metadataTo;
     private volatile int protobufBytes;
     private volatile int metadataProtobufBytes;
+
+    /// Why a stored value can't be read.
+    ///
+    /// @param key of the value in the store
+    /// @param message contains the key, and nothing of the value
+    public record ReadError(String key, String message) {}
 
     /// Adds default values to an object.
     @FunctionalInterface
@@ -101,6 +112,30 @@ public final class ApiObject {
         ApiObject object = own(tree, resourceVersion);
         object.json = StoredJson.withVersion(stored, resourceVersion);
         return object;
+    }
+
+    /// A placeholder for a value that can't be read, with the content of this object.
+    public ApiObject unreadable(ReadError error) {
+        ApiObject placeholder = withText(json());
+        placeholder.readError = error;
+        return placeholder;
+    }
+
+    /// Null unless this is a placeholder.
+    public @Nullable ReadError readError() {
+        return readError;
+    }
+
+    /// This object, read from a value that has unknown fields too.
+    public ApiObject hidingFields() {
+        ApiObject known = withText(json());
+        known.hidesFields = true;
+        return known;
+    }
+
+    /// Whether this object has all that is stored, so that an update can begin with it.
+    public boolean isComplete() {
+        return readError == null && !hidesFields;
     }
 
     /// The same object at another version: a deletion event carries the last state at the revision

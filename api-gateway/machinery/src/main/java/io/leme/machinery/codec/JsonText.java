@@ -71,6 +71,11 @@ public final class JsonText {
         throw new IOException("not a JSON object");
     }
 
+    /// A parser for a text of the store.
+    public static JsonParser parser(byte[] text) throws IOException {
+        return PARSERS.of(text);
+    }
+
     /// Passes a text on to a generator of any format, without a tree.
     public static void copy(byte[] text, JsonGenerator target) throws IOException {
         try (JsonParser parser = PARSERS.of(text)) {

@@ -1,7 +1,9 @@
 package io.leme.machinery.codec;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.WireFormat;
 import io.leme.common.syntax.GoDuration;
 import io.leme.machinery.codec.schema.FieldType;
 import io.leme.machinery.codec.schema.MessageSchema;
@@ -12,6 +14,7 @@ import io.leme.machinery.codec.wire.WireBuffer;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.meta.status.ApiErrors;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -24,7 +27,10 @@ import java.util.TreeMap;
 /// Fields that are absent or null in the text are absent in the message.
 ///
 /// @param tables filled on demand, and shared by all conversions
-record JsonToProtobuf(JsonCursor in, WireBuffer out, Map<MessageSchema, FieldTable> tables) {
+/// @param stored whether to write for the store: then absent fields get the zeros that Go writes,
+///   and the unknown fields of a stored message are written back
+record JsonToProtobuf(
+        JsonCursor in, WireBuffer out, Map<MessageSchema, FieldTable> tables, boolean stored) {
     private static final String SCHEMA = "JSONSchemaProps";
 
     /// Writes the next value as a field that holds a message.
@@ -36,7 +42,11 @@ record JsonToProtobuf(JsonCursor in, WireBuffer out, Map<MessageSchema, FieldTab
             int first = out.markedFields();
             while (in.nextField()) {
                 MessageSchema.WireField field = table.find(in);
-                if (field == null || in.peek() == 'n') {
+                if (field == null
+                        && stored
+                        && in.string().equals(ProtobufToJson.unknownMember(schema))) {
+                    unknownFields();
+                } else if (field == null || in.peek() == 'n') {
                     in.skip();
                 } else {
                     field(field);
@@ -46,9 +56,59 @@ record JsonToProtobuf(JsonCursor in, WireBuffer out, Map<MessageSchema, FieldTab
                 in.moveTo(object);
                 field(field);
             }
+            if (stored) {
+                zeros(table, first);
+            }
             out.sortFields(first);
         }
         out.close(start);
+    }
+
+    private void unknownFields() {
+        byte[] fields = Base64.getDecoder().decode(text());
+        CodedInputStream each = CodedInputStream.newInstance(fields);
+        try {
+            while (!each.isAtEnd()) {
+                int from = each.getTotalBytesRead();
+                int tag = each.readTag();
+                each.skipField(tag);
+                out.markField(WireFormat.getTagFieldNumber(tag));
+                out.raw(fields, from, each.getTotalBytesRead());
+            }
+        } catch (IOException broken) {
+            throw new IllegalStateException("unknown fields that were read are malformed", broken);
+        }
+    }
+
+    /// Adds the fields that Go always writes to a message that lacks them.
+    ///
+    /// @param first of the marked fields of the message
+    private void zeros(FieldTable table, int first) {
+        for (MessageSchema.WireField field : table.alwaysWritten()) {
+            int number = field.descriptor().getNumber();
+            if (!out.hasField(first, number)) {
+                out.markField(number);
+                zero(field.descriptor(), field.schema().type());
+            }
+        }
+    }
+
+    private void zero(FieldDescriptor field, FieldType type) {
+        String zero =
+                switch (type) {
+                    case FieldType.Structure _ -> "{}";
+                    case FieldType.Scalar.QUANTITY -> "\"0\"";
+                    case FieldType.Scalar.STRING, FieldType.Scalar.DURATION -> "\"\"";
+                    case FieldType.Scalar.TIME, FieldType.Scalar.MICRO_TIME -> null;
+                    case FieldType.Scalar _ -> "0";
+                    case FieldType.Anything _, FieldType.ListOf _, FieldType.MapOf _ -> null;
+                };
+        if (zero == null) {
+            out.header(field.getNumber(), 0);
+        } else {
+            var text = new JsonCursor(zero.getBytes(StandardCharsets.US_ASCII), 0);
+            new JsonToProtobuf(text, out, tables, true).value(field, type);
+        }
     }
 
     private void field(MessageSchema.WireField wire) {
@@ -169,9 +229,15 @@ record JsonToProtobuf(JsonCursor in, WireBuffer out, Map<MessageSchema, FieldTab
         boolean isText = in.peek() == '"';
         out.integer(1, isText ? 1 : 0);
         if (isText) {
+            if (stored) {
+                out.integer(2, 0);
+            }
             string(3);
         } else {
             out.integer(2, in.scalar().intValue());
+            if (stored) {
+                out.header(3, 0);
+            }
         }
         out.close(start);
     }

@@ -9,12 +9,15 @@ import com.google.protobuf.WireFormat;
 import io.leme.machinery.codec.schema.MessageSchema;
 import io.leme.machinery.codec.schema.ProtobufSchemas;
 import io.leme.machinery.meta.GroupVersionKind;
+import io.leme.machinery.meta.status.ApiException;
 import java.io.IOException;
 import java.util.Arrays;
 
 /// Reads the protobuf encoding of Kubernetes: four magic bytes, then a `runtime.Unknown` that names
 /// the kind and contains the message.
-final class ProtobufReader {
+///
+/// Threads: any.
+public final class ProtobufReader {
     /// Nesting of messages. The schemas of custom resource definitions are nested deeper than the
     /// default limit of the protobuf library.
     private static final int MAX_DEPTH = 900;
@@ -22,10 +25,44 @@ final class ProtobufReader {
     private static final byte[] MAGIC = {'k', '8', 's', 0};
 
     private final ProtobufSchemas schemas;
-    private final ProtobufToJson trees = new ProtobufToJson();
+    private final ProtobufToJson trees = new ProtobufToJson(false);
+    private final ProtobufToJson storedTrees = new ProtobufToJson(true);
 
-    ProtobufReader(ProtobufSchemas schemas) {
+    public ProtobufReader(ProtobufSchemas schemas) {
         this.schemas = schemas;
+    }
+
+    /// Whether the bytes begin as this encoding does.
+    public static boolean recognizes(byte[] bytes) {
+        return bytes.length >= MAGIC.length
+                && Arrays.equals(bytes, 0, MAGIC.length, MAGIC, 0, MAGIC.length);
+    }
+
+    /// Chooses the message of a stored value.
+    @FunctionalInterface
+    public interface MessageChoice {
+        /// @throws IOException if values with this envelope can't be read
+        MessageSchema of(String apiVersion, String kind) throws IOException;
+    }
+
+    /// Reads a value of the store, which this reader [#recognizes]. Unknown fields become members
+    /// of the tree that are in no schema, and [ProtobufWriter#writeStored] writes them back.
+    ///
+    /// @throws IOException with a message that has nothing of the content
+    public ObjectNode readStored(byte[] value, MessageChoice choice) throws IOException {
+        Envelope envelope =
+                unknown(
+                        CodedInputStream.newInstance(
+                                value, MAGIC.length, value.length - MAGIC.length));
+        MessageSchema schema = choice.of(envelope.apiVersion(), envelope.kind());
+        ObjectNode object = JsonNodeFactory.instance.objectNode();
+        object.put("kind", envelope.kind()).put("apiVersion", envelope.apiVersion());
+        try {
+            storedTrees.fill(object, message(envelope.raw(), schema), schema);
+        } catch (SchemaPruning.MistypedException | ApiException invalid) {
+            throw new IOException("a field has an invalid value", invalid);
+        }
+        return object;
     }
 
     /// The envelope around a message.
@@ -61,6 +98,7 @@ final class ProtobufReader {
         MessageSchema schema =
                 schemas.message(kind).orElseThrow(() -> DecodeErrors.notRegistered(kind));
         try {
+            ProtobufCost.charge(raw, schema.descriptor(), MAX_DEPTH);
             trees.fill(object, message(raw, schema), schema);
         } catch (IOException broken) {
             throw DecodeErrors.cannotBeHandled(kind, expected, "proto: " + broken.getMessage());
@@ -72,7 +110,6 @@ final class ProtobufReader {
     }
 
     private static DynamicMessage message(ByteString raw, MessageSchema schema) throws IOException {
-        ProtobufCost.charge(raw, schema.descriptor(), MAX_DEPTH);
         CodedInputStream in = raw.newCodedInput();
         in.setRecursionLimit(MAX_DEPTH);
         DynamicMessage.Builder message = DynamicMessage.newBuilder(schema.descriptor());
@@ -82,7 +119,7 @@ final class ProtobufReader {
     }
 
     private static Envelope envelope(byte[] body, GroupVersionKind expected) {
-        if (body.length < MAGIC.length || !Arrays.equals(body, 0, 4, MAGIC, 0, 4)) {
+        if (!recognizes(body)) {
             String magic = Arrays.toString(MAGIC).replace(",", "");
             throw DecodeErrors.unrecognized(
                     expected,

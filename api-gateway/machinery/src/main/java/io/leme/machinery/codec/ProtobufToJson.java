@@ -18,6 +18,7 @@ import io.leme.machinery.codec.schema.MessageSchema;
 import io.leme.machinery.codec.schema.ObjectSchema;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.meta.format.Quantity;
+import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Base64;
@@ -31,6 +32,20 @@ import java.util.List;
 final class ProtobufToJson {
     private static final int INT_OR_STRING_IS_TEXT = 1;
 
+    private final boolean stored;
+
+    /// @param stored whether the messages come from the store. Their unknown fields are kept, and
+    ///   the limits of request bodies don't apply.
+    ProtobufToJson(boolean stored) {
+        this.stored = stored;
+    }
+
+    /// The member of a tree that has the unknown fields of a stored message, in base64. It names
+    /// the message, because inlined messages share one structure.
+    static String unknownMember(MessageSchema schema) {
+        return "$" + schema.name();
+    }
+
     /// Adds the fields of a message to an object.
     void fill(ObjectNode object, DynamicMessage message, MessageSchema schema) {
         for (MessageSchema.WireField field : schema.wireFields()) {
@@ -41,6 +56,25 @@ final class ProtobufToJson {
                 single(object, message.getField(descriptor), field);
             }
         }
+        if (stored && hasUnknownFields(message)) {
+            byte[] unknown = message.getUnknownFields().toByteArray();
+            object.put(unknownMember(schema), Base64.getEncoder().encodeToString(unknown));
+        }
+    }
+
+    /// The library counts a known field with another wire type as unknown, whereas Go refuses it.
+    private static boolean hasUnknownFields(DynamicMessage message) {
+        if (message.getUnknownFields().isEmpty()) {
+            return false;
+        }
+        for (int number : message.getUnknownFields().asMap().keySet()) {
+            FieldDescriptor known = message.getDescriptorForType().findFieldByNumber(number);
+            if (known != null) {
+                throw new SchemaPruning.MistypedException(
+                        "wrong wire type of " + known.getFullName());
+            }
+        }
+        return true;
     }
 
     private void repeated(
@@ -84,7 +118,10 @@ final class ProtobufToJson {
         if (!field.schema().keepsZero() && isZero(value)) {
             return;
         }
-        if (field.dropsEmpty() && value instanceof DynamicMessage empty && isEmpty(empty)) {
+        if (field.dropsEmpty()
+                && value instanceof DynamicMessage empty
+                && isEmpty(empty)
+                && !(stored && hasUnknownFields(empty))) {
             return;
         }
         object.set(field.schema().name(), value(value, field.schema().type()));
@@ -162,13 +199,20 @@ final class ProtobufToJson {
     }
 
     /// Raw JSON inside a message.
-    private static JsonNode raw(DynamicMessage message) {
+    private JsonNode raw(DynamicMessage message) {
         if (message.getDescriptorForType().getName().equals("JSONSchemaProps")) {
             return RawJson.shallow(JsonSchemaPropsCodec.json(message));
         }
         ByteString bytes =
                 (ByteString) message.getField(message.getDescriptorForType().findFieldByNumber(1));
-        return RawJson.parse(bytes);
+        if (!stored || bytes.isEmpty()) {
+            return RawJson.parse(bytes);
+        }
+        try {
+            return JsonText.parseAny(bytes.toByteArray());
+        } catch (IOException notJson) {
+            throw new SchemaPruning.MistypedException("a raw value is not JSON");
+        }
     }
 
     private ArrayNode wrappedList(DynamicMessage message, FieldType elementType) {

@@ -26,8 +26,11 @@ public final class ProtobufWriter {
     private static final String META_GROUP = "meta.k8s.io";
     private static final int ENVELOPE_BYTES = 128;
 
-    /// Field numbers: the message in an envelope, and the parts of every list.
+    /// Field numbers: the parts of an envelope, and those of every list.
     private static final int RAW = 2;
+
+    private static final int CONTENT_ENCODING = 3;
+    private static final int CONTENT_TYPE = 4;
 
     private static final int LIST_METADATA = 1;
     private static final int LIST_ITEMS = 2;
@@ -53,6 +56,20 @@ public final class ProtobufWriter {
     public byte[] write(byte[] json) {
         WireBuffer out = bufferFor(json);
         object(json, out);
+        return out.toArray();
+    }
+
+    /// The bytes that kube-apiserver stores for the object. It compares them to find out whether an
+    /// update changes anything.
+    ///
+    /// @param json of an object, which may have the unknown fields of [ProtobufReader#readStored]
+    /// @param schema message of the object, whatever version the text names
+    public byte[] writeStored(byte[] json, MessageSchema schema) {
+        WireBuffer out = bufferFor(json);
+        envelope(GroupVersionKind.of(LazyTree.of(json)), out);
+        new JsonToProtobuf(new JsonCursor(json, 0), out, tables, true).message(RAW, schema);
+        out.header(CONTENT_ENCODING, 0);
+        out.header(CONTENT_TYPE, 0);
         return out.toArray();
     }
 
@@ -96,12 +113,12 @@ public final class ProtobufWriter {
     private void object(byte[] json, WireBuffer out) {
         GroupVersionKind kind = GroupVersionKind.of(LazyTree.of(json));
         envelope(kind, out);
-        new JsonToProtobuf(new JsonCursor(json, 0), out, tables).message(RAW, require(kind));
+        new JsonToProtobuf(new JsonCursor(json, 0), out, tables, false).message(RAW, require(kind));
     }
 
     private byte[] field(int number, byte[] json, MessageSchema schema) {
         WireBuffer out = bufferFor(json);
-        new JsonToProtobuf(new JsonCursor(json, 0), out, tables).message(number, schema);
+        new JsonToProtobuf(new JsonCursor(json, 0), out, tables, false).message(number, schema);
         return out.toArray();
     }
 

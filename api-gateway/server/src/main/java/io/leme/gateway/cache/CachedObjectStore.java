@@ -8,6 +8,8 @@ import io.leme.gateway.storage.ObjectPage;
 import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.ObjectUpdate;
 import io.leme.gateway.storage.ObjectWatch;
+import io.leme.gateway.storage.OnUnreadable;
+import io.leme.gateway.storage.ReadErrors;
 import io.leme.gateway.storage.ReadVersion;
 import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.gateway.storage.StoredType;
@@ -27,6 +29,9 @@ import java.util.function.Consumer;
 /// An object store that serves lists and watches from memory and forwards everything else to the
 /// store below.
 final class CachedObjectStore implements ObjectStore, AutoCloseable {
+    private static final ListQuery READABLE =
+            ListQuery.mostRecent(SelectionPredicate.EVERYTHING.with(OnUnreadable.SKIP));
+
     private final ObjectStore below;
 
     private final CacheSettings settings;
@@ -73,7 +78,7 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
         if (below.supportsProgress()) {
             return await(revision) ? Optional.of(all()) : Optional.empty();
         }
-        ObjectPage stored = below.list(ListQuery.mostRecent(SelectionPredicate.EVERYTHING));
+        ObjectPage stored = below.list(READABLE);
         return await(Math.max(1, stored.newestVersion()))
                 ? Optional.of(all())
                         .filter(cached ->
@@ -82,7 +87,21 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
     }
 
     private ObjectPage all() {
-        return page(ListQuery.mostRecent(SelectionPredicate.EVERYTHING), 0);
+        return page(READABLE, 0);
+    }
+
+    /// The error of a value that can't be read, if there is any.
+    Optional<ApiObject.ReadError> firstReadError() {
+        return state.unreadable().first();
+    }
+
+    /// -1 while the cache is not filled.
+    long objectCount() {
+        return isReady() ? state.size() : -1;
+    }
+
+    void retryUnreadable() {
+        reflector.retryUnreadable();
     }
 
     /// Requests progress from the store, so that the revision of the cache stays current while no
@@ -100,11 +119,15 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
             }
             case ReadVersion.Any any -> {
                 requireReady();
-                yield state.find(name);
+                yield find(name);
             }
             case ReadVersion.NotOlderThan notOlder ->
-                    isFresh(notOlder) ? state.find(name) : below.get(name, version);
+                    isFresh(notOlder) ? find(name) : below.get(name, version);
         };
+    }
+
+    private Optional<ApiObject> find(NamespacedName name) {
+        return state.find(name).map(ReadErrors::requireReadable);
     }
 
     @Override
@@ -153,6 +176,11 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
         return charges.write(state.find(name), () -> below.delete(name, check));
     }
 
+    @Override
+    public void deleteUnreadable(NamespacedName name, boolean dryRun) {
+        below.deleteUnreadable(name, dryRun);
+    }
+
     /// Shares the cache.
     @Override
     public ObjectStore withPrecondition(CreatePrecondition precondition) {
@@ -182,7 +210,8 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
                             ? state.watchWithState(query)
                             : state.watchAfterState(
                                     query,
-                                    below.list(new ListQuery(query.selection(), version, 0, "")));
+                                    below.list(
+                                            new ListQuery(query.stateSelection(), version, 0, "")));
         };
     }
 

@@ -4,6 +4,7 @@ import io.leme.gateway.storage.ObjectPage;
 import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.ObjectStores;
 import io.leme.gateway.storage.StoredType;
+import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.meta.GroupResource;
 import java.util.HashMap;
@@ -61,6 +62,33 @@ public final class CachedObjectStores implements ObjectStores, AutoCloseable {
             objects.put(each.resource(), page.get());
         }
         return Optional.of(objects);
+    }
+
+    /// The number of cached objects of each type; -1 for a cache that is not filled.
+    public Map<GroupResource, Long> objectCounts() {
+        Map<GroupResource, Long> counts = new HashMap<>();
+        opened.forEach(each -> counts.put(each.resource(), each.objectCount()));
+        return counts;
+    }
+
+    /// Lists the types again that have unreadable values. To be called when the keys of encryption
+    /// have changed. The watches of those types end with 410, so that their clients list again too.
+    public void retryUnreadable() {
+        opened.forEach(CachedObjectStore::retryUnreadable);
+    }
+
+    /// The error of a value in an API group that can't be read, if there is any.
+    public Optional<ApiObject.ReadError> firstReadError(String group) {
+        for (CachedObjectStore each : opened) {
+            Optional<ApiObject.ReadError> error =
+                    each.resource().group().equals(group)
+                            ? each.firstReadError()
+                            : Optional.empty();
+            if (error.isPresent()) {
+                return error;
+            }
+        }
+        return Optional.empty();
     }
 
     /// Drops old changes from the histories. To be called every few seconds.

@@ -4,6 +4,7 @@ import io.leme.gateway.storage.ListQuery;
 import io.leme.gateway.storage.ObjectPage;
 import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.ObjectWatch;
+import io.leme.gateway.storage.OnUnreadable;
 import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.gateway.storage.StoredType;
 import io.leme.gateway.storage.WatchQuery;
@@ -26,6 +27,9 @@ final class Reflector implements AutoCloseable {
     /// Effectively unlimited.
     private static final Duration FOREVER = Duration.ofDays(36_500);
 
+    private static final SelectionPredicate ALL =
+            SelectionPredicate.EVERYTHING.with(OnUnreadable.REPORT);
+
     private final ObjectStore store;
     private final StoredType type;
     private final WatchCache state;
@@ -34,6 +38,9 @@ final class Reflector implements AutoCloseable {
 
     private volatile @Nullable ObjectWatch watch;
     private volatile boolean closed;
+
+    /// Whether keys have changed since the last list began.
+    private volatile boolean keysChanged;
 
     private Reflector(
             ObjectStore store, StoredType type, WatchCache state, CacheSettings settings) {
@@ -57,6 +64,19 @@ final class Reflector implements AutoCloseable {
         if (open != null) {
             open.requestProgress();
         }
+    }
+
+    /// Lists again if a value could not be read, or can't be read by a list or change in progress.
+    void retryUnreadable() {
+        keysChanged = true;
+        ObjectWatch open = watch;
+        if (open != null && mayHeal()) {
+            open.close();
+        }
+    }
+
+    private boolean mayHeal() {
+        return keysChanged && !state.unreadable().isEmpty();
     }
 
     @Override
@@ -89,14 +109,12 @@ final class Reflector implements AutoCloseable {
     /// Lists and watches; returns when the watch ends or the store can't be read.
     private void listAndWatch() throws InterruptedException {
         try {
-            ObjectPage page = store.list(ListQuery.mostRecent(SelectionPredicate.EVERYTHING));
+            keysChanged = false;
+            ObjectPage page = store.list(ListQuery.mostRecent(ALL));
             state.reset(page);
             WatchQuery query =
                     new WatchQuery(
-                            SelectionPredicate.EVERYTHING,
-                            new WatchQuery.Start.After(page.resourceVersion()),
-                            true,
-                            FOREVER);
+                            ALL, new WatchQuery.Start.After(page.resourceVersion()), true, FOREVER);
             try (ObjectWatch open = store.watch(query)) {
                 watch = open;
                 applyChanges(open);
@@ -110,7 +128,7 @@ final class Reflector implements AutoCloseable {
 
     private void applyChanges(ObjectWatch open) throws InterruptedException {
         var signals = new RevisionReader(open);
-        while (!closed) {
+        while (!closed && !mayHeal()) {
             switch (signals.next()) {
                 case WatchSignal.Changed first -> state.apply(signals.revisionOf(first));
                 case WatchSignal.Bookmark(long revision, boolean end) -> state.advance(revision);

@@ -3,6 +3,7 @@ package io.leme.gateway.cache;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.storage.ObjectUpdate;
 import io.leme.gateway.storage.StoredType;
+import io.leme.gateway.telemetry.RequestMeasurement;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.codec.TreeCost;
@@ -43,7 +44,7 @@ record RequestCharges(StoredType type, WatchCache cache, CacheMemory memory) {
             RequestMemory.requireWorkspace(
                     Math.min(estimate, memory.budget().requestLimitBytes() / 2));
         }
-        return RequestMemory.preemptibly(bytes, work);
+        return RequestMemory.preemptibly(bytes, RequestMeasurement.carry(work));
     }
 
     /// @param position of the history when the objects were current

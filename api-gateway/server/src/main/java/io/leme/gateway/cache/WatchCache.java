@@ -45,6 +45,7 @@ final class WatchCache {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition advanced = lock.newCondition();
     private final TreeMap<String, ApiObject> objects = new TreeMap<>(NamespacedName::comparePaths);
+    private final UnreadableObjects unreadable;
     private final ChangeHistory history;
     private final OpenSnapshots snapshots = new OpenSnapshots();
     private final AtomicLong objectBytes = new AtomicLong();
@@ -59,6 +60,7 @@ final class WatchCache {
     WatchCache(StoredType type, CacheSettings settings, ChangeHistory history, CacheMemory memory) {
         this.type = type;
         this.historyLimit = settings.historyLimit();
+        this.unreadable = new UnreadableObjects(type.resource());
         this.history = history;
         this.memory = memory;
     }
@@ -81,6 +83,7 @@ final class WatchCache {
             history.reset(page.resourceVersion(), objectBytes.get());
             count(page.items().stream().mapToLong(WatchCache::bytes).sum() - objectBytes.get());
             page.items().forEach(object -> objects.put(object.name().path(), object));
+            unreadable.replaceBy(page.items());
             revision = page.resourceVersion();
             advanced.signalAll();
         } finally {
@@ -102,7 +105,7 @@ final class WatchCache {
     }
 
     private void applyChange(WatchSignal.Changed signal) {
-        ApiObject object = signal.object();
+        ApiObject object = withLastReadableState(signal.object());
         NamespacedName name = object.name();
         boolean deleted = signal.type() == ChangeType.DELETED;
         ApiObject before = deleted ? objects.remove(name.path()) : objects.put(name.path(), object);
@@ -112,10 +115,25 @@ final class WatchCache {
 
         ObjectChange change =
                 new ObjectChange(name, before, deleted ? null : object, object.resourceVersion());
+        unreadable.update(name, change.after());
         count(bytes(change.after()) - bytes(before));
         history.add(change, memory.nanoTime(), historyLimit);
         watches.forEach(watch -> watch.offer(change));
         revision = Math.max(revision, change.revision());
+    }
+
+    /// Watches keep the last readable state of an object, and their next event has to follow from
+    /// it.
+    private ApiObject withLastReadableState(ApiObject object) {
+        ApiObject.ReadError error = object.readError();
+        ApiObject last = error == null ? null : objects.get(object.name().path());
+        return error == null || last == null
+                ? object
+                : last.at(object.resourceVersion()).unreadable(error);
+    }
+
+    UnreadableObjects unreadable() {
+        return unreadable;
     }
 
     /// Records that every change up to this revision has been applied.
@@ -167,6 +185,7 @@ final class WatchCache {
         return true;
     }
 
+    /// @return a placeholder if the object can't be read
     Optional<ApiObject> find(NamespacedName name) {
         lock.lock();
         try {
@@ -178,13 +197,16 @@ final class WatchCache {
 
     Snapshot snapshot(SelectionPredicate selection) {
         Snapshot scope;
+        boolean allReadable;
         lock.lock();
         try {
+            unreadable.requireNoneIn(selection);
+            allReadable = unreadable.isEmpty();
             scope = new Snapshot(revision, history.position(), scope(selection));
         } finally {
             lock.unlock();
         }
-        if (selection.isWholeScope()) {
+        if (selection.isWholeScope() && allReadable) {
             return scope;
         }
         return new Snapshot(
@@ -248,21 +270,32 @@ final class WatchCache {
 
     /// Opens a watch that begins with the current state.
     BufferedWatch watchWithState(WatchQuery query) {
-        if (!query.selection().isWholeScope()) {
+        SelectionPredicate selection = query.stateSelection();
+        if (!selection.isWholeScope()) {
             // Objects remember their labels and fields, so they are not parsed under the lock
             // below.
-            var _ = snapshot(query.selection());
+            var _ = snapshot(selection);
         }
         lock.lock();
         try {
+            unreadable.requireNoneIn(selection);
             List<ApiObject> state =
-                    scope(query.selection()).stream()
-                            .filter(object -> query.selection().matches(object, type.fields()))
+                    scope(selection).stream()
+                            .filter(object -> selection.matches(object, type.fields()))
                             .toList();
             BufferedWatch watch = BufferedWatch.open(query, type.fields(), state, revision);
             snapshots.add(state, history.position(), watch::hasState, watch::evict);
             register(watch);
             return watch;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    int size() {
+        lock.lock();
+        try {
+            return objects.size();
         } finally {
             lock.unlock();
         }

@@ -12,6 +12,9 @@
 /// compacted, it lists the type again, and open watches end with 410 so that their clients list
 /// again too.
 ///
+/// A value that can't be read is cached as a placeholder, so that it fails only the requests that
+/// may need it: see [io.leme.gateway.storage.OnUnreadable].
+///
 /// Threads: one thread per type changes the state. Readers copy references under the same lock and
 /// filter them without it.
 ///

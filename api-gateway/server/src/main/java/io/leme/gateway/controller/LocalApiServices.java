@@ -106,7 +106,7 @@ public final class LocalApiServices implements AutoCloseable {
         Resource apis = ensuring.resource(RESOURCE);
         Set<String> present = new HashSet<>();
         Set<String> left = new HashSet<>();
-        for (ApiObject each : apis.list("", ListOptions.ALL).items()) {
+        for (ApiObject each : apis.listReadable("", ListOptions.ALL).items()) {
             present.add(each.meta().name());
             if (each.meta().labels().getOrDefault(MANAGED, "").equals(WHILE_SERVED)) {
                 left.add(each.meta().name());

@@ -159,8 +159,7 @@ final class NamespaceReconciler {
             String namespace, Resource resource, NamespaceConditionUpdater remains) {
         GroupResource kind = resource.definition().resource().groupResource();
         try {
-            resource.deleteCollection(
-                    CONTROLLER, namespace, ListOptions.ALL, ApiDeleteOptions.BACKGROUND);
+            deleteAll(namespace, resource);
 
             remains.add(kind, resource.list(namespace, ListOptions.ALL).items());
         } catch (ApiException failure) {
@@ -170,6 +169,19 @@ final class NamespaceReconciler {
                     kind,
                     failure.status().message());
             remains.addFailure(failure.status().message());
+        }
+    }
+
+    /// A value that can't be read holds up the namespace, but not its other objects.
+    private static void deleteAll(String namespace, Resource resource) {
+        try {
+            resource.deleteCollection(
+                    CONTROLLER, namespace, ListOptions.ALL, ApiDeleteOptions.BACKGROUND);
+        } catch (ApiException failure) {
+            failure.throwUnless(StatusReason.STORAGE_READ_ERROR);
+            for (ApiObject each : resource.listReadable(namespace, ListOptions.ALL).items()) {
+                resource.delete(CONTROLLER, each.name(), ApiDeleteOptions.BACKGROUND);
+            }
         }
     }
 

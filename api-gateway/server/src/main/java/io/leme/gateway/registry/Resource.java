@@ -42,6 +42,12 @@ public interface Resource {
         throw unsupported("list");
     }
 
+    /// Lists without the objects whose values can't be read. It is for the work of the gateway that
+    /// has to go on, and that does no harm if it takes such an object for absent.
+    default ResourceList listReadable(String namespace, ListOptions options) {
+        return list(namespace, options);
+    }
+
     /// Opens a watch. Invalid options throw; later failures arrive as a signal.
     default ObjectWatch watch(String namespace, ListOptions options) {
         throw unsupported("watch");
@@ -49,7 +55,8 @@ public interface Resource {
 
     /// Opens a watch of objects in the version in which they are stored. It is for controllers that
     /// use only the metadata, which is the same in all versions, and that need the events even when
-    /// the conversion webhook does not respond.
+    /// the conversion webhook does not respond. An object whose value can't be read counts as
+    /// absent.
     default ObjectWatch watchStored(String namespace, ListOptions options) {
         return watch(namespace, options);
     }
@@ -115,6 +122,12 @@ public interface Resource {
 
     default DeleteResult delete(
             RequestContext context, NamespacedName name, ApiDeleteOptions options) {
+        throw unsupported("delete");
+    }
+
+    /// Deletes a value that can't be read, without admission, finalizers or a grace period. The
+    /// caller has authorized the verb `unsafe-delete-ignore-read-errors`.
+    default DeleteResult deleteUnreadable(NamespacedName name, boolean dryRun) {
         throw unsupported("delete");
     }
 

@@ -138,7 +138,7 @@ public final class ResourceInformer implements AutoCloseable {
     }
 
     private long newest() {
-        return resource.list("", ListOptions.ALL).items().stream()
+        return resource.listReadable("", ListOptions.ALL).items().stream()
                 .mapToLong(ApiObject::resourceVersion)
                 .max()
                 .orElse(0);

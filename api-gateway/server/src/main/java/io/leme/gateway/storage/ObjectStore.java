@@ -58,6 +58,12 @@ public interface ObjectStore {
     /// @throws io.leme.machinery.meta.status.ApiException NotFound, or the exception of `check`
     ApiObject delete(NamespacedName name, Consumer<ApiObject> check);
 
+    /// Deletes a value that can't be read.
+    ///
+    /// @param dryRun whether to check only
+    /// @throws io.leme.machinery.meta.status.ApiException NotFound, or Conflict if it is readable
+    void deleteUnreadable(NamespacedName name, boolean dryRun);
+
     /// The same objects, of which new ones are only created under a precondition.
     ObjectStore withPrecondition(CreatePrecondition precondition);
 

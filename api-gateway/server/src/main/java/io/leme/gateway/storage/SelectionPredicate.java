@@ -2,6 +2,8 @@ package io.leme.gateway.storage;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.selector.FieldRequirement;
 import io.leme.machinery.meta.selector.FieldSelector;
 import io.leme.machinery.meta.selector.LabelSelector;
 import java.util.Optional;
@@ -13,11 +15,45 @@ import java.util.function.BiFunction;
 /// @param name set if at most one object can match
 /// @param labels label selector
 /// @param fields field selector
+/// @param onUnreadable treatment of values that can't be read
 public record SelectionPredicate(
-        String namespace, Optional<String> name, LabelSelector labels, FieldSelector fields) {
+        String namespace,
+        Optional<String> name,
+        LabelSelector labels,
+        FieldSelector fields,
+        OnUnreadable onUnreadable) {
     public static final SelectionPredicate EVERYTHING =
             new SelectionPredicate(
                     "", Optional.empty(), LabelSelector.EVERYTHING, FieldSelector.EVERYTHING);
+
+    /// The criteria of a client, who must not miss an object.
+    public SelectionPredicate(
+            String namespace, Optional<String> name, LabelSelector labels, FieldSelector fields) {
+        this(namespace, name, labels, fields, OnUnreadable.FAIL);
+    }
+
+    public SelectionPredicate with(OnUnreadable treatment) {
+        return new SelectionPredicate(namespace, name, labels, fields, treatment);
+    }
+
+    /// Whether an object of which only the name is known may match.
+    public boolean mayMatch(NamespacedName object) {
+        return isInScope(object)
+                && fields.requirements().stream().allMatch(each -> mayMeet(each, object));
+    }
+
+    private static boolean mayMeet(FieldRequirement requirement, NamespacedName object) {
+        return switch (requirement.field()) {
+            case "metadata.name" -> requirement.matches(object.name());
+            case "metadata.namespace" -> requirement.matches(object.namespace());
+            default -> true;
+        };
+    }
+
+    private boolean isInScope(NamespacedName object) {
+        return (namespace.isEmpty() || namespace.equals(object.namespace()))
+                && (name.isEmpty() || name.get().equals(object.name()));
+    }
 
     public static SelectionPredicate namespace(String namespace) {
         return new SelectionPredicate(
@@ -31,10 +67,8 @@ public record SelectionPredicate(
 
     /// @param fieldText field reader of the type
     public boolean matches(ApiObject object, BiFunction<ObjectNode, String, String> fieldText) {
-        if (!namespace.isEmpty() && !namespace.equals(object.name().namespace())) {
-            return false;
-        }
-        if (name.isPresent() && !name.get().equals(object.name().name())) {
+        if (!isInScope(object.name())
+                || (onUnreadable == OnUnreadable.SKIP && object.readError() != null)) {
             return false;
         }
         return labels.matches(object::label)

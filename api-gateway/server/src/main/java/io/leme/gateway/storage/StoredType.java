@@ -14,12 +14,14 @@ import java.util.function.BiFunction;
 /// @param fields returns the value of a selectable field, or an empty text if it is absent
 /// @param definitionKey key of the object that defines this type, which a [CreatePrecondition] is
 ///   about; empty for built-in types
+/// @param forms in which objects may be stored
 public record StoredType(
         GroupResource resource,
         GroupVersionKind kind,
         String keyPrefix,
         BiFunction<ObjectNode, String, String> fields,
-        String definitionKey) {
+        String definitionKey,
+        StoredForms forms) {
     private static final String ROOT = "/registry";
 
     public StoredType {
@@ -27,6 +29,16 @@ public record StoredType(
             throw new IllegalArgumentException(
                     "a key prefix begins and ends with a slash: " + keyPrefix);
         }
+    }
+
+    /// A type whose objects are stored as they are served.
+    public StoredType(
+            GroupResource resource,
+            GroupVersionKind kind,
+            String keyPrefix,
+            BiFunction<ObjectNode, String, String> fields,
+            String definitionKey) {
+        this(resource, kind, keyPrefix, fields, definitionKey, StoredForms.SERVED);
     }
 
     /// A built-in type.
@@ -45,7 +57,12 @@ public record StoredType(
                 kind,
                 root + keyPrefix.substring(ROOT.length()),
                 fields,
-                definitionKey.isEmpty() ? "" : root + definitionKey.substring(ROOT.length()));
+                definitionKey.isEmpty() ? "" : root + definitionKey.substring(ROOT.length()),
+                forms);
+    }
+
+    public StoredType withForms(StoredForms others) {
+        return new StoredType(resource, kind, keyPrefix, fields, definitionKey, others);
     }
 
     /// Extracts the object's name from its key.

@@ -10,6 +10,15 @@ import java.time.Duration;
 /// @param lifetime time after which the watch ends without an error
 public record WatchQuery(
         SelectionPredicate selection, Start start, boolean bookmarks, Duration lifetime) {
+    /// The objects of the initial state. A watch that does not mark the end of that state never
+    /// claims that it is complete, so it begins without the objects that can't be read.
+    public SelectionPredicate stateSelection() {
+        boolean complete = start instanceof Start.WithState state && state.endBookmark();
+        return complete || selection.onUnreadable() != OnUnreadable.FAIL
+                ? selection
+                : selection.with(OnUnreadable.SKIP);
+    }
+
     /// The start position of a watch.
     public sealed interface Start {
         /// Only changes after this revision.

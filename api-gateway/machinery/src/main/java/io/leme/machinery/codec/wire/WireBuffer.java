@@ -112,6 +112,16 @@ public final class WireBuffer {
         offsets[fields++] = size;
     }
 
+    /// Whether a field of the message that begins with the mark `first` has been marked.
+    public boolean hasField(int first, int number) {
+        for (int i = first; i < fields; i++) {
+            if (numbers[i] == number) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /// Puts the fields of a message in the order of their numbers, so that equal objects have equal
     /// bytes, and forgets their marks.
     public void sortFields(int first) {

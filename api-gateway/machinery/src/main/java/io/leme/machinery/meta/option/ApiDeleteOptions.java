@@ -16,11 +16,16 @@ import java.util.function.Predicate;
 /// @param preconditions conditions on the current object
 /// @param gracePeriodSeconds never negative: as in Kubernetes, a negative value becomes 1
 /// @param propagation empty for the default of the resource
+/// @param ignoresReadErrors whether the client asks to delete a value that can't be read
 public record ApiDeleteOptions(
         boolean dryRun,
         Preconditions preconditions,
         Optional<Long> gracePeriodSeconds,
-        Optional<PropagationPolicy> propagation) {
+        Optional<PropagationPolicy> propagation,
+        boolean ignoresReadErrors) {
+    private static final String IGNORE_READ_ERRORS =
+            "ignoreStoreReadErrorWithClusterBreakingPotential";
+
     public static final ApiDeleteOptions DEFAULT =
             new ApiDeleteOptions(false, Preconditions.NONE, Optional.empty(), Optional.empty());
 
@@ -28,6 +33,15 @@ public record ApiDeleteOptions(
     public static final ApiDeleteOptions BACKGROUND =
             new ApiDeleteOptions(
                     false, "", "", Optional.empty(), Optional.of(PropagationPolicy.BACKGROUND));
+
+    /// The options of an ordinary deletion.
+    public ApiDeleteOptions(
+            boolean dryRun,
+            Preconditions preconditions,
+            Optional<Long> gracePeriodSeconds,
+            Optional<PropagationPolicy> propagation) {
+        this(dryRun, preconditions, gracePeriodSeconds, propagation, false);
+    }
 
     /// @param uid required uid; an empty text accepts any
     /// @param resourceVersion required version; an empty text accepts any
@@ -58,6 +72,20 @@ public record ApiDeleteOptions(
         return new ApiDeleteOptions(dryRun, required, gracePeriodSeconds, propagation);
     }
 
+    /// @throws ApiException Invalid if an option is set that applies to single objects only
+    public void requireValidForCollection() {
+        if (ignoresReadErrors) {
+            throw ApiErrors.invalidOptions(
+                    "DeleteOptions",
+                    List.of(
+                            FieldError.invalid(
+                                    IGNORE_READ_ERRORS,
+                                    true,
+                                    "is not allowed with DELETECOLLECTION, try again"
+                                            + " after removing the option")));
+        }
+    }
+
     /// The object that admission webhooks receive.
     public ObjectNode toObject() {
         ObjectNode object = JsonNodeFactory.instance.objectNode();
@@ -84,7 +112,8 @@ public record ApiDeleteOptions(
                         Preconditions.fromQuery(query),
                         query.number("gracePeriodSeconds"),
                         query.flag("orphanDependents"),
-                        query.first("propagationPolicy"))
+                        query.first("propagationPolicy"),
+                        query.flag(IGNORE_READ_ERRORS).orElse(false))
                 .checked();
     }
 
@@ -102,7 +131,8 @@ public record ApiDeleteOptions(
                         Preconditions.fromBody(body.path("preconditions")),
                         grace.isNumber() ? Optional.of(grace.asLong()) : Optional.empty(),
                         orphan.isBoolean() ? Optional.of(orphan.asBoolean()) : Optional.empty(),
-                        policy.isTextual() ? Optional.of(policy.asText()) : Optional.empty())
+                        policy.isTextual() ? Optional.of(policy.asText()) : Optional.empty(),
+                        body.path(IGNORE_READ_ERRORS).booleanValue())
                 .checked();
     }
 
@@ -112,11 +142,18 @@ public record ApiDeleteOptions(
             Preconditions preconditions,
             Optional<Long> grace,
             Optional<Boolean> orphan,
-            Optional<String> policy) {
+            Optional<String> policy,
+            boolean ignoresReadErrors) {
         ApiDeleteOptions checked() {
             List<FieldError> errors = new ArrayList<>();
             policy.ifPresent(text -> checkPolicy(text, errors));
             boolean dry = DryRun.read(dryRun, errors);
+            if (ignoresReadErrors) {
+                refuseIf(policy.isPresent(), "propagationPolicy", errors);
+                refuseIf(orphan.isPresent(), "orphanDependents", errors);
+                refuseIf(grace.isPresent(), "gracePeriodSeconds", errors);
+                refuseIf(!preconditions.equals(Preconditions.NONE), "preconditions", errors);
+            }
             if (!errors.isEmpty()) {
                 throw ApiErrors.invalidOptions("DeleteOptions", errors);
             }
@@ -125,7 +162,19 @@ public record ApiDeleteOptions(
                     preconditions,
                     grace.map(seconds -> seconds < 0 ? 1 : seconds),
                     policy.flatMap(PropagationPolicy::of)
-                            .or(() -> orphan.map(ApiDeleteOptions::ofOrphanDependents)));
+                            .or(() -> orphan.map(ApiDeleteOptions::ofOrphanDependents)),
+                    ignoresReadErrors);
+        }
+
+        /// These options need the object, so they can't apply to one that is unreadable.
+        private static void refuseIf(boolean set, String option, List<FieldError> errors) {
+            if (set) {
+                errors.add(
+                        FieldError.invalid(
+                                IGNORE_READ_ERRORS,
+                                true,
+                                "cannot be set together with ." + option));
+            }
         }
 
         private void checkPolicy(String text, List<FieldError> errors) {

@@ -17,6 +17,7 @@ public enum StatusReason {
     TOO_MANY_REQUESTS("TooManyRequests", 429),
     INTERNAL_ERROR("InternalError", 500),
     SERVER_TIMEOUT("ServerTimeout", 500),
+    STORAGE_READ_ERROR("StorageReadError", 500),
     SERVICE_UNAVAILABLE("ServiceUnavailable", 503),
     TIMEOUT("Timeout", 504);
 

@@ -40,7 +40,7 @@ record FlowObjects(Resource schemas, Resource levels, InstantSource clock) {
 
     /// The objects by name.
     static Map<String, ObjectNode> read(Resource resource, ListOptions options) {
-        return resource.list("", options).items().stream()
+        return resource.listReadable("", options).items().stream()
                 .collect(Collectors.toMap(each -> each.name().name(), ApiObject::tree));
     }
 

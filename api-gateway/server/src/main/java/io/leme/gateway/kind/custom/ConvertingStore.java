@@ -70,6 +70,11 @@ record ConvertingStore(ObjectStore delegate, VersionConversion conversion) imple
     }
 
     @Override
+    public void deleteUnreadable(NamespacedName name, boolean dryRun) {
+        delegate.deleteUnreadable(name, dryRun);
+    }
+
+    @Override
     public ObjectStore withPrecondition(CreatePrecondition precondition) {
         return new ConvertingStore(delegate.withPrecondition(precondition), conversion);
     }

@@ -13,7 +13,7 @@ import java.util.List;
 /// The stored definitions at one moment, and the same with the status that they should have.
 record DefinitionStatuses(List<ApiObject> stored, List<ApiObject> decided) {
     static DefinitionStatuses read(Resource definitions, Instant now) {
-        List<ApiObject> stored = definitions.list("", ListOptions.ALL).items();
+        List<ApiObject> stored = definitions.listReadable("", ListOptions.ALL).items();
         return new DefinitionStatuses(stored, DefinitionNames.decide(stored, now));
     }
 

@@ -60,6 +60,16 @@ final class DeleteOperation {
         return new DeleteResult.LastState(resource.served(outcome.object()));
     }
 
+    /// What the object has reserved, such as an address, is not known, and is left to the repair.
+    DeleteResult deleteUnreadable(NamespacedName name, boolean dryRun) {
+        resource.store().deleteUnreadable(name, dryRun);
+        return new DeleteResult.Gone(
+                ApiStatus.success(
+                        StatusDetails.of(
+                                new GroupResource("", resource.definition().kind().kind()),
+                                name.name())));
+    }
+
     private Decision decide(
             RequestContext context,
             NamespacedName name,

@@ -4,6 +4,7 @@ import io.leme.gateway.registry.ResourceList;
 import io.leme.gateway.storage.ListQuery;
 import io.leme.gateway.storage.ObjectPage;
 import io.leme.gateway.storage.ObjectWatch;
+import io.leme.gateway.storage.OnUnreadable;
 import io.leme.gateway.storage.ReadVersion;
 import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.gateway.storage.WatchQuery;
@@ -39,10 +40,10 @@ final class ReadOperations {
                 .orElseThrow(() -> resource.notFound(name));
     }
 
-    ResourceList list(String namespace, ListOptions options) {
+    ResourceList list(String namespace, ListOptions options, OnUnreadable onUnreadable) {
         ListQuery query =
                 new ListQuery(
-                        selection(namespace, options),
+                        selection(namespace, options).with(onUnreadable),
                         listVersion(options),
                         options.limit(),
                         options.continueToken());
@@ -57,14 +58,15 @@ final class ReadOperations {
     }
 
     ObjectWatch watch(String namespace, ListOptions options) {
-        return resource.conversion().toServed(resource.store().watch(query(namespace, options)));
+        return resource.conversion()
+                .toServed(resource.store().watch(query(namespace, options, OnUnreadable.FAIL)));
     }
 
     ObjectWatch watchStored(String namespace, ListOptions options) {
-        return resource.store().watchStored(query(namespace, options));
+        return resource.store().watchStored(query(namespace, options, OnUnreadable.SKIP));
     }
 
-    private WatchQuery query(String namespace, ListOptions options) {
+    private WatchQuery query(String namespace, ListOptions options, OnUnreadable onUnreadable) {
         long seconds =
                 options.timeoutSeconds()
                         .filter(asked -> asked != 0)
@@ -74,7 +76,7 @@ final class ReadOperations {
                                                 .random()
                                                 .nextInt(MIN_WATCH_SECONDS));
         return new WatchQuery(
-                selection(namespace, options),
+                selection(namespace, options).with(onUnreadable),
                 start(options),
                 options.allowWatchBookmarks(),
                 Duration.ofSeconds(Math.clamp(seconds, 0, MAX_WATCH_SECONDS)));

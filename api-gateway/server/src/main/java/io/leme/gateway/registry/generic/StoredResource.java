@@ -13,6 +13,7 @@ import io.leme.gateway.registry.SubresourceView;
 import io.leme.gateway.registry.VersionConversion;
 import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.ObjectWatch;
+import io.leme.gateway.storage.OnUnreadable;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.DecodedObject;
 import io.leme.machinery.codec.ObjectDecoder;
@@ -177,7 +178,12 @@ public final class StoredResource implements Resource {
 
     @Override
     public ResourceList list(String namespace, ListOptions options) {
-        return reads.list(namespace, options);
+        return reads.list(namespace, options, OnUnreadable.FAIL);
+    }
+
+    @Override
+    public ResourceList listReadable(String namespace, ListOptions options) {
+        return reads.list(namespace, options, OnUnreadable.SKIP);
     }
 
     @Override
@@ -193,6 +199,9 @@ public final class StoredResource implements Resource {
     @Override
     public ApiObject create(
             RequestContext context, String namespace, ObjectNode object, WriteOptions options) {
+        if (context.isDirect()) {
+            return audited().create(context.audited(), namespace, object, options);
+        }
         return creation.create(context, namespace, object, options);
     }
 
@@ -203,6 +212,9 @@ public final class StoredResource implements Resource {
             String subresource,
             ObjectNode object,
             WriteOptions options) {
+        if (context.isDirect()) {
+            return audited().update(context.audited(), name, subresource, object, options);
+        }
         updates.requireMatchingUrl(name, ObjectMeta.of(object));
         return write(
                 new UpdateOperation.UpdateRequest(
@@ -221,6 +233,9 @@ public final class StoredResource implements Resource {
             String subresource,
             ObjectPatch patch,
             WriteOptions options) {
+        if (context.isDirect()) {
+            return audited().patch(context.audited(), name, subresource, patch, options);
+        }
         UpdateOperation.DesiredState patched =
                 current ->
                         patched(
@@ -246,6 +261,9 @@ public final class StoredResource implements Resource {
             String subresource,
             ObjectNode configuration,
             WriteOptions options) {
+        if (context.isDirect()) {
+            return audited().apply(context.audited(), name, subresource, configuration, options);
+        }
         boolean viewed = resource.strategy().view(subresource).isPresent();
         ResourceContext written = viewed ? resource.withKind(kindOf(subresource)) : resource;
         UpdateOperation.DesiredState applied =
@@ -321,6 +339,9 @@ public final class StoredResource implements Resource {
             String subresource,
             ObjectNode body,
             WriteOptions options) {
+        if (context.isDirect()) {
+            return audited().act(context.audited(), name, subresource, body, options);
+        }
         SubresourceAction action = actions.get(subresource);
         if (action == null) {
             throw ApiErrors.methodNotSupported(resource.groupResource(), "create");
@@ -333,7 +354,15 @@ public final class StoredResource implements Resource {
     @Override
     public DeleteResult delete(
             RequestContext context, NamespacedName name, ApiDeleteOptions options) {
+        if (context.isDirect()) {
+            return audited().delete(context.audited(), name, options);
+        }
         return deletion.delete(context, name, options);
+    }
+
+    @Override
+    public DeleteResult deleteUnreadable(NamespacedName name, boolean dryRun) {
+        return deletion.deleteUnreadable(name, dryRun);
     }
 
     @Override
@@ -342,7 +371,11 @@ public final class StoredResource implements Resource {
             String namespace,
             ListOptions selection,
             ApiDeleteOptions options) {
-        ResourceList listed = reads.list(namespace, selection);
+        if (context.isDirect()) {
+            return audited().deleteCollection(context.audited(), namespace, selection, options);
+        }
+        options.requireValidForCollection();
+        ResourceList listed = list(namespace, selection);
         for (ApiObject object : listed.items()) {
             try {
                 deletion.delete(context, object.name(), options);
@@ -351,5 +384,9 @@ public final class StoredResource implements Resource {
             }
         }
         return listed;
+    }
+
+    private Resource audited() {
+        return resource.dependencies().audit().around(this);
     }
 }

@@ -1,18 +1,18 @@
 package io.leme.gateway.storage.keyed;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.storage.ListQuery;
 import io.leme.gateway.storage.ObjectPage;
 import io.leme.gateway.storage.ObjectWatch;
+import io.leme.gateway.storage.OnUnreadable;
 import io.leme.gateway.storage.StoredType;
 import io.leme.gateway.storage.WatchQuery;
 import io.leme.gateway.storage.WatchSignal;
+import io.leme.gateway.storage.format.ObjectValues;
 import io.leme.gateway.storage.watch.BufferedWatch;
 import io.leme.gateway.storage.watch.ObjectChange;
 import io.leme.machinery.codec.ApiObject;
-import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.ApiStatus;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,9 +26,11 @@ final class FeedWatch implements ObjectWatch, KeySpace.Listener {
     private final StoredType type;
     private final BufferedWatch session;
     private final PageReader pages;
+    private final boolean readsPreviousStates;
     private volatile KeySpace.@Nullable Feed feed;
 
-    private FeedWatch(StoredType type, BufferedWatch session, PageReader pages) {
+    private FeedWatch(StoredType type, BufferedWatch session, PageReader pages, WatchQuery query) {
+        this.readsPreviousStates = query.selection().onUnreadable() != OnUnreadable.REPORT;
         this.pages = pages;
         this.type = type;
         this.session = session;
@@ -42,7 +44,7 @@ final class FeedWatch implements ObjectWatch, KeySpace.Listener {
                     start(keys, type, query, pages, null, keys.read(type.keyPrefix()).revision());
             case WatchQuery.Start.WithState state -> {
                 ObjectPage page =
-                        pages.read(new ListQuery(query.selection(), state.version(), 0, ""));
+                        pages.read(new ListQuery(query.stateSelection(), state.version(), 0, ""));
                 yield start(keys, type, query, pages, page, page.resourceVersion());
             }
         };
@@ -57,7 +59,7 @@ final class FeedWatch implements ObjectWatch, KeySpace.Listener {
             long revision) {
         List<ApiObject> items = state == null ? List.of() : state.items();
         BufferedWatch session = BufferedWatch.open(query, type.fields(), items, revision);
-        FeedWatch watch = new FeedWatch(type, session, pages);
+        FeedWatch watch = new FeedWatch(type, session, pages, query);
         KeySpace.Feed feed = keys.feed(type.keyPrefix(), revision, watch);
         watch.feed = feed;
         session.onEnd(feed::close);
@@ -91,30 +93,31 @@ final class FeedWatch implements ObjectWatch, KeySpace.Listener {
     public void onRevision(long revision, List<KeySpace.KeyChange> changes)
             throws InterruptedException {
         List<ObjectChange> decoded = new ArrayList<>(changes.size());
-        for (KeySpace.KeyChange change : changes) {
-            decoded.add(decode(change.key(), change.before(), change.after(), revision));
+        try {
+            changes.forEach(change -> decoded.add(decode(change, revision)));
+        } catch (ApiException notNow) {
+            session.fail(notNow.status());
+            return;
         }
         session.put(decoded);
     }
 
-    private ObjectChange decode(
-            String key, byte @Nullable [] before, byte @Nullable [] after, long revision) {
-        if (after != null) {
-            pages.noteValue(after);
+    private ObjectChange decode(KeySpace.KeyChange change, long revision) {
+        String key = change.key();
+        ObjectValues values = pages.values();
+        ApiObject now = null;
+        if (change.after() != null) {
+            pages.noteValue(change.after());
+            now = values.read(key, change.after(), revision).object();
         }
-        NamespacedName name = type.nameOf(key);
-        ApiObject then = before == null ? null : ObjectValues.decode(type, key, before, revision);
-        ApiObject now = after == null ? null : ObjectValues.decode(type, key, after, revision);
+        ApiObject then = null;
+        if (change.before() != null) {
+            then = readsPreviousStates ? values.read(key, change.before(), revision).object() : now;
+        }
+        // The last state of a deleted object may have been compacted.
         boolean known = then != null || now != null;
-        return new ObjectChange(name, known ? then : tombstone(name, revision), now, revision);
-    }
-
-    /// Replaces a deleted object whose last state has been compacted.
-    private ApiObject tombstone(NamespacedName name, long revision) {
-        ObjectNode object = JsonNodeFactory.instance.objectNode();
-        object.put("kind", type.kind().kind()).put("apiVersion", type.kind().apiVersion());
-        object.putObject("metadata").put("name", name.name()).put("namespace", name.namespace());
-        return ApiObject.own(object, revision);
+        return new ObjectChange(
+                type.nameOf(key), known ? then : values.nameOnly(key, revision), now, revision);
     }
 
     @Override

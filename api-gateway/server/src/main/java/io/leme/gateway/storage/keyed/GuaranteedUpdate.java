@@ -2,8 +2,12 @@ package io.leme.gateway.storage.keyed;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.storage.ObjectUpdate;
+import io.leme.gateway.storage.ReadErrors;
 import io.leme.gateway.storage.StoredType;
 import io.leme.gateway.storage.UpdateOutcome;
+import io.leme.gateway.storage.format.NewValue;
+import io.leme.gateway.storage.format.ObjectValues;
+import io.leme.gateway.storage.format.StoredValue;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.WriteGuard;
@@ -26,6 +30,7 @@ final class GuaranteedUpdate {
     private final KeySpace keys;
     private final StoredType type;
     private final StorageErrors errors;
+    private final ObjectValues values;
     private final ObjectCreation creation;
     private final NamespacedName name;
     private final ObjectUpdate update;
@@ -36,7 +41,11 @@ final class GuaranteedUpdate {
     /// @param stored what the store has; null if the object does not exist or comes from a cache
     /// @param current whether the store has confirmed the state
     private record State(
-            Optional<ApiObject> object, KeySpace.@Nullable Entry stored, boolean current) {
+            Optional<ApiObject> object, @Nullable StoredValue stored, boolean current) {
+        boolean isStale() {
+            return stored != null && stored.isStale();
+        }
+
         long revision() {
             return object.map(ApiObject::resourceVersion).orElse(0L);
         }
@@ -54,6 +63,7 @@ final class GuaranteedUpdate {
         this.keys = creation.keys();
         this.type = creation.type();
         this.errors = creation.errors();
+        this.values = creation.values();
         this.creation = creation;
         this.name = name;
         this.update = update;
@@ -61,7 +71,10 @@ final class GuaranteedUpdate {
 
     /// @param cached state to begin with, which may be stale; null to read the object
     UpdateOutcome run(@Nullable ApiObject cached) {
-        State state = cached == null ? read() : new State(Optional.of(cached), null, false);
+        State state =
+                cached == null || !cached.isComplete()
+                        ? read()
+                        : new State(Optional.of(cached), null, false);
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             switch (attempt(state)) {
                 case AttemptResult.Done(UpdateOutcome outcome) -> {
@@ -105,41 +118,42 @@ final class GuaranteedUpdate {
     }
 
     private AttemptResult write(State state, ObjectNode next, List<WriteGuard> guards) {
-        byte[] value = ObjectValues.encode(next);
-        State present = state;
-        if (!state.current() && isUnchanged(state, next, value)) {
-            present = read();
+        NewValue value = values.prepare(next, state.stored());
+        if (state.object().filter(each -> value.isSameAs(each, state.stored())).isPresent()) {
+            State present = confirmed(state);
             if (present.revision() != state.revision()) {
                 return new AttemptResult.Retry(present);
             }
-        }
-        KeySpace.Entry stored = present.stored();
-        if (stored != null && ObjectValues.same(value, stored.value())) {
-            return done(
-                    UpdateOutcome.Effect.UNCHANGED,
-                    ApiObject.written(next, value, present.revision()));
+            if (!present.isStale()) {
+                return done(UpdateOutcome.Effect.UNCHANGED, value.at(state.revision()));
+            }
         }
 
         boolean updates = state.object().isPresent();
-        KeySpace.Attempt attempt =
-                updates
-                        ? errors.call(
-                                "update", () -> keys.put(key(), value, state.revision(), guards))
-                        : creation.put("update", name, value, guards);
-        return switch (attempt) {
+        ValueWrite write =
+                ValueWrite.of(
+                        values,
+                        key(),
+                        value,
+                        bytes ->
+                                updates
+                                        ? errors.call(
+                                                "update",
+                                                () ->
+                                                        keys.put(
+                                                                key(),
+                                                                bytes,
+                                                                state.revision(),
+                                                                guards))
+                                        : creation.put("update", name, bytes, guards));
+        return switch (write.attempt()) {
             case KeySpace.Attempt.Done(long revision) ->
                     done(
                             updates ? UpdateOutcome.Effect.UPDATED : UpdateOutcome.Effect.CREATED,
-                            ApiObject.written(next, value, revision));
+                            write.value().at(revision));
             case KeySpace.Attempt.Lost(Optional<KeySpace.Entry> newer) ->
                     new AttemptResult.Retry(state(newer));
         };
-    }
-
-    /// Whether the update leaves a cached object as it is.
-    private static boolean isUnchanged(State state, ObjectNode next, byte[] value) {
-        byte[] text = ApiObject.written(next, value, state.revision()).json();
-        return state.object().filter(cached -> ObjectValues.same(text, cached.json())).isPresent();
     }
 
     private AttemptResult delete(State state, ObjectNode last, List<WriteGuard> guards) {
@@ -164,10 +178,11 @@ final class GuaranteedUpdate {
     }
 
     private State state(Optional<KeySpace.Entry> entry) {
+        Optional<StoredValue> stored =
+                entry.map(found -> values.read(found.key(), found.value(), found.modRevision()));
         return new State(
-                entry.map(found ->
-                        ObjectValues.decode(type, found.key(), found.value(), found.modRevision())),
-                entry.orElse(null),
+                stored.map(StoredValue::object).map(ReadErrors::requireReadable),
+                stored.orElse(null),
                 true);
     }
 

@@ -7,10 +7,12 @@ import io.leme.gateway.storage.ObjectPage;
 import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.ObjectUpdate;
 import io.leme.gateway.storage.ObjectWatch;
+import io.leme.gateway.storage.ReadErrors;
 import io.leme.gateway.storage.ReadVersion;
 import io.leme.gateway.storage.StoredType;
 import io.leme.gateway.storage.UpdateOutcome;
 import io.leme.gateway.storage.WatchQuery;
+import io.leme.gateway.storage.format.ObjectValues;
 import io.leme.gateway.storage.format.StorageFormat;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.NamespacedName;
@@ -27,38 +29,53 @@ import org.jspecify.annotations.Nullable;
 public final class KeyObjectStore implements ObjectStore {
     private static final String RESERVATION_LOST =
             "what was reserved for the object has been released; please try again";
+    private static final String READABLE =
+            ("StorageError: invalid object, Code: 4, Key: %s, ResourceVersion: 0,"
+                            + " AdditionalErrorMsg:")
+                    + " unsafe deletion is not allowed because the object is decodable"
+                    + " from storage";
 
     private final KeySpace keys;
     private final StoredType type;
+    private final ObjectValues values;
     private final StorageErrors errors;
     private final PageReader pages;
     private final ObjectCreation creation;
 
+    /// A store whose values are plain JSON.
+    ///
     /// @param keys key space that contains the objects
     /// @param type type of the objects
     public KeyObjectStore(KeySpace keys, StoredType type) {
-        this(keys, type, (CreatePrecondition) null);
+        this(keys, type, ObjectValues.ofJson(type), null);
     }
 
-    /// @param format of the values
+    /// A store that shares its values with kube-apiserver.
     public KeyObjectStore(KeySpace keys, StoredType type, StorageFormat format) {
-        this(keys, type);
+        this(keys, type, format.of(type), null);
     }
 
     private KeyObjectStore(
-            KeySpace keys, StoredType type, @Nullable CreatePrecondition precondition) {
+            KeySpace keys,
+            StoredType type,
+            ObjectValues values,
+            @Nullable CreatePrecondition precondition) {
         this.keys = keys;
         this.type = type;
+        this.values = values;
         this.errors = new StorageErrors(type.resource());
-        this.pages = new PageReader(keys, type, errors);
-        this.creation = new ObjectCreation(keys, type, errors, precondition);
+        this.pages = new PageReader(keys, type, values, errors);
+        this.creation = new ObjectCreation(keys, type, errors, values, precondition);
     }
 
     @Override
     public Optional<ApiObject> get(NamespacedName name, ReadVersion version) {
         KeySpace.Found found = errors.call("get", () -> keys.read(key(name)));
         pages.requireReached(version, found.revision());
-        return found.entries().stream().findFirst().map(this::decode);
+        return found.entries().stream()
+                .findFirst()
+                .map(this::decode)
+                .map(ReadErrors::requireReadable);
     }
 
     @Override
@@ -68,9 +85,14 @@ public final class KeyObjectStore implements ObjectStore {
 
     @Override
     public ApiObject create(NamespacedName name, ObjectNode object, List<WriteGuard> guards) {
-        byte[] value = ObjectValues.encode(object);
-        return switch (creation.put("create", name, value, guards)) {
-            case KeySpace.Attempt.Done(long revision) -> ApiObject.written(object, value, revision);
+        ValueWrite write =
+                ValueWrite.of(
+                        values,
+                        key(name),
+                        values.prepare(object, null),
+                        bytes -> creation.put("create", name, bytes, guards));
+        return switch (write.attempt()) {
+            case KeySpace.Attempt.Done(long revision) -> write.value().at(revision);
             case KeySpace.Attempt.Lost(Optional<KeySpace.Entry> current) ->
                     throw current.isPresent()
                             ? ApiErrors.alreadyExists(type.resource(), name.name())
@@ -103,8 +125,28 @@ public final class KeyObjectStore implements ObjectStore {
     }
 
     @Override
+    public void deleteUnreadable(NamespacedName name, boolean dryRun) {
+        KeySpace.Entry entry =
+                errors.call("delete", () -> keys.read(key(name))).entries().stream()
+                        .findFirst()
+                        .orElseThrow(() -> missing(name));
+        if (decode(entry).readError() == null) {
+            throw ApiErrors.conflict(type.resource(), name.name(), READABLE.formatted(entry.key()));
+        }
+        if (!dryRun
+                && errors.call(
+                                "delete",
+                                () -> keys.delete(entry.key(), entry.modRevision(), List.of()))
+                        instanceof KeySpace.Attempt.Lost(Optional<KeySpace.Entry> newer)) {
+            throw newer.isEmpty()
+                    ? missing(name)
+                    : ApiErrors.modified(type.resource(), name.name());
+        }
+    }
+
+    @Override
     public ObjectStore withPrecondition(CreatePrecondition precondition) {
-        return new KeyObjectStore(keys, type, precondition);
+        return new KeyObjectStore(keys, type, values, precondition);
     }
 
     @Override
@@ -123,7 +165,7 @@ public final class KeyObjectStore implements ObjectStore {
     }
 
     private ApiObject decode(KeySpace.Entry entry) {
-        return ObjectValues.decode(type, entry.key(), entry.value(), entry.modRevision());
+        return values.read(entry.key(), entry.value(), entry.modRevision()).object();
     }
 
     @Override

@@ -1,13 +1,11 @@
 package io.leme.gateway.storage.keyed;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.storage.CreatePrecondition;
 import io.leme.gateway.storage.StoredType;
-import io.leme.machinery.codec.JsonText;
+import io.leme.gateway.storage.format.ObjectValues;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.WriteGuard;
 import io.leme.machinery.meta.status.ApiErrors;
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +17,7 @@ record ObjectCreation(
         KeySpace keys,
         StoredType type,
         StorageErrors errors,
+        ObjectValues values,
         @Nullable CreatePrecondition precondition) {
     /// Attempts before the create fails, because the definition changes all the time.
     private static final int MAX_ATTEMPTS = 64;
@@ -51,21 +50,13 @@ record ObjectCreation(
                     if (actual == expected.modRevision()) {
                         return new KeySpace.Attempt.Lost(Optional.empty());
                     }
-                    required.check(name, newer.map(ObjectCreation::tree));
+                    required.check(
+                            name,
+                            newer.map(each -> values.readDefinition(each.key(), each.value())));
                     definition = new KeySpace.Version(expected.key(), actual);
                 }
             }
         }
         throw ApiErrors.serverTimeout(type.resource(), operation);
-    }
-
-    private static ObjectNode tree(KeySpace.Entry definition) {
-        try {
-            return JsonText.parseStored(definition.value());
-        } catch (IOException notAnObject) {
-            throw ApiErrors.internal(
-                    "the value of %s is not an object: %s"
-                            .formatted(definition.key(), notAnObject.getMessage()));
-        }
     }
 }

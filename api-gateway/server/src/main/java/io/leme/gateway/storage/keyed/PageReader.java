@@ -6,18 +6,15 @@ import io.leme.gateway.storage.ObjectPage;
 import io.leme.gateway.storage.ReadVersion;
 import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.gateway.storage.StoredType;
+import io.leme.gateway.storage.format.ObjectValues;
 import io.leme.machinery.codec.ApiObject;
-import io.leme.machinery.memory.RequestMemory;
 import io.leme.machinery.meta.status.ApiErrors;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// Reads the pages of a list from a key space, all at the same revision.
 final class PageReader {
-    /// A page ends at this size, even if it has fewer objects than the client's limit.
-    private static final long PAGE_BYTES = 8 << 20;
 
     /// Assumed until a value of the type has been seen.
     private static final long UNKNOWN_VALUE_BYTES = 128 * 1024;
@@ -26,12 +23,18 @@ final class PageReader {
 
     private final KeySpace keys;
     private final StoredType type;
+    private final ObjectValues values;
     private final StorageErrors errors;
 
-    PageReader(KeySpace keys, StoredType type, StorageErrors errors) {
+    PageReader(KeySpace keys, StoredType type, ObjectValues values, StorageErrors errors) {
         this.keys = keys;
         this.type = type;
+        this.values = values;
         this.errors = errors;
+    }
+
+    ObjectValues values() {
+        return values;
     }
 
     ObjectPage read(ListQuery query) {
@@ -86,7 +89,7 @@ final class PageReader {
     }
 
     private ObjectPage collect(ListQuery query, String scope, String from, long revision) {
-        List<ApiObject> items = new ArrayList<>();
+        var page = new PageContent(type, query);
         long largest = largestValueBytes.get();
         var range =
                 new ChunkedRange(
@@ -95,7 +98,6 @@ final class PageReader {
                         KeyRanges.endOfPrefix(scope),
                         revision,
                         largest == 0 ? UNKNOWN_VALUE_BYTES : largest);
-        long bytes = 0;
         while (true) {
             KeySpace.Found found = range.next();
             long pinned = range.revision();
@@ -103,26 +105,18 @@ final class PageReader {
             for (KeySpace.Entry entry : found.entries()) {
                 seen++;
                 noteValue(entry.value());
-                ApiObject object =
-                        ObjectValues.decode(type, entry.key(), entry.value(), entry.modRevision());
-                if (query.selection().matches(object, type.fields())) {
-                    RequestMemory.charge(entry.value().length);
-                    bytes += entry.value().length;
-                    items.add(object);
-                }
-                boolean full =
-                        query.limit() > 0 && (items.size() >= query.limit() || bytes >= PAGE_BYTES);
-                if (full && found.count() > seen) {
+                page.offer(values.read(entry.key(), entry.value(), entry.modRevision()).object());
+                if (page.isFull() && found.count() > seen) {
                     return partialPage(
                             query,
                             pinned,
-                            items,
+                            page.items(),
                             entry.key().substring(scope.length()),
                             found.count() - seen);
                 }
             }
             if (found.count() <= seen) {
-                return new ObjectPage(pinned, items, "", OptionalLong.empty());
+                return new ObjectPage(pinned, page.items(), "", OptionalLong.empty());
             }
         }
     }

@@ -2,8 +2,8 @@
 /// changes.
 ///
 /// Words. A [io.leme.gateway.storage.keyed.KeySpace] is that key-value store. Each object is one
-/// key, and its value is compact JSON without the resourceVersion, which is the modRevision of the
-/// key. A **feed** is a stream of the changes below a key prefix.
+/// key, whose modRevision is its resourceVersion; `storage.format` reads and writes the values. A
+/// **feed** is a stream of the changes below a key prefix.
 ///
 /// Invariants: only the key space differs between stores (the in-memory one of tests, the client of
 /// the store); lists, tokens, update loops and error texts are shared. A write is sent once: an

@@ -1,6 +1,7 @@
 package io.leme.gateway.storage.watch;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.storage.OnUnreadable;
 import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.gateway.storage.WatchSignal;
 import io.leme.gateway.storage.WatchSignal.ChangeType;
@@ -65,12 +66,25 @@ public final class ObjectChange {
     /// matching object.
     public Optional<WatchSignal> signalFor(
             SelectionPredicate selection, BiFunction<ObjectNode, String, String> fields) {
-        boolean matched = before != null && selection.matches(before, fields);
+        if (after != null
+                && after.readError() != null
+                && selection.onUnreadable() == OnUnreadable.FAIL) {
+            return Optional.empty();
+        }
+        boolean matched = before != null && !isFirstReadable() && selection.matches(before, fields);
         boolean matches = after != null && selection.matches(after, fields);
         if (matches && after != null) {
             return Optional.of(signal(matched ? ChangeType.MODIFIED : ChangeType.ADDED, after));
         }
         return matched ? Optional.of(signal(ChangeType.DELETED, lastState())) : Optional.empty();
+    }
+
+    /// Whether the change replaces a placeholder that has nothing but a name.
+    private boolean isFirstReadable() {
+        return before != null
+                && after != null
+                && before.readError() != null
+                && before.meta().uid().isEmpty();
     }
 
     private WatchSignal signal(ChangeType type, ApiObject object) {

@@ -1,0 +1,180 @@
+package io.leme.gateway.kind.stored;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
+import io.leme.gateway.kind.workload.AutoscalingV1Conversion;
+import io.leme.gateway.registry.ResourceStrategy;
+import io.leme.gateway.storage.StoredForms;
+import io.leme.machinery.codec.GoJson;
+import io.leme.machinery.codec.ObjectDecoder;
+import io.leme.machinery.codec.schema.KindSchemas;
+import io.leme.machinery.meta.GroupVersion;
+import io.leme.machinery.meta.GroupVersionKind;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
+/// Collects the stored forms of one kind.
+public final class StorageVersions {
+    private final GroupVersionKind kind;
+    private final Map<String, StoredForms.OtherVersion> versions = new HashMap<>();
+
+    /// The versions that kube-apiserver 1.34 or later writes, where a kind has several.
+    private static final Map<String, Set<String>> STILL_WRITTEN =
+            Map.of(
+                    "CustomResourceDefinition", Set.of("v1beta1"),
+                    "MutatingAdmissionPolicy", Set.of("v1beta1"),
+                    "MutatingAdmissionPolicyBinding", Set.of("v1beta1"),
+                    "VolumeAttributesClass", Set.of("v1beta1"),
+                    "ClusterTrustBundle", Set.of("v1beta1"),
+                    "PodCertificateRequest", Set.of("v1beta1"),
+                    "StorageVersionMigration", Set.of("v1beta1"),
+                    "DeviceTaintRule", Set.of("v1beta2"));
+
+    private StorageVersions(GroupVersionKind kind) {
+        this.kind = kind;
+    }
+
+    public static StoredForms of(ResourceStrategy strategy, KindSchemas schemas) {
+        var found = new StorageVersions(strategy.definition().kind());
+        found.addRenamed();
+        found.addConverted(schemas);
+        return new StoredForms(
+                object -> {
+                    ReadDefaults.apply(found.kind, object);
+                    strategy.defaults(object);
+                },
+                found.versions,
+                found.written());
+    }
+
+    /// The versions that have the fields of the served one.
+    private void addRenamed() {
+        List<String> names =
+                switch (kind.kind()) {
+                    case "APIService",
+                            "CertificateSigningRequest",
+                            "ClusterRole",
+                            "ClusterRoleBinding",
+                            "CronJob",
+                            "CSIDriver",
+                            "CSINode",
+                            "IngressClass",
+                            "Lease",
+                            "PriorityClass",
+                            "Role",
+                            "RoleBinding",
+                            "RuntimeClass",
+                            "StorageClass",
+                            "StorageVersionMigration",
+                            "VolumeAttachment" ->
+                            List.of("v1beta1");
+                    case "ClusterTrustBundle",
+                            "CSIStorageCapacity",
+                            "IPAddress",
+                            "MutatingAdmissionPolicy",
+                            "MutatingAdmissionPolicyBinding",
+                            "PodCertificateRequest",
+                            "ServiceCIDR",
+                            "ValidatingAdmissionPolicy",
+                            "ValidatingAdmissionPolicyBinding",
+                            "VolumeAttributesClass" ->
+                            List.of("v1alpha1", "v1beta1");
+                    case "DeviceClass" -> List.of("v1beta1", "v1beta2");
+                    case "DeviceTaintRule" -> List.of("v1alpha3", "v1beta2");
+                    case "ResourceClaim", "ResourceClaimTemplate", "ResourceSlice" ->
+                            List.of("v1beta2");
+                    case "FlowSchema" -> List.of("v1beta1", "v1beta2", "v1beta3");
+                    default -> List.of();
+                };
+        names.forEach(name -> add(name, kind.version(), UnaryOperator.identity()));
+    }
+
+    private void addConverted(KindSchemas schemas) {
+        switch (kind.kind()) {
+            case "CustomResourceDefinition" -> add("v1beta1", "v1beta1", BetaDefinitions::convert);
+            case "HorizontalPodAutoscaler" ->
+                    add(
+                            "v1",
+                            "v1",
+                            new AutoscalingV1Conversion(new ObjectDecoder(schemas)).conversion()
+                                    ::toStored);
+            case "ResourceClaim" -> add("v1beta1", "v1beta1", BetaDevices::claim);
+            case "ResourceClaimTemplate" -> add("v1beta1", "v1beta1", BetaDevices::template);
+            case "ResourceSlice" -> add("v1beta1", "v1beta1", BetaDevices::slice);
+            case "EndpointSlice" -> add("v1beta1", "v1beta1", BetaNetworking::endpointSlice);
+            case "Ingress" -> {
+                add("v1beta1", "v1beta1", BetaNetworking::ingress);
+                versions.put(
+                        "extensions/v1beta1",
+                        Objects.requireNonNull(versions.get(version("v1beta1").toString())));
+            }
+            case "PodDisruptionBudget" -> add("v1beta1", "v1", BetaPolicies::disruptionBudget);
+            case "MutatingWebhookConfiguration", "ValidatingWebhookConfiguration" ->
+                    add("v1beta1", "v1", BetaPolicies::webhooks);
+            case "PriorityLevelConfiguration" ->
+                    List.of("v1beta1", "v1beta2", "v1beta3")
+                            .forEach(name -> add(name, "v1", BetaPolicies::priorityLevel));
+            default -> {
+                // No older version needs a conversion.
+            }
+        }
+    }
+
+    /// The kind as which objects are written. One that is stable since 1.37 is written as that
+    /// release does it, in the version that 1.36 can read too.
+    public static GroupVersionKind writtenAs(GroupVersionKind served) {
+        String version =
+                switch (served.group() + "/" + served.kind()) {
+                    case "certificates.k8s.io/ClusterTrustBundle",
+                            "certificates.k8s.io/PodCertificateRequest",
+                            "storagemigration.k8s.io/StorageVersionMigration" ->
+                            "v1beta1";
+                    case "resource.k8s.io/DeviceTaintRule" -> "v1beta2";
+                    default -> served.version();
+                };
+        return new GroupVersionKind(served.group(), version, served.kind());
+    }
+
+    private Optional<UnaryOperator<ObjectNode>> written() {
+        if (kind.kind().equals("ControllerRevision")) {
+            return Optional.of(StorageVersions::withGoEscapes);
+        }
+        String apiVersion = writtenAs(kind).apiVersion();
+        return apiVersion.equals(kind.apiVersion())
+                ? Optional.empty()
+                : Optional.of(object -> shallowCopy(object).put("apiVersion", apiVersion));
+    }
+
+    /// kube-apiserver passes the data of a revision on as it is stored, and controllers compare it
+    /// byte by byte with what Go's encoder writes. They would replace all pods if it differed.
+    private static ObjectNode withGoEscapes(ObjectNode revision) {
+        if (!revision.hasNonNull("data")) {
+            return revision;
+        }
+        String data = new String(GoJson.of(revision.get("data")), StandardCharsets.UTF_8);
+        return shallowCopy(revision).putRawValue("data", new RawValue(data));
+    }
+
+    private static ObjectNode shallowCopy(ObjectNode object) {
+        return JsonNodeFactory.instance.objectNode().setAll(object);
+    }
+
+    /// @param message the version whose protobuf message is read
+    private void add(String name, String message, UnaryOperator<ObjectNode> conversion) {
+        boolean current = STILL_WRITTEN.getOrDefault(kind.kind(), Set.of()).contains(name);
+        versions.put(
+                version(name).toString(),
+                new StoredForms.OtherVersion(version(message), conversion, !current));
+    }
+
+    private GroupVersion version(String name) {
+        return new GroupVersion(kind.group(), name);
+    }
+}

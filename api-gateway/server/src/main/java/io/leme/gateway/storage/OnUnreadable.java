@@ -1,0 +1,15 @@
+package io.leme.gateway.storage;
+
+/// What a list or a watch does about a value that can't be read.
+public enum OnUnreadable {
+    /// A list that may hold the object fails, because its client would take the object for deleted.
+    /// A watch has no event until the object is readable again or deleted.
+    FAIL,
+
+    /// The object counts as absent. For the gateway's own copies, which must go on without it.
+    SKIP,
+
+    /// A placeholder stands for the object. For the cache, which knows the previous states, so a
+    /// watch does not read them: its deletions carry only the name.
+    REPORT
+}

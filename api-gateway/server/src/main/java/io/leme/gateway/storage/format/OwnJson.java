@@ -1,0 +1,124 @@
+package io.leme.gateway.storage.format;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import io.leme.machinery.codec.JsonText;
+import io.leme.machinery.codec.schema.FieldSchema;
+import io.leme.machinery.codec.schema.FieldType;
+import io.leme.machinery.codec.schema.ObjectSchema;
+import io.leme.machinery.codec.text.JsonCursor;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.zip.CRC32C;
+
+/// Recognizes the text that the gateway writes for a kind, which can be served without a tree.
+///
+/// A text that only looks like it would break every list that it is sent in. So each is checked in
+/// one pass, unless its checksum says that this gateway has just written or checked it.
+///
+/// Threads: any.
+final class OwnJson {
+    private static final int REMEMBERED_TEXTS = 512;
+
+    private final byte[] prefix;
+    private final ObjectSchema schema;
+
+    /// Length and checksum of recent texts; the checksum chooses the slot.
+    private final AtomicLongArray remembered = new AtomicLongArray(REMEMBERED_TEXTS);
+
+    /// @param prefix of all such texts
+    OwnJson(String prefix, ObjectSchema schema) {
+        this.prefix = prefix.getBytes(StandardCharsets.UTF_8);
+        this.schema = schema;
+    }
+
+    boolean recognizes(byte[] text) {
+        if (text.length <= prefix.length
+                || text[text.length - 1] != '}'
+                || !Arrays.equals(text, 0, prefix.length, prefix, 0, prefix.length)) {
+            return false;
+        }
+        long fingerprint = fingerprint(text);
+        if (remembered.getOpaque(slot(fingerprint)) != fingerprint) {
+            if (!fits(text)) {
+                return false;
+            }
+            remembered.setOpaque(slot(fingerprint), fingerprint);
+        }
+        return true;
+    }
+
+    void remember(byte[] text) {
+        long fingerprint = fingerprint(text);
+        remembered.setOpaque(slot(fingerprint), fingerprint);
+    }
+
+    private static long fingerprint(byte[] text) {
+        var checksum = new CRC32C();
+        checksum.update(text);
+        return ((long) text.length << Integer.SIZE) | checksum.getValue();
+    }
+
+    private static int slot(long fingerprint) {
+        return Math.floorMod(fingerprint, REMEMBERED_TEXTS);
+    }
+
+    /// Whether the text is one object with known fields only, and without a resourceVersion.
+    private boolean fits(byte[] text) {
+        try (JsonParser in = JsonText.parser(text)) {
+            in.nextToken();
+            return structure(in, schema) && in.nextToken() == null && hasOwnMetadata(text);
+        } catch (IOException notJson) {
+            return false;
+        }
+    }
+
+    private static boolean hasOwnMetadata(byte[] text) {
+        var cursor = new JsonCursor(text, 0);
+        return cursor.find("metadata") && cursor.peek() == '{' && !cursor.find("resourceVersion");
+    }
+
+    private static boolean structure(JsonParser in, ObjectSchema of) throws IOException {
+        for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
+            FieldSchema field = of.field(name);
+            in.nextToken();
+            if (field != null) {
+                if (!value(in, field.type())) {
+                    return false;
+                }
+            } else if (UnknownFields.isUnknown(name, of)) {
+                return false;
+            } else {
+                in.skipChildren();
+            }
+        }
+        return true;
+    }
+
+    private static boolean value(JsonParser in, FieldType type) throws IOException {
+        JsonToken token = in.currentToken();
+        return token == JsonToken.VALUE_NULL
+                || switch (type) {
+                    case FieldType.Scalar _ -> token.isScalarValue();
+                    case FieldType.Anything _ -> in.skipChildren().hasCurrentToken();
+                    case FieldType.Structure(ObjectSchema inner) ->
+                            token == JsonToken.START_OBJECT && structure(in, inner);
+                    case FieldType.ListOf(FieldType element) ->
+                            token == JsonToken.START_ARRAY && elements(in, element);
+                    case FieldType.MapOf(FieldType element) ->
+                            token == JsonToken.START_OBJECT && elements(in, element);
+                };
+    }
+
+    /// The values of a list or a map.
+    private static boolean elements(JsonParser in, FieldType type) throws IOException {
+        while (!in.nextValue().isStructEnd()) {
+            if (!value(in, type)) {
+                return false;
+            }
+        }
+        return true;
+    }
+}
