@@ -57,7 +57,7 @@ public final class EventTtlController {
         Instant now = clock.instant();
         Instant limit = now.minus(ttl);
         var slice = new TimeSlice();
-        for (ApiObject event : events.list("", ListOptions.ALL).items()) {
+        for (ApiObject event : events.listReadable("", ListOptions.ALL).items()) {
             slice.check();
             if (lastObserved(event, now).filter(time -> time.isBefore(limit)).isPresent()) {
                 delete(event);

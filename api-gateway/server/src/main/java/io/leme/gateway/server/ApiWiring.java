@@ -6,8 +6,8 @@ import io.leme.gateway.authz.rbac.BootstrapRoles;
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.TrustSettings;
-import io.leme.gateway.kind.network.ServiceNetwork;
 import io.leme.gateway.server.access.AccessFileException;
+import io.leme.gateway.server.service.ServiceUpkeep;
 import io.leme.gateway.telemetry.QueueMetrics;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.workqueue.QueueObserver;
@@ -61,7 +61,7 @@ record ApiWiring(
         var address =
                 new AdvertisedAddress(
                         listen, api.advertisedAddress(), settings.serving().externalHost());
-        var network = new ServiceNetwork(api.services().network());
+        var network = ServiceUpkeep.network(api.services());
 
         AuditTrail audit = AuditWiring.open(settings.audit(), context);
         var storage = StorageStage.open(settings, context);
@@ -74,7 +74,7 @@ record ApiWiring(
     }
 
     /// Waits until the bootstrap roles exist, every kind has been read into the cache, and writes
-    /// are admitted.
+    /// are admitted. Only then does the gateway become an endpoint of the service `kubernetes`.
     void awaitReady() throws InterruptedException {
         if (controllers.roles().isPresent()) {
             controllers.roles().get().awaitDone();
@@ -82,6 +82,7 @@ record ApiWiring(
         while (cacheFault().or(this::admissionFault).isPresent()) {
             Thread.sleep(CACHE_WAIT);
         }
+        controllers.services().ifPresent(ServiceUpkeep::join);
     }
 
     Optional<String> storeFault() {

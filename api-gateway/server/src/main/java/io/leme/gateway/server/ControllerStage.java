@@ -8,9 +8,9 @@ import io.leme.gateway.config.Activity;
 import io.leme.gateway.config.BuiltInController;
 import io.leme.gateway.config.FrontProxySettings;
 import io.leme.gateway.config.ServerSettings;
+import io.leme.gateway.config.ServiceSettings;
 import io.leme.gateway.config.TrustSettings;
 import io.leme.gateway.controller.EventTtlController;
-import io.leme.gateway.controller.KubernetesServiceController;
 import io.leme.gateway.controller.LocalApiServices;
 import io.leme.gateway.controller.NamespaceController;
 import io.leme.gateway.controller.NamespaceControllerSettings;
@@ -27,7 +27,9 @@ import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceInformer;
 import io.leme.gateway.registry.RuleListener;
 import io.leme.gateway.registry.generic.ResourceDependencies;
+import io.leme.gateway.server.service.ServiceUpkeep;
 import io.leme.gateway.server.serving.AuthorityPublisher;
+import io.leme.gateway.server.serving.Lifecycle;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PemFiles;
 import java.time.Clock;
@@ -48,9 +50,13 @@ import org.slf4j.LoggerFactory;
 ///
 /// @param freshness holds up requests while the cached rules are too old
 /// @param roles creates the standard roles; empty if the gateway changes nothing by itself
+/// @param services keeps the allocations and the service `kubernetes`; empty likewise
 /// @param remote the aggregated API servers
 record ControllerStage(
-        RuleFreshness freshness, Optional<BootstrapRoles> roles, RemoteServers remote) {
+        RuleFreshness freshness,
+        Optional<BootstrapRoles> roles,
+        Optional<ServiceUpkeep> services,
+        RemoteServers remote) {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerStage.class);
     private static final Duration FIRST_READ = Duration.ofSeconds(3);
 
@@ -63,6 +69,7 @@ record ControllerStage(
         private final Activity activity;
         private final TrustSettings trust;
         private final Closer closer;
+        private final Lifecycle lifecycle;
 
         /// Whether the work of a controller manager is left undone.
         private final boolean withoutControllers;
@@ -85,6 +92,7 @@ record ControllerStage(
             this.activity = settings.api().activity();
             this.trust = settings.trust();
             this.closer = context.closer();
+            this.lifecycle = context.lifecycle();
             var system = new SystemObjectsBootstrap(registry.builtIn().catalog());
             if (activity.maintains()) {
                 storage.retry().untilDone(system::run);
@@ -99,9 +107,8 @@ record ControllerStage(
         }
 
         ControllerStage start(AdvertisedAddress address) throws InterruptedException {
-            if (activity.maintains()) {
-                publishGateway(address);
-            }
+            Optional<ServiceUpkeep> services =
+                    activity.maintains() ? Optional.of(publishGateway(address)) : Optional.empty();
             List<ResourceInformer> deciding = new ArrayList<>(registry.roleInformers());
             deciding.addAll(access.rules().follow(builtIn()));
             var rules = new RuleCaches(storage.caches(), deciding, storage.stores()::endpointsOf);
@@ -129,21 +136,28 @@ record ControllerStage(
             // quotas and all else that plugins look up are refused until their caches are filled.
             AdmissionGate gate = access.admission().gate();
             gate.openWhen(() -> deciding.stream().allMatch(ResourceInformer::isSynced));
-            return new ControllerStage(freshness, roles, remote);
+            return new ControllerStage(freshness, roles, services, remote);
         }
 
         /// Tells pods and aggregated API servers how to reach the gateway, and how to verify it.
-        private void publishGateway(AdvertisedAddress address) {
-            int port = address.listen().getPort();
-            new KubernetesServiceController(builtIn(), registry.network(), address.host(), port)
-                    .publish();
+        private ServiceUpkeep publishGateway(AdvertisedAddress address) {
+            ServiceSettings services = settings.api().services();
+            var server =
+                    new ServiceUpkeep.Server(
+                            address.host(services.network().address().family()),
+                            address.listen().getPort(),
+                            storage.connection().client(),
+                            storage.caches().uncached());
+            ServiceUpkeep upkeep =
+                    closer.add(ServiceUpkeep.start(registry.builtIn(), services, server));
+            lifecycle.onShutdown("endpoints", upkeep::leave);
             closer.add(AuthorityPublisher.start(builtIn(), trust));
+            return upkeep;
         }
 
         /// Returns when the stored custom kinds are served.
         private void serveCustomKinds() {
             ServedCatalog catalog = registry.catalog();
-
             Consumer<ResourceCatalog> published =
                     all -> {
                         catalog.setStored(all);

@@ -11,6 +11,7 @@ import io.leme.gateway.registry.CatalogLookup;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceInformer;
 import io.leme.gateway.registry.computed.ComponentStatuses;
+import io.leme.gateway.registry.generic.ReadableRulesAdmission;
 import io.leme.gateway.registry.generic.ResourceDependencies;
 import io.leme.gateway.review.Reviews;
 import java.security.SecureRandom;
@@ -19,16 +20,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// The third stage: the built-in resources, with the objects that every cluster has.
+/// The third stage: the built-in resources.
 ///
 /// @param catalog all resources; custom and aggregated ones join it while the gateway runs
 /// @param builtIn the stored resources among them
 /// @param roleInformers follow roles and their bindings
 record RegistryStage(
-        ServedCatalog catalog,
-        BuiltInKinds.Served builtIn,
-        ServiceNetwork network,
-        List<ResourceInformer> roleInformers) {
+        ServedCatalog catalog, BuiltInKinds.Served builtIn, List<ResourceInformer> roleInformers) {
     static RegistryStage open(
             StorageStage storage,
             AccessStage access,
@@ -39,11 +37,13 @@ record RegistryStage(
         AdmissionChain writes = access.admission().writes();
         var dependencies =
                 new ResourceDependencies(
-                        context.schemas(),
-                        writes,
-                        context.clock(),
-                        new SecureRandom(),
-                        AuditedWrites.to(audit));
+                                context.schemas(),
+                                writes,
+                                context.clock(),
+                                new SecureRandom(),
+                                AuditedWrites.to(audit))
+                        .withFirstPlugin(
+                                new ReadableRulesAdmission(storage.caches()::firstReadError));
         var lookup = new CatalogLookup(access.catalog());
         var tokens =
                 new TokenRequests(lookup, access.authentication().accounts(), Clock.systemUTC());
@@ -56,7 +56,7 @@ record RegistryStage(
         access.catalog().bind(catalog);
 
         List<ResourceInformer> roleInformers = access.authorization().follow(builtIn.catalog());
-        return new RegistryStage(catalog, builtIn, network, roleInformers);
+        return new RegistryStage(catalog, builtIn, roleInformers);
     }
 
     /// The resources that are not stored.
