@@ -112,12 +112,12 @@ final class DecodeErrors {
     /// The configuration of a server-side apply can't be read.
     static ApiException notYaml(String step, String why) {
         return ApiErrors.badRequest(
-                "error " + step + " YAML: error converting YAML to JSON: " + why);
+                "error " + step + " patch: error converting YAML to JSON: " + why);
     }
 
     static ApiException notMapping(JsonNode configuration) {
         return ApiErrors.badRequest(
-                "error decoding YAML: error unmarshaling JSON: while decoding JSON: "
+                "error decoding patch: error unmarshaling JSON: while decoding JSON: "
                         + JsonSyntax.wrongType(configuration, "map[string]interface {}"));
     }
 

@@ -31,7 +31,8 @@ public final class ApiPriorities {
                     Map.entry("node.k8s.io", 16_300),
                     Map.entry("discovery.k8s.io", 16_200),
                     Map.entry("resource.k8s.io", 16_200),
-                    Map.entry("flowcontrol.apiserver.k8s.io", 16_100));
+                    Map.entry("flowcontrol.apiserver.k8s.io", 16_100),
+                    Map.entry("storagemigration.k8s.io", 15_800));
     private static final Map<String, Integer> VERSIONS =
             Map.of(
                     "v1",

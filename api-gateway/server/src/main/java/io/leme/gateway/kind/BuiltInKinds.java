@@ -12,9 +12,11 @@ import io.leme.gateway.kind.core.SecretStrategy;
 import io.leme.gateway.kind.core.ServiceAccountStrategy;
 import io.leme.gateway.kind.network.ServiceAllocator;
 import io.leme.gateway.kind.network.ServiceAllocators;
+import io.leme.gateway.kind.network.ServiceDefaultsOnRead;
 import io.leme.gateway.kind.network.ServiceNetwork;
 import io.leme.gateway.kind.network.ServiceRules;
 import io.leme.gateway.kind.rules.KindRules;
+import io.leme.gateway.kind.stored.StorageVersions;
 import io.leme.gateway.kind.workload.AutoscalingV1Conversion;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
@@ -147,6 +149,10 @@ public final class BuiltInKinds {
                 resources.addAll(
                         resource.withVersion(
                                 view.definition(row.definition()), view.conversion(), strategy));
+            } else if (kind.kind().equals("Service")) {
+                resources.add(
+                        resource.as(
+                                row.definition(), new ServiceDefaultsOnRead(allocator.network())));
             } else {
                 resources.add(resource);
             }
@@ -180,10 +186,12 @@ public final class BuiltInKinds {
         ObjectStore objects =
                 stores.open(
                         new StoredType(
-                                definition.resource().groupResource(),
-                                definition.kind(),
-                                strategy.keyPrefix(),
-                                (object, label) -> SelectableField.text(fields, object, label)));
+                                        definition.resource().groupResource(),
+                                        definition.kind(),
+                                        strategy.keyPrefix(),
+                                        (object, label) ->
+                                                SelectableField.text(fields, object, label))
+                                .withForms(StorageVersions.of(strategy, dependencies.schemas())));
         opened.put(definition.kind(), objects);
         return objects;
     }

@@ -1,6 +1,7 @@
 package io.leme.gateway.kind;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NullNode;
 import io.leme.gateway.kind.validation.ValidatedField;
 import java.util.List;
 import java.util.function.Consumer;
@@ -76,7 +77,8 @@ sealed interface FieldRule {
     /// The field of an existing object never changes.
     ///
     /// @param why reason in the error; empty for that of most fields
-    record Immutable(String why) implements FieldRule {
+    /// @param showsValue false where Kubernetes declares the rule on the field, and then shows null
+    record Immutable(String why, boolean showsValue) implements FieldRule {
         @Override
         public void check(ValidatedField field) {
             // [FieldRules] calls [#checkChange].
@@ -87,7 +89,8 @@ sealed interface FieldRule {
             boolean same =
                     field.value().equals(before) || (isUnset(field.value()) && isUnset(before));
             if (!same && why.isEmpty()) {
-                field.invalid("field is immutable");
+                (showsValue ? field : field.with(NullNode.getInstance()))
+                        .invalid("field is immutable");
             } else if (!same) {
                 field.forbidden(why);
             }

@@ -50,7 +50,7 @@ final class FieldRuleParser {
                     Map.entry("quantity", ResourceNameValidation::quantity),
                     Map.entry("signer", DomainNameValidation::signer),
                     Map.entry("signer-keys", SignerValidation::annotations),
-                    Map.entry("conditions", ConditionValidation::check),
+                    Map.entry("condition", ConditionValidation::check),
                     Map.entry("counts", FieldRuleParser::counts),
                     Map.entry(
                             "ip", field -> field.validateIfNonEmpty(IpAddressValidation::problems)),
@@ -93,7 +93,7 @@ final class FieldRuleParser {
             case "required" -> new FieldRule.Required(why);
             case "present" -> new FieldRule.Present(why);
             case "forbidden" -> new FieldRule.Forbidden(why);
-            case "immutable" -> new FieldRule.Immutable(why);
+            case "immutable" -> new FieldRule.Immutable(why, !operand.equals("null"));
             case "always" -> new FieldRule.Always();
             case "positive" -> new FieldRule.Positive(why.isEmpty() ? POSITIVE : why);
             case "enum" -> new FieldRule.OneOf(list(operand));

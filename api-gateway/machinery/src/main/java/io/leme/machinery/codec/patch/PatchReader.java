@@ -14,6 +14,7 @@ import io.leme.machinery.codec.syntax.WellFormedJson;
 import io.leme.machinery.codec.syntax.WholeNumbers;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.RouteErrors;
 import java.io.IOException;
 import java.util.Set;
@@ -24,6 +25,8 @@ public final class PatchReader {
 
     /// Begins the errors of all patches but strategic ones.
     static final String UNREADABLE = "error decoding patch: ";
+
+    private static final String MALFORMED = "invalid JSON patch";
 
     private final SchemaCatalog schemas;
 
@@ -36,9 +39,9 @@ public final class PatchReader {
     ///   UnsupportedMediaType for a strategic merge patch to a kind without schema
     public ObjectPatch read(PatchType type, byte[] body, GroupVersionKind kind) {
         return switch (type) {
-            case JSON_PATCH -> readJsonPatch(body);
-            case MERGE_PATCH -> mergePatch(parse(body, UNREADABLE));
-            case STRATEGIC_MERGE_PATCH -> strategicMergePatch(object(parse(body, ""), ""), kind);
+            case JSON_PATCH -> JsonPatch.of(parse(body));
+            case MERGE_PATCH -> mergePatch(parse(body));
+            case STRATEGIC_MERGE_PATCH -> strategicMergePatch(object(parse(body), ""), kind);
             case APPLY -> throw new IllegalArgumentException("a configuration is no patch");
         };
     }
@@ -47,7 +50,16 @@ public final class PatchReader {
     ///
     /// @throws io.leme.machinery.meta.status.ApiException BadRequest, RequestEntityTooLarge
     public static ObjectPatch readJsonPatch(byte[] body) {
-        return JsonPatch.of(parse(body, UNREADABLE));
+        try {
+            return JsonPatch.of(document(body));
+        } catch (IOException broken) {
+            throw ApiErrors.badRequest(UNREADABLE + JsonSyntax.problem(body, broken));
+        }
+    }
+
+    /// Whether [#read] has failed because the body is no JSON at all.
+    public static boolean isMalformed(ApiException failure) {
+        return failure.status().message().equals(MALFORMED);
     }
 
     /// The JSON of a patch of any type but server-side apply, as it is applied.
@@ -73,11 +85,14 @@ public final class PatchReader {
                 .orElseThrow(() -> ApiErrors.unsupportedMediaType(PatchType.CUSTOM_MEDIA_TYPES));
     }
 
-    private static JsonNode parse(byte[] body, String prefix) {
+    private static JsonNode parse(byte[] body) {
         try {
             return document(body);
         } catch (IOException broken) {
-            throw ApiErrors.badRequest(prefix + JsonSyntax.problem(body, broken));
+            throw ApiErrors.badRequest(
+                    JsonSyntax.firstError(body).isPresent()
+                            ? MALFORMED
+                            : UNREADABLE + JsonSyntax.problem(body, broken));
         }
     }
 

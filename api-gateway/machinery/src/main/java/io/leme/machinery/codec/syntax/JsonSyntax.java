@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.machinery.meta.status.GoText;
 import java.io.IOException;
 import java.util.Locale;
+import java.util.Optional;
 
 /// Finds the first syntax error of a JSON text. Jackson's messages can't be translated, because
 /// they name tokens where Go names one byte and what it expected there.
@@ -23,6 +24,15 @@ public final class JsonSyntax {
     ///
     /// @param refusal of the parser; its reason is returned if the syntax is correct
     public static String problem(byte[] text, IOException refusal) {
+        return firstError(text)
+                .orElseGet(() ->
+                        refusal instanceof JsonProcessingException limit
+                                ? limit.getOriginalMessage()
+                                : String.valueOf(refusal.getMessage()));
+    }
+
+    /// Empty if the syntax is correct.
+    public static Optional<String> firstError(byte[] text) {
         var syntax = new JsonSyntax(text);
         try {
             syntax.value(0);
@@ -30,11 +40,9 @@ public final class JsonSyntax {
                 throw syntax.error("after top-level value");
             }
         } catch (IOException found) {
-            return String.valueOf(found.getMessage());
+            return Optional.of(String.valueOf(found.getMessage()));
         }
-        return refusal instanceof JsonProcessingException limit
-                ? limit.getOriginalMessage()
-                : String.valueOf(refusal.getMessage());
+        return Optional.empty();
     }
 
     /// The error for a whole text of the wrong JSON type.

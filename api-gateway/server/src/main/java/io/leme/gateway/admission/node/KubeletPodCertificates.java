@@ -35,16 +35,17 @@ record KubeletPodCertificates(ObjectLookup objects, PermissionCheck permissions)
         requireUid(
                 request,
                 "nodeUID",
-                find(ObjectLookup.NODES, "node", new NamespacedName("", node)),
+                find(ObjectLookup.NODES, "node", "", node),
                 "names node UID %s, inconsistent with the running node (%s)");
-        JsonNode pod = find(ObjectLookup.PODS, "pod", name(request, "podName"));
+        String namespace = request.request().namespace();
+        JsonNode pod = find(ObjectLookup.PODS, "pod", namespace, spec(request, "podName"));
         requireUid(
                 request, "podUID", pod, "contains pod UID (%s) which differs from running pod %s");
         checkPod(request, pod);
         requireUid(
                 request,
                 "serviceAccountUID",
-                find(ACCOUNTS, "service account", name(request, "serviceAccountName")),
+                find(ACCOUNTS, "service account", namespace, spec(request, "serviceAccountName")),
                 "names service account UID %s, which differs from the running service"
                         + " account (%s)");
         checkSigner(request, pod);
@@ -111,31 +112,30 @@ record KubeletPodCertificates(ObjectLookup objects, PermissionCheck permissions)
         }
     }
 
-    private JsonNode find(GroupVersionResource resource, String noun, NamespacedName name) {
-        boolean valid = NameRules.dnsSubdomain(name.name()).isEmpty();
-        return (valid ? objects.find(resource, name) : Optional.<ObjectNode>empty())
+    /// @param name not yet validated
+    private JsonNode find(
+            GroupVersionResource resource, String noun, String namespace, String name) {
+        boolean valid = NameRules.dnsSubdomain(name).isEmpty();
+        return (valid
+                        ? objects.find(resource, new NamespacedName(namespace, name))
+                        : Optional.<ObjectNode>empty())
                 .orElseThrow(() ->
                         ApiErrors.unknown(
                                 ("while retrieving %s %s named in the"
                                                 + " PodCertificateRequest: %s %s not found")
                                         .formatted(
                                                 noun,
-                                                quoted(name),
+                                                quoted(namespace, name),
                                                 noun.replace(" ", ""),
-                                                GoText.quoted(name.name()))));
+                                                GoText.quoted(name))));
     }
 
     private static String podName(KubeletRequest request) {
-        return quoted(name(request, "podName"));
+        return quoted(request.request().namespace(), spec(request, "podName"));
     }
 
-    private static String quoted(NamespacedName name) {
-        return GoText.quoted(
-                name.namespace().isEmpty() ? name.name() : name.namespace() + "/" + name.name());
-    }
-
-    private static NamespacedName name(KubeletRequest request, String field) {
-        return new NamespacedName(request.request().namespace(), spec(request, field));
+    private static String quoted(String namespace, String name) {
+        return GoText.quoted(namespace.isEmpty() ? name : namespace + "/" + name);
     }
 
     private static String spec(KubeletRequest request, String field) {

@@ -134,6 +134,11 @@ record PodWarnings(String root, Consumer<String> warnings) {
     private void volumes(JsonNode volumes) {
         for (int i = 0; i < volumes.size(); i++) {
             String place = "spec.volumes[" + i + "].";
+            if (volumes.get(i).at("/projected/sources").valueStream().anyMatch(JsonNode::isEmpty)) {
+                warnings.accept(
+                        "volume %s (Projected) has no sources provided"
+                                .formatted(volumes.get(i).path("name")));
+            }
             volumes.get(i)
                     .fieldNames()
                     .forEachRemaining(type -> {

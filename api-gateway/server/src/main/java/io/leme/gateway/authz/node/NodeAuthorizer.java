@@ -74,7 +74,7 @@ public final class NodeAuthorizer implements Authorizer, AutoCloseable {
         try {
             return !catalog.find(new GroupVersionResource("", "v1", NodeGraph.NODES))
                     .orElseThrow()
-                    .list("", ListOptions.ALL_FROM_MEMORY)
+                    .listReadable("", ListOptions.ALL_FROM_MEMORY)
                     .items()
                     .isEmpty();
         } catch (ApiException _) {

@@ -120,7 +120,7 @@ public final class BootstrapRoles implements AutoCloseable {
             Resource resource = catalog.find(kind).orElseThrow();
             String name = resource.definition().kind().kind();
             Map<NamespacedName, ApiObject> present =
-                    resource.list("", ListOptions.ALL).items().stream()
+                    resource.listReadable("", ListOptions.ALL).items().stream()
                             .collect(Collectors.toMap(ApiObject::name, Function.identity()));
             runConcurrently(
                     standard.stream()
@@ -186,7 +186,14 @@ public final class BootstrapRoles implements AutoCloseable {
                     resource.create(
                             RequestContext.GATEWAY, namespace, expected, WriteOptions.DEFAULT);
         } catch (ApiException failure) {
-            failure.throwUnless(StatusReason.ALREADY_EXISTS);
+            if (failure.status().message().contains("StorageError: corrupt object")) {
+                // It grants nothing, and must not keep the other roles from being made.
+                LOG.warn(
+                        "A standard role or binding stays unreadable: {}",
+                        failure.status().message());
+            } else {
+                failure.throwUnless(StatusReason.ALREADY_EXISTS);
+            }
         }
     }
 }

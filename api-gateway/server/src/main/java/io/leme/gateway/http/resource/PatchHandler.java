@@ -48,12 +48,14 @@ final class PatchHandler {
         return responses.written(call, negotiated, written);
     }
 
-    /// As in Kubernetes, a missing object is reported before a patch that can't be read.
+    /// As in Kubernetes, a missing object is reported after a body that is no JSON, and before the
+    /// other mistakes of a patch.
     private ObjectPatch read(ResourceCall call, PatchType type, byte[] body) {
         try {
             return patches.read(type, body, call.definition().kind());
         } catch (ApiException unreadable) {
-            if (unreadable.is(StatusReason.UNSUPPORTED_MEDIA_TYPE)) {
+            if (unreadable.is(StatusReason.UNSUPPORTED_MEDIA_TYPE)
+                    || PatchReader.isMalformed(unreadable)) {
                 throw unreadable;
             }
             return _ -> {

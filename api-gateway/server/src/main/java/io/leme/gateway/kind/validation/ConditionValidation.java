@@ -4,7 +4,7 @@ import io.leme.machinery.meta.format.NameRules;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// Validates lists of the type `Condition`, which the newer kinds share.
+/// Validates the type `Condition`, which the newer kinds share.
 public final class ConditionValidation {
     private static final String REASON_FORM = "[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?";
     private static final Pattern REASON = Pattern.compile(REASON_FORM);
@@ -21,12 +21,7 @@ public final class ConditionValidation {
 
     private ConditionValidation() {}
 
-    public static void check(ValidatedField conditions) {
-        ListValidation.uniqueBy("type").accept(conditions);
-        conditions.elements().forEach(ConditionValidation::condition);
-    }
-
-    private static void condition(ValidatedField condition) {
+    public static void check(ValidatedField condition) {
         ValidatedField type = condition.at("type");
         if (!type.isNonEmpty()) {
             type.required("is required");

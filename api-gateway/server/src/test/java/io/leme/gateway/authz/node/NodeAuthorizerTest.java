@@ -8,6 +8,7 @@ import io.leme.gateway.authz.Action;
 import io.leme.gateway.authz.Decision;
 import io.leme.gateway.authz.Selectors;
 import io.leme.gateway.kind.EngineFixture;
+import io.leme.gateway.kind.certificate.SamplePodCertificate;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.meta.User;
@@ -79,6 +80,10 @@ class NodeAuthorizerTest extends EngineFixture {
             delete csinodes.storage.k8s.io /n1
             create resourceslices.resource.k8s.io /
             watch resourceslices.resource.k8s.io / spec.nodeName==n1
+            watch clustertrustbundles.certificates.k8s.io /
+            create podcertificaterequests.certificates.k8s.io default/
+            get podcertificaterequests.certificates.k8s.io default/n1
+            watch podcertificaterequests.certificates.k8s.io / spec.nodeName=n1
             """;
     private static final String REFUSED =
             """
@@ -123,7 +128,11 @@ class NodeAuthorizerTest extends EngineFixture {
             list csinodes.storage.k8s.io /: can only get, create, update
             get csinodes.storage.k8s.io/status /n1: cannot authorize CSINode subresources
             get resourceslices.resource.k8s.io/status /n1: cannot authorize ResourceSlice
-            create podcertificaterequests.certificates.k8s.io default/:
+            create clustertrustbundles.certificates.k8s.io /:
+            get podcertificaterequests.certificates.k8s.io default/n2: no relationship
+            list podcertificaterequests.certificates.k8s.io / spec.nodeName=n2: can only list/watch
+            patch podcertificaterequests.certificates.k8s.io/status default/n1: nodes may not access
+            delete podcertificaterequests.certificates.k8s.io default/n1: nodes may not delete
             """;
 
     private final NodeAuthorizer authorizer = new NodeAuthorizer(Features.STANDARD);
@@ -137,6 +146,11 @@ class NodeAuthorizerTest extends EngineFixture {
     @Test
     void aKubeletGetsWhatItsNodeNeedsAndNoMore() {
         create(pods, POD);
+        for (String node : List.of("n1", "n2")) {
+            create(
+                    resource("certificates.k8s.io", "podcertificaterequests"),
+                    SamplePodCertificate.withKey("Ed25519").request(node, node));
+        }
         create(pods, pod("n2", "n2", "of-n2"));
         createIn(resource("", "persistentvolumes"), "", VOLUME);
         for (String node : List.of("n1", "n2")) {

@@ -16,6 +16,9 @@ public final class ContainerStatusValidation {
     private static final String RULES = "restartPolicyRules";
     private static final List<String> HEALTH = List.of("Healthy", "Unhealthy", "Unknown");
 
+    /// A runtime may report any uid of Linux, also one that a pod could not ask for.
+    private static final long MAX_UID = 0xFFFF_FFFFL;
+
     private ContainerStatusValidation() {}
 
     /// @param current the stored pod
@@ -98,7 +101,10 @@ public final class ContainerStatusValidation {
             linux.forbidden("cannot be set for a windows pod");
             return;
         }
-        SecurityContextValidation.identity(linux.at("uid"));
+        ValidatedField uid = linux.at("uid");
+        if (uid.number() < 0 || uid.number() > MAX_UID) {
+            uid.invalid("must be between 0 and " + MAX_UID + ", inclusive");
+        }
         SecurityContextValidation.identity(linux.at("gid"));
         linux.at("supplementalGroups").elements().forEach(SecurityContextValidation::identity);
     }

@@ -106,9 +106,10 @@ final class PodResourceValidation {
 
     private static void containerLimits(ValidatedField spec) {
         ValidatedField resources = spec.at("resources");
+        ValidatedField containers = spec.at("containers");
         // Kubernetes names the containers as if they were among the resources.
         for (ValidatedField container :
-                resources.at("containers").with(spec.at("containers").value()).elements()) {
+                resources.at(containers.name()).with(containers.value()).elements()) {
             for (ValidatedField own : container.at("resources").at("limits").entries()) {
                 ValidatedField most = resources.at("limits").key(own.name());
                 if (most.isPresent() && own.quantity().compareTo(most.quantity()) > 0) {
