@@ -91,6 +91,20 @@ func addFacts(messages map[string]message, json, openAPI table) {
 	}
 }
 
+// moveNested moves to the served messages those of other versions that they contain.
+func moveNested(served, stored map[string]message) {
+	found := map[string]bool{}
+	for _, m := range served {
+		collect(m, stored, found)
+	}
+	for name := range found {
+		if m, ok := stored[name]; ok {
+			served[name] = m
+			delete(stored, name)
+		}
+	}
+}
+
 // addStoredFacts adds the JSON form of messages that are stored but not served. Their markers
 // concern requests only.
 func addStoredFacts(messages map[string]message, json table) {

@@ -13,6 +13,7 @@ import (
 
 // The files in which the gates of kube-apiserver are registered, by module.
 var gateFiles = [][2]string{
+	{"k8s.io/controller-manager", "pkg/features/kube_features.go"},
 	{"k8s.io/kubernetes", "pkg/features/kube_features.go"},
 	{"k8s.io/component-base", "logs/api/v1/kube_features.go"},
 	{"k8s.io/component-base", "metrics/features/kube_features.go"},
@@ -52,10 +53,12 @@ func gates(folders map[string]string) map[string]words {
 	all := map[string]words{}
 	for _, file := range gateFiles {
 		text := string(must(os.ReadFile(filepath.Join(folders[file[0]], file[1]))))
+		// These two name their own gates without a package, so the scan misses their uses.
+		isLibrary := file[0] == "k8s.io/component-base" || file[0] == "k8s.io/client-go"
 		histories, needs, _ := strings.Cut(text, "var defaultKubernetesFeatureGateDependencies")
 		for _, gate := range gateHistory.FindAllStringSubmatch(histories, -1) {
 			if facts := history(gate[2]); facts != nil {
-				facts.add(!read[gate[1]] && file[0] == "k8s.io/kubernetes", "unread")
+				facts.add(!read[gate[1]] && !isLibrary, "unread")
 				all[spelling(gate[1])] = facts
 			}
 		}

@@ -38,11 +38,12 @@ func main() {
 	facts, openAPI, zeros, wire := table{}, table{}, table{}, table{}
 	api := &source{download(modules, versions[0]), map[string]*goPackage{}}
 	stable, prerelease := api.apiPackages()
-	served := api.messages(stable)
+	served, stored := api.messages(stable), api.messages(prerelease)
+	moveNested(served, stored)
 	addFacts(served, facts, openAPI)
 	addExceptions(facts, openAPI)
 	addZeros(served, zeros)
-	addStoredFacts(api.messages(prerelease), facts)
+	addStoredFacts(stored, facts)
 	api.addWireFormats(slices.Concat(basicPackages, stable, prerelease), wire)
 	allGates := gateTable(gates(download(gateModules, versions[0])), gates(download(gateModules, versions[1])))
 

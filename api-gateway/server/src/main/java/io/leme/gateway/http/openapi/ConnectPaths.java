@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.registry.ResourceDefinition;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// The paths of a subresource that a kubelet or a pod answers, such as `pods/exec`.
 record ConnectPaths(
@@ -15,6 +16,10 @@ record ConnectPaths(
         ResourceDefinition.Subresource subresource,
         SchemaComponents components) {
     private static final String STREAMS = "container stderr stdin stdout tty";
+
+    /// A log is text; errors come in the other formats.
+    private static final List<String> LOG_FORMATS =
+            Stream.concat(Stream.of("text/plain"), OperationBuilder.ALL_FORMATS.stream()).toList();
 
     /// The query parameters of each subresource.
     private static final Map<String, String> PARAMETERS =
@@ -29,7 +34,7 @@ record ConnectPaths(
                     "path",
                     "log",
                     "container follow insecureSkipTLSVerifyBackend limitBytes pretty"
-                            + " previous sinceSeconds tailLines timestamps");
+                            + " previous sinceSeconds stream tailLines timestamps");
 
     static boolean describes(ResourceDefinition.Subresource subresource) {
         return PARAMETERS.containsKey(subresource.name());
@@ -75,7 +80,7 @@ record ConnectPaths(
                         .formatted(log ? "Reads" : "Connects to", subresource.name(), kind);
         ObjectNode text = JsonNodeFactory.instance.objectNode().put("type", "string");
         return new OperationBuilder(id, "core_v1", description)
-                .build(List.of("200"), List.of(log ? "text/plain" : "*/*"), text)
+                .build(List.of("200"), log ? LOG_FORMATS : List.of("*/*"), text)
                 .put("x-kubernetes-action", log ? "get" : "connect")
                 .set(SchemaComponents.KINDS, SchemaComponents.kindToJson(subresource.kind()));
     }
@@ -84,7 +89,8 @@ record ConnectPaths(
         String type =
                 switch (name) {
                     case "limitBytes", "ports", "sinceSeconds", "tailLines" -> "integer";
-                    case "command", "container", "name", "namespace", "path", "pretty" -> "string";
+                    case "command", "container", "name", "namespace", "path", "pretty", "stream" ->
+                            "string";
                     default -> "boolean";
                 };
         ObjectNode parameter = components.descriptions().of("parameter." + name).put("name", name);

@@ -17,10 +17,11 @@ enum ResourceAction {
 
     private static final String WRITING = "dryRun fieldManager fieldValidation";
     private static final String DELETING =
-            "dryRun gracePeriodSeconds orphanDependents propagationPolicy";
+            "dryRun gracePeriodSeconds ignoreStoreReadErrorWithClusterBreakingPotential"
+                    + " orphanDependents propagationPolicy";
     private static final String SELECTING =
             "continue fieldSelector labelSelector limit resourceVersion resourceVersionMatch"
-                    + " sendInitialEvents timeoutSeconds";
+                    + " sendInitialEvents shardSelector timeoutSeconds";
     private static final String LISTING = SELECTING + " allowWatchBookmarks watch";
 
     private final String verb;

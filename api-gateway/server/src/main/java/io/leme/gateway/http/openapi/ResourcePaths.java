@@ -204,6 +204,7 @@ final class ResourcePaths {
                     case "gracePeriodSeconds", "limit", "timeoutSeconds" -> "integer";
                     case "allowWatchBookmarks",
                             "force",
+                            "ignoreStoreReadErrorWithClusterBreakingPotential",
                             "orphanDependents",
                             "sendInitialEvents",
                             "watch" ->
