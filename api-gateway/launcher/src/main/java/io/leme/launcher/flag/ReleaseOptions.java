@@ -31,7 +31,7 @@ final class ReleaseOptions {
             new Option(
                     "--min-compatibility-version",
                     "VERSION",
-                    "The oldest release that must be able to read the store (default: the one"
+                    "The oldest release to which the cluster can go back (default: the one"
                             + " before the served one).");
     private static final Option GATES =
             new Option(

@@ -9,6 +9,7 @@ import io.leme.gateway.http.audit.AuditFilter;
 import io.leme.gateway.http.audit.AuditIdFilter;
 import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.machinery.codec.ProtobufWriter;
+import io.leme.machinery.meta.release.Features;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,12 +37,22 @@ public final class HandlerChain {
             RequestDeadlineFilter deadlines,
             InstantSource clock) {}
 
+    /// The full chain of the newest release with its defaults.
+    public static Handler around(
+            Handler handler, Parts parts, RequestMetrics metrics, ProtobufWriter writer) {
+        return around(handler, parts, metrics, writer, Features.STANDARD);
+    }
+
     /// The full chain, which ends in the handler.
     ///
     /// @param metrics counts requests
     /// @param writer encodes errors for clients that accept protobuf
     public static Handler around(
-            Handler handler, Parts parts, RequestMetrics metrics, ProtobufWriter writer) {
+            Handler handler,
+            Parts parts,
+            RequestMetrics metrics,
+            ProtobufWriter writer,
+            Features features) {
         List<Filter> filters = new ArrayList<>();
         filters.add(new AuditIdFilter(parts.clock())::handle);
         filters.add(new CacheControlFilter());
@@ -62,7 +73,7 @@ public final class HandlerChain {
         if (parts.trail().isEnabled()) {
             filters.add(AuditFilter::receive);
         }
-        filters.add(new ImpersonationFilter(parts.authorizer()));
+        filters.add(new ImpersonationFilter(parts.authorizer(), features));
         filters.add(new FlowControlFilter(parts.flows()));
         filters.add(new AuthorizationFilter(parts.authorizer()));
         filters.add(new MemoryFilter());

@@ -7,6 +7,8 @@ import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.filter.ImpersonationCheck.Refusal;
 import io.leme.machinery.meta.User;
+import io.leme.machinery.meta.release.FeatureGate;
+import io.leme.machinery.meta.release.Features;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,13 +23,15 @@ final class ImpersonationFilter implements Filter {
     private static final int MAX_CALLERS = 10_000;
 
     private final Authorizer authorizer;
+    private final boolean constrainedModes;
 
     /// The mode that last succeeded, by the hash of the caller's name. As in kube-apiserver it is
     /// tried first, which saves questions to the authorizer. A collision changes only that order.
     private final Map<Integer, ImpersonationMode> lastModes = new ConcurrentHashMap<>();
 
-    ImpersonationFilter(Authorizer authorizer) {
+    ImpersonationFilter(Authorizer authorizer, Features features) {
         this.authorizer = authorizer;
+        this.constrainedModes = features.enabled(FeatureGate.CONSTRAINED_IMPERSONATION);
     }
 
     @Override
@@ -64,6 +68,9 @@ final class ImpersonationFilter implements Filter {
 
     /// The modes to try; at least one.
     private List<ImpersonationMode> modes(User caller, ImpersonationHeaders wanted) {
+        if (!constrainedModes) {
+            return List.of(ImpersonationMode.LEGACY);
+        }
         List<ImpersonationMode> modes = new ArrayList<>(List.of(ImpersonationMode.values()));
         ImpersonationMode last = lastModes.get(caller.name().hashCode());
         if (last != null) {

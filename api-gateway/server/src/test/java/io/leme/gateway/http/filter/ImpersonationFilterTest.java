@@ -10,6 +10,8 @@ import io.leme.gateway.authz.Rule;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Reply;
 import io.leme.machinery.meta.User;
+import io.leme.machinery.meta.release.Features;
+import io.leme.machinery.meta.release.KubernetesRelease;
 import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiException;
 import java.util.ArrayList;
@@ -38,22 +40,23 @@ class ImpersonationFilterTest {
     private Decision refusal = new Decision.NoOpinion("");
     private User caller = AGENT;
 
-    private final ImpersonationFilter filter =
-            new ImpersonationFilter(
-                    new Authorizer() {
-                        @Override
-                        public Decision decide(User user, Action action) {
-                            questions.add(text(action));
-                            askedAbout.add(user);
-                            actions.add(action);
-                            return granted.test(text(action)) ? new Decision.Allowed("") : refusal;
-                        }
+    private final Authorizer authorizer =
+            new Authorizer() {
+                @Override
+                public Decision decide(User user, Action action) {
+                    questions.add(text(action));
+                    askedAbout.add(user);
+                    actions.add(action);
+                    return granted.test(text(action)) ? new Decision.Allowed("") : refusal;
+                }
 
-                        @Override
-                        public List<Rule> rules(User user, String namespace) {
-                            return List.of();
-                        }
-                    });
+                @Override
+                public List<Rule> rules(User user, String namespace) {
+                    return List.of();
+                }
+            };
+
+    private ImpersonationFilter filter = new ImpersonationFilter(authorizer, Features.STANDARD);
 
     @ParameterizedTest
     @CsvSource(
@@ -100,6 +103,15 @@ class ImpersonationFilterTest {
                 Stream.of(attributes.split(",")).map(each -> "impersonate " + each).toList(),
                 headers,
                 groups);
+    }
+
+    @Test
+    void withoutItsGateOnlyTheLegacyVerbGrantsImpersonation() {
+        filter = new ImpersonationFilter(authorizer, Features.of(KubernetesRelease.V1_35));
+        granted = question -> !question.equals("impersonate users kim");
+
+        assertThatThrownBy(() -> send(PODS, "user=kim")).hasMessageContaining("is forbidden");
+        assertThat(send(PODS, "user=lee").name()).isEqualTo("lee");
     }
 
     private void assertNeedsExactly(List<String> needed, String headers, String groups) {
