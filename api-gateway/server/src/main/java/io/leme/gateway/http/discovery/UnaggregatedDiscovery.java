@@ -3,6 +3,7 @@ package io.leme.gateway.http.discovery;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.kind.stored.StorageVersions;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.machinery.meta.GroupVersion;
@@ -79,7 +80,10 @@ final class UnaggregatedDiscovery {
             ObjectNode entry = resource(resource.definition());
             resource.form()
                     .ifPresent(form ->
-                            entry.put("storageVersionHash", storageVersionHash(form.storedKind())));
+                            entry.put(
+                                    "storageVersionHash",
+                                    storageVersionHash(
+                                            StorageVersions.writtenAs(form.storedKind()))));
             list.add(entry);
             for (var subresource : resource.definition().subresources()) {
                 list.add(subresource(resource.definition(), subresource));
