@@ -33,14 +33,18 @@ final class ActiveProviders implements AutoCloseable {
     private final Map<GroupResource, ValueTransformer> chains = new ConcurrentHashMap<>();
 
     /// @throws IOException if a plugin can't be reached on this system
-    ActiveProviders(EncryptionConfig config, SecureRandom random, EncryptionMetrics metrics)
+    ActiveProviders(
+            EncryptionConfig config,
+            SecureRandom random,
+            EncryptionMetrics metrics,
+            Runnable onNewKeys)
             throws IOException {
         this.hash = config.hash();
         this.metrics = metrics;
         try {
             for (EncryptionConfig.Rule rule : config.rules()) {
                 for (EncryptionConfig.Entry entry : rule.providers()) {
-                    Provider provider = open(entry, random);
+                    Provider provider = open(entry, random, onNewKeys);
                     rule.resources()
                             .forEach(each ->
                                     byPattern
@@ -54,12 +58,14 @@ final class ActiveProviders implements AutoCloseable {
         }
     }
 
-    private Provider open(EncryptionConfig.Entry entry, SecureRandom random) throws IOException {
+    private Provider open(EncryptionConfig.Entry entry, SecureRandom random, Runnable onNewKeys)
+            throws IOException {
         return switch (entry) {
             case EncryptionConfig.Entry.Unencrypted _ -> Provider.IDENTITY;
             case EncryptionConfig.Entry.Key key -> Provider.of(key, random);
             case EncryptionConfig.Entry.Kms(KmsEndpoint endpoint) -> {
-                plugins.add(new KmsTransformer(endpoint, random, System::nanoTime, metrics));
+                plugins.add(
+                        new KmsTransformer(endpoint, random, System::nanoTime, metrics, onNewKeys));
                 yield Provider.of(endpoint, plugins.getLast());
             }
         };

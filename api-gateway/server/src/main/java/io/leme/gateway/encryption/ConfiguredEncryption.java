@@ -26,6 +26,7 @@ public final class ConfiguredEncryption implements Encryption {
     private final Closer closer = new Closer();
     private final boolean checked;
     private volatile ActiveProviders active;
+    private volatile Runnable listener = () -> {};
 
     /// Stays open until the next reload, so that the reads and writes that use it can end.
     private Optional<ActiveProviders> replaced = Optional.empty();
@@ -42,7 +43,7 @@ public final class ConfiguredEncryption implements Encryption {
             throws IOException {
         this.source = source;
         this.metrics = metrics;
-        active = new ActiveProviders(source.get(), random, metrics);
+        active = new ActiveProviders(source.get(), random, metrics, this::announceKeys);
         checked = reloads || active.hasPlugins();
         metrics.showConfig(active.hash());
         closer.add("the providers of encryption", this::closeProviders);
@@ -97,7 +98,7 @@ public final class ConfiguredEncryption implements Encryption {
     }
 
     private void apply(EncryptionConfig config) throws IOException {
-        var next = new ActiveProviders(config, random, metrics);
+        var next = new ActiveProviders(config, random, metrics, this::announceKeys);
         Optional<String> fault = next.fault();
         if (fault.isPresent()) {
             next.close();
@@ -108,6 +109,16 @@ public final class ConfiguredEncryption implements Encryption {
         metrics.recordReload(true);
         metrics.showConfig(config.hash());
         LOG.info("Reloaded the configuration of encryption, {}", config.hash());
+        announceKeys();
+    }
+
+    @Override
+    public void onNewKeys(Runnable listener) {
+        this.listener = listener;
+    }
+
+    private void announceKeys() {
+        listener.run();
     }
 
     private synchronized void closeProviders() {

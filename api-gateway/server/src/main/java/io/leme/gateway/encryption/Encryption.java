@@ -17,6 +17,9 @@ public interface Encryption extends AutoCloseable {
     /// @param resource under which the objects are stored, so `events` also for `events.k8s.io`
     ValueTransformer transformer(GroupResource resource);
 
+    /// Sets what runs when values that were unreadable may have become readable.
+    default void onNewKeys(Runnable listener) {}
+
     /// Whether there are plugins, or a reload may bring some.
     default boolean hasHealthCheck() {
         return false;

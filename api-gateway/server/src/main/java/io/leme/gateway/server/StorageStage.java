@@ -78,6 +78,7 @@ record StorageStage(
         var caches =
                 closer.add(
                         new CachedObjectStores(stores, CacheSettings.STANDARD, context.memory()));
+        encryption.onNewKeys(caches::retryUnreadable);
         Duration interval = storage.compactionInterval();
         if (activity.maintains() && interval.isPositive()) {
             for (LemeClient each : clients.values()) {

@@ -9,13 +9,19 @@ import io.leme.gateway.storage.ValueTransformer;
 import io.leme.gateway.telemetry.EncryptionMetrics;
 import io.leme.machinery.codec.wire.WireBuffer;
 import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.workqueue.PeriodicTask;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Reads and writes the values of one plugin, without their prefix. Thread-safe.
 public final class KmsTransformer implements ValueTransformer, AutoCloseable {
@@ -35,12 +41,20 @@ public final class KmsTransformer implements ValueTransformer, AutoCloseable {
 
     private static final Duration CACHE_LIFETIME = Duration.ofHours(24);
 
+    private static final int MAX_REFUSALS = 64;
+    private static final Logger LOG = LoggerFactory.getLogger(KmsTransformer.class);
+
     private final String name;
     private final KmsPlugin plugin;
     private final KmsProbe probe;
     private final SecureRandom random;
     private final EncryptionMetrics metrics;
+    private final Runnable onNewKeys;
     private final PeriodicTask polling;
+
+    /// The seeds that the plugin does not decrypt, with its error. Reads don't ask for them again.
+    private final Map<SealedKey, String> refusals = new ConcurrentHashMap<>();
+
     private final Cache<SealedKey, ValueCipher> ciphers =
             CacheBuilder.newBuilder()
                     .concurrencyLevel(1)
@@ -52,21 +66,23 @@ public final class KmsTransformer implements ValueTransformer, AutoCloseable {
 
     /// Asks the plugin once. If it does not answer, values can be written as soon as it does.
     ///
+    /// @param onNewKeys runs when values that were unreadable may have become readable
     /// @throws IOException if the system has no sockets of this kind
     public KmsTransformer(
             KmsEndpoint endpoint,
             SecureRandom random,
             LongSupplier nanoTime,
-            EncryptionMetrics metrics)
+            EncryptionMetrics metrics,
+            Runnable onNewKeys)
             throws IOException {
         this.name = endpoint.name();
         this.plugin = new KmsPlugin(new KmsChannel(endpoint, metrics));
         this.probe = new KmsProbe(name, plugin, random, nanoTime);
         this.random = random;
         this.metrics = metrics;
+        this.onNewKeys = onNewKeys;
         var _ = fault();
-        this.polling =
-                PeriodicTask.start("kms-status", POLL_INTERVAL, () -> probe.fault(STATUS_LIFETIME));
+        this.polling = PeriodicTask.start("kms-status", POLL_INTERVAL, this::poll);
     }
 
     /// What is wrong with the plugin. May wait for two of its calls.
@@ -103,29 +119,63 @@ public final class KmsTransformer implements ValueTransformer, AutoCloseable {
         return new Plain(cipher(sealed).decrypt(key, data, 0), stale);
     }
 
-    /// Concurrent reads of one seed share a call of the plugin.
     private ValueCipher cipher(SealedKey sealed) throws IOException {
+        String refusal = refusals.get(sealed);
+        if (refusal != null) {
+            throw new IOException(refusal);
+        }
+        return load(sealed);
+    }
+
+    /// Concurrent reads of one seed share a call of the plugin.
+    private ValueCipher load(SealedKey sealed) throws IOException {
         try {
             return ciphers.get(sealed, () -> open(sealed));
         } catch (ExecutionException | UncheckedExecutionException failed) {
-            Throwable cause = failed.getCause();
-            if (cause instanceof KmsFailure call) {
-                String text =
-                        "failed to decrypt DEK with KMS provider "
-                                + name
-                                + ", error: "
-                                + call.getMessage();
-                // Plugins report an absent key service and an unknown key with the same code.
-                if (!call.isRefusal() || probe.fault(Duration.ofSeconds(1)).isPresent()) {
-                    throw ApiErrors.internal(text);
-                }
-                throw new IOException(text, call);
+            switch (failed.getCause()) {
+                case KmsFailure call -> throw refusal(sealed, call);
+                case IOException invalid -> throw invalid;
+                case null, default ->
+                        throw new IllegalStateException(
+                                "KMS provider " + name + " has failed", failed);
             }
-            if (cause instanceof IOException invalid) {
-                throw invalid;
+        }
+    }
+
+    /// Plugins report an absent key service and an unknown key with the same code, so only a
+    /// healthy one makes a value unreadable.
+    ///
+    /// @throws io.leme.machinery.meta.status.ApiException if the plugin is not healthy
+    private IOException refusal(SealedKey sealed, KmsFailure call) {
+        String text =
+                "failed to decrypt DEK with KMS provider " + name + ", error: " + call.getMessage();
+        if (!call.isRefusal() || probe.fault(Duration.ofSeconds(1)).isPresent()) {
+            throw ApiErrors.internal(text);
+        }
+        if (refusals.size() < MAX_REFUSALS) {
+            refusals.put(sealed, text);
+        }
+        return new IOException(text, call);
+    }
+
+    /// Checks the plugin, and offers it the refused seeds again: it may have been throttled, or
+    /// have got a key back.
+    void poll() {
+        if (probe.fault(STATUS_LIFETIME).isPresent()) {
+            return;
+        }
+        boolean healed = false;
+        for (SealedKey sealed : List.copyOf(refusals.keySet())) {
+            try {
+                var _ = load(sealed);
+                refusals.remove(sealed);
+                healed = true;
+            } catch (IOException | ApiException again) {
+                LOG.debug("KMS provider {} still refuses a seed: {}", name, again.getMessage());
             }
-            throw new IllegalStateException(
-                    "the call of KMS provider " + name + " has failed", failed);
+        }
+        if (healed) {
+            onNewKeys.run();
         }
     }
 

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
@@ -41,6 +42,7 @@ class KmsTransformerTest {
 
     private final Closer closer = new Closer();
     private final AtomicLong nanos = new AtomicLong();
+    private final AtomicInteger announcements = new AtomicInteger();
     private final RequestMetrics scraped = new RequestMetrics();
     private final EncryptionMetrics metrics = new EncryptionMetrics(scraped);
     private String socket = "";
@@ -141,16 +143,33 @@ class KmsTransformerTest {
         plugin.decryption = Status.UNAVAILABLE;
         assertThatThrownBy(() -> kms.fromStorage(KEY, stored)).isInstanceOf(ApiException.class);
 
-        plugin.decryption = Status.UNKNOWN.withDescription("no such key");
-        assertThatThrownBy(() -> kms.fromStorage(KEY, stored))
-                .isInstanceOf(IOException.class)
-                .hasMessageContaining("code = Unknown desc = no such key");
-
+        plugin.decryption = Status.UNKNOWN;
         plugin.health = "the key service is down";
         nanos.addAndGet(Duration.ofSeconds(2).toNanos());
         assertThatThrownBy(() -> kms.fromStorage(KEY, stored)).isInstanceOf(ApiException.class);
 
         plugin.decryption = Status.OK;
+        assertThat(kms.fromStorage(KEY, stored).value()).isEqualTo(PLAIN);
+    }
+
+    @Test
+    void aRefusedSeedIsOfferedAgainInTheBackground() throws IOException {
+        byte[] stored = open(PATIENT).toStorage(KEY, PLAIN);
+        KmsTransformer kms = open(PATIENT);
+        plugin.decryption = Status.UNKNOWN.withDescription("no such key");
+        for (int i = 0; i < 3; i++) {
+            assertThatThrownBy(() -> kms.fromStorage(KEY, stored))
+                    .isInstanceOf(IOException.class)
+                    .hasMessageContaining("code = Unknown desc = no such key");
+        }
+        assertThat(plugin.decryptions).hasValue(1);
+        kms.poll();
+        assertThat(announcements).hasValue(0);
+
+        plugin.decryption = Status.OK;
+        kms.poll();
+
+        assertThat(announcements).hasValue(1);
         assertThat(kms.fromStorage(KEY, stored).value()).isEqualTo(PLAIN);
     }
 
@@ -222,6 +241,7 @@ class KmsTransformerTest {
                         new KmsEndpoint("fake", socket, timeout),
                         new SecureRandom(),
                         nanos::get,
-                        metrics));
+                        metrics,
+                        announcements::incrementAndGet));
     }
 }
