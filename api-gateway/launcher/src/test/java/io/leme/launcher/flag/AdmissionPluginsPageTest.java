@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -40,6 +41,19 @@ class AdmissionPluginsPageTest {
 
         assertThat(chosen(List.of(name), List.of())).isEqualTo(on ? standard : standard + 1);
         assertThat(chosen(List.of(), List.of(name))).isEqualTo(on ? standard - 1 : standard);
+    }
+
+    @Test
+    void aPluginThatIsAlwaysOnIsNotSwitchedOffInSilence() {
+        List<String> problems = new ArrayList<>();
+
+        var _ =
+                BuiltInPlugin.parse(
+                        List.of(), List.of("NamespaceLifecycle"), problems, new ArrayList<>());
+
+        assertThat(problems)
+                .containsExactly(
+                        "--disable-admission-plugins: NamespaceLifecycle can't be switched off");
     }
 
     private static int chosen(List<String> enabled, List<String> disabled) {

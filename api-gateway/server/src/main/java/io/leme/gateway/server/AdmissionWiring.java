@@ -141,7 +141,8 @@ final class AdmissionWiring {
         addForOtherObjects();
         plugins.add(new EscalationCheck(permissions.authorizer(), lookup));
         plugins.add(new ClientRequests(new PodCertificateSigning(permissions)));
-        plugins.add(new ClientRequests(new DeviceClaimPermissions(lookup, permissions)));
+        boolean granular = isOn(FeatureGate.DRA_RESOURCE_CLAIM_GRANULAR_STATUS_AUTHORIZATION);
+        plugins.add(new ClientRequests(new DeviceClaimPermissions(lookup, permissions, granular)));
 
         if (!inputs.settings().privilegedPods()) {
             plugins.add(new PrivilegedContainers());

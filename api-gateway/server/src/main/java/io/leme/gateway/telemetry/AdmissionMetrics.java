@@ -16,7 +16,7 @@ import java.util.stream.LongStream;
 /// kube-apiserver. Thread-safe.
 public final class AdmissionMetrics {
     /// Further webhooks share the name `other`, because the series of deleted ones stay.
-    static final int MAX_WEBHOOKS = 500;
+    private static final int MAX_WEBHOOKS = 500;
 
     private static final String WEBHOOK = "apiserver_admission_webhook_";
     private static final int MAX_CODE = 600;

@@ -84,7 +84,7 @@ public final class PodNodeSelector implements AdmissionPlugin {
 
     private Map<String, String> selector(AdmissionRequest request) {
         return objects.namespace(request.namespace())
-                .map(namespace -> ObjectMeta.of(namespace).annotation(ANNOTATION))
+                .map(namespace -> ObjectMeta.of(namespace).annotations().get(ANNOTATION))
                 .map(PodNodeSelector::parse)
                 .orElseGet(() -> configured.getOrDefault(CLUSTER_DEFAULT, Map.of()));
     }

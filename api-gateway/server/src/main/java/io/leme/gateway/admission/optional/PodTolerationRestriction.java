@@ -83,7 +83,7 @@ public final class PodTolerationRestriction implements AdmissionPlugin {
     /// An empty annotation is an empty list, which takes the place of that of the cluster.
     private Optional<List<JsonNode>> annotation(AdmissionRequest request, String name) {
         return objects.namespace(request.namespace())
-                .map(namespace -> ObjectMeta.of(namespace).annotation(PREFIX + name))
+                .map(namespace -> ObjectMeta.of(namespace).annotations().get(PREFIX + name))
                 .map(text -> parse(name, text));
     }
 

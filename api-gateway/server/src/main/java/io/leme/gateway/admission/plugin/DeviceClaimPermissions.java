@@ -20,10 +20,12 @@ import java.util.stream.Stream;
 /// Checks what resource claims need beyond the right to write them. Admin access, which reaches
 /// devices that others are using, needs a label on the namespace. A change of the allocation needs
 /// a right on `resourceclaims/binding`, and one of a device's status a right on
-/// `resourceclaims/driver`. In kube-apiserver these checks are part of validation, and always on.
+/// `resourceclaims/driver`. In kube-apiserver these checks are part of validation.
 ///
 /// @param objects finds namespaces
-public record DeviceClaimPermissions(ObjectLookup objects, PermissionCheck permissions)
+/// @param granular whether the rights on the two subresources are needed, as they are from 1.36 on
+public record DeviceClaimPermissions(
+        ObjectLookup objects, PermissionCheck permissions, boolean granular)
         implements AdmissionPlugin {
     private static final String ADMIN_LABEL = "resource.kubernetes.io/admin-access";
     private static final String ADMIN_ACCESS = "adminAccess";
@@ -54,8 +56,10 @@ public record DeviceClaimPermissions(ObjectLookup objects, PermissionCheck permi
                         "status.allocation.devices.results",
                         claim.at(RESULTS).valueStream().toList());
             }
-            checkBinding(request, claim.path("status"), before.path("status"));
-            checkDrivers(request, claim.path("status"), before.path("status"));
+            if (granular) {
+                checkBinding(request, claim.path("status"), before.path("status"));
+                checkDrivers(request, claim.path("status"), before.path("status"));
+            }
         }
     }
 

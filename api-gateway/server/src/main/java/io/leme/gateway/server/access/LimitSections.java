@@ -70,11 +70,13 @@ final class LimitSections {
         List<QuotaScope> scopes = new ArrayList<>();
         for (ConfigField each : section.at("limitedResources").elements()) {
             each.only("apiGroup", "resource", "matchContains", "matchScopes");
-            var resource =
-                    new GroupResource(
-                            each.at("apiGroup").text(), each.at("resource").requiredText());
-            names.computeIfAbsent(resource, _ -> new ArrayList<>())
-                    .addAll(texts(each.at("matchContains")));
+            String group = each.at("apiGroup").text();
+            String resource = each.at("resource").requiredText();
+            List<String> parts = texts(each.at("matchContains"));
+            if (!resource.isEmpty()) {
+                names.computeIfAbsent(new GroupResource(group, resource), _ -> new ArrayList<>())
+                        .addAll(parts);
+            }
             each.at("matchScopes").elements().forEach(scope -> scopes.add(scope(scope)));
         }
         return new LimitedResources(names, scopes);

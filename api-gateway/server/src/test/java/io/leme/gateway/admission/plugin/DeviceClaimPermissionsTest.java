@@ -50,7 +50,7 @@ class DeviceClaimPermissionsTest extends PluginFixture {
 
     @BeforeEach
     void enablePlugin() {
-        enable(new DeviceClaimPermissions(lookup, new Granted()));
+        enable(new DeviceClaimPermissions(lookup, new Granted(), true));
         add("resourceclaims", "c", SPEC.formatted(""));
     }
 

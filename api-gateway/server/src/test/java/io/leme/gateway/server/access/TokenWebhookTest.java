@@ -11,9 +11,16 @@ import io.leme.gateway.authn.WebhookTokenAuthenticator;
 import io.leme.gateway.config.access.WebhookSettings;
 import io.leme.gateway.webhook.ReviewCache;
 import io.leme.machinery.meta.User;
+import io.leme.machinery.pki.CertificateProfile;
+import io.leme.machinery.pki.Identity;
+import io.leme.machinery.pki.IdentityFiles;
+import io.leme.machinery.pki.PkiDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.SecureRandom;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -147,6 +154,38 @@ class TokenWebhookTest {
         assertThat(server.calls())
                 .map(call -> call.authorization())
                 .containsExactly("Bearer first", "Bearer first", "Bearer second");
+    }
+
+    @Test
+    void theServerHasToHaveTheNameOfTheKubeconfig() throws IOException {
+        server.answer(_ -> JO);
+        String named = "certificate-authority: provider/ca.crt, tls-server-name: ";
+
+        ask(open(server.kubeconfig(named + "other.example", "")), "t");
+        assertThat(server.calls()).isEmpty();
+
+        ask(open(server.kubeconfig(named + "127.0.0.1", "")), "t");
+        assertThat(server.calls()).hasSize(1);
+    }
+
+    @Test
+    void aClientCertificateFollowsItsFilesOnceTheyHoldAPair(@TempDir Path folder)
+            throws IOException {
+        var keys = PkiDirectory.open(folder, Clock.systemUTC(), new SecureRandom());
+        IdentityFiles used = keys.identity("a", CertificateProfile.peer("a", List.of()));
+        IdentityFiles next = keys.identity("b", CertificateProfile.peer("b", List.of()));
+        Path file =
+                server.kubeconfig(
+                        "client-certificate: '%s', client-key: '%s'"
+                                .formatted(used.certificate(), used.key()));
+        var shown = WebhookKubeconfig.credentials(file).fallback().identity();
+        Identity first = used.read();
+
+        Files.copy(next.certificate(), used.certificate(), StandardCopyOption.REPLACE_EXISTING);
+        assertThat(shown.get()).contains(first);
+
+        Files.copy(next.key(), used.key(), StandardCopyOption.REPLACE_EXISTING);
+        assertThat(shown.get()).contains(next.read());
     }
 
     @Test

@@ -1,0 +1,81 @@
+package io.leme.gateway.server.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.leme.machinery.meta.ObjectMeta;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class StaticManifestsTest {
+    private static final String VERSION = "apiVersion: admissionregistration.k8s.io/v1";
+
+    @TempDir Path folder;
+    private List<String> names = List.of();
+
+    @Test
+    void aChangeTakesEffectOnlyIfAllFilesAreValid() throws IOException {
+        Files.writeString(
+                folder.resolve("a.YAML"),
+                "# none\n---\n" + policy("z") + "\n--- # next\n" + policy("b"));
+        Files.writeString(folder.resolve("notes.txt"), "{");
+        StaticManifests manifests = open();
+        assertThat(names).containsExactly("b.static.k8s.io", "z.static.k8s.io");
+
+        Files.writeString(
+                folder.resolve("a.YAML"),
+                "{kind: PolicyList, items: [{metadata: {name: c.static.k8s.io}}]}");
+        Files.writeString(folder.resolve("b.json"), "{");
+        manifests.reload();
+        assertThat(names).containsExactly("b.static.k8s.io", "z.static.k8s.io");
+
+        Files.delete(folder.resolve("b.json"));
+        manifests.reload();
+        assertThat(names).containsExactly("c.static.k8s.io");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    Secret | b.static.k8s.io | spec: {} | kind: Unsupported value
+                    Policy | b | spec: {} | must end with .static.k8s.io
+                    Policy | a.static.k8s.io | spec: {} | metadata.name: Duplicate
+                    Policy | b.static.k8s.io | spec: {paramKind: {}} | spec.paramKind: Forbidden
+                    Policy | b.static.k8s.io | webhooks: [{clientConfig: {service: {}}}] \
+                        | service: Forbidden
+                    Binding | a.static.k8s.io | spec: {policyName: stored} | there is no such policy
+                    """)
+    void mistakesAreNamedWithTheirLine(String kind, String name, String more, String error)
+            throws IOException {
+        Files.writeString(
+                folder.resolve("a.yaml"),
+                policy("a")
+                        + "\n---\n"
+                        + "{%s, kind: %s, metadata: {name: %s}, %s}"
+                                .formatted(VERSION, kind, name, more));
+
+        assertThatThrownBy(this::open)
+                .isInstanceOf(AccessFileException.class)
+                .hasMessageContainingAll("a.yaml: line 3: ", error);
+    }
+
+    private static String policy(String name) {
+        return "{%s, kind: Policy, metadata: {name: %s.static.k8s.io}}".formatted(VERSION, name);
+    }
+
+    private StaticManifests open() {
+        return new StaticManifests(
+                folder,
+                List.of("Policy", "Binding"),
+                object -> object,
+                all -> names = all.stream().map(each -> ObjectMeta.of(each).name()).toList());
+    }
+}
