@@ -5,6 +5,8 @@ import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.view.PodManagementPolicy;
 import io.leme.machinery.view.PodPhase;
 import io.leme.machinery.view.UpdateStrategy;
+import io.leme.simulation.controller.owner.CountOrPercent;
+import java.math.RoundingMode;
 import java.time.Instant;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -66,6 +68,12 @@ record StatefulSet(
 
     boolean isRolling() {
         return !UpdateStrategy.ON_DELETE.is(object.spec().at("/updateStrategy/type"));
+    }
+
+    /// How many pods a rolling update may leave unavailable; at least one.
+    int maxUnavailable() {
+        JsonNode limit = object.spec().at("/updateStrategy/rollingUpdate/maxUnavailable");
+        return Math.max(1, CountOrPercent.resolve(limit, replicas, RoundingMode.DOWN));
     }
 
     /// The lowest ordinal that a rolling update replaces.

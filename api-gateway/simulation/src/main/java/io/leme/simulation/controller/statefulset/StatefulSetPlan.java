@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Decides the next steps for the pods of a set: first it fills the range of ordinals, then it
-/// removes condemned pods, and then it replaces one outdated pod. An ordered set does not go past a
-/// pod that is not available.
+/// removes condemned pods, and then it replaces outdated pods, as many as `maxUnavailable` allows.
+/// An ordered set does not go past a pod that is not available.
 final class StatefulSetPlan {
     /// The following sync creates the next ones, so that the status stays up to date.
     private static final int MAX_CREATIONS = 500;
@@ -92,17 +92,19 @@ final class StatefulSetPlan {
         return false;
     }
 
+    /// An outdated pod that is not available goes at once, because that costs no availability.
     private void replaceOutdated(String updateRevision) {
-        for (long ordinal = set.end() - 1; ordinal >= set.firstUpdated(); ordinal--) {
-            KubeObject pod = replicas.get(ordinal);
-            if (pod != null
-                    && pod.asPod().isActive()
-                    && !updateRevision.equals(pod.label(StatefulSet.REVISION_LABEL))) {
+        long available = replicas.values().stream().filter(this::isHealthy).count();
+        long budget = set.maxUnavailable() - (set.replicas() - available);
+        for (KubeObject pod : replicas.tailMap(set.firstUpdated(), true).descendingMap().values()) {
+            boolean outdated =
+                    pod.asPod().isActive()
+                            && !updateRevision.equals(pod.label(StatefulSet.REVISION_LABEL));
+            if (outdated && !isHealthy(pod)) {
                 delete.add(pod);
-                return;
-            }
-            if (!isHealthy(pod)) {
-                return;
+            } else if (outdated && budget > 0) {
+                delete.add(pod);
+                budget--;
             }
         }
     }

@@ -31,6 +31,20 @@ class StatefulSetUpdateTest extends StatefulSetFixture {
     }
 
     @Test
+    void aRollingUpdateLeavesAsManyPodsUnavailableAsAllowed() {
+        startWithReadySet(
+                "{replicas: 5, podManagementPolicy: Parallel,"
+                        + " updateStrategy: {rollingUpdate: {maxUnavailable: 50%}}}");
+
+        setImage("v2");
+        assertThat(images()).containsExactly("v1", "v1", "v1", "v2", "v2");
+        setReady("web-3", true);
+        assertThat(images()).containsExactly("v1", "v1", "v2", "v2", "v2");
+        setReady("web-0", false);
+        assertThat(images()).containsExactly("v2", "v1", "v2", "v2", "v2");
+    }
+
+    @Test
     void podsBelowThePartitionKeepTheCurrentRevisionAlsoWhenTheyAreCreatedAgain() {
         startWithReadySet("{replicas: 3, updateStrategy: {rollingUpdate: {partition: 2}}}");
         setImage("v2");
