@@ -29,6 +29,7 @@ import io.leme.machinery.codec.patch.PatchReader;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.codec.schema.ProtobufSchemas;
 import io.leme.machinery.meta.User;
+import io.leme.machinery.meta.release.Features;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -52,8 +53,12 @@ final class InProcessApi implements AutoCloseable {
 
     /// @param folder for the file of tokens
     InProcessApi(Path folder, AdmissionPlugin... plugins) throws IOException {
+        this(folder, Features.STANDARD, plugins);
+    }
+
+    InProcessApi(Path folder, Features features, AdmissionPlugin... plugins) throws IOException {
         Path tokens = Files.writeString(folder.resolve("tokens"), "admin,admin,1\nwriter,w,2\n");
-        KindSchemas schemas = new KindSchemas(SCHEMAS);
+        KindSchemas schemas = new KindSchemas(SCHEMAS, features);
         HeapKeySpace keys = new HeapKeySpace();
         InstantSource clock = InstantSource.fixed(Instant.parse("2026-11-23T01:02:03Z"));
         ResourceCatalog catalog =

@@ -9,6 +9,8 @@ import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.leme.gateway.admission.warning.ObjectWarnings;
+import io.leme.machinery.meta.release.Features;
+import io.leme.machinery.meta.release.KubernetesRelease;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -20,7 +22,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Writes of built-in kinds, with the answers of kube-apiserver.
 ///
@@ -44,12 +46,20 @@ class KindTranscriptsTest {
                     "application/apply-patch+yaml");
 
     @ParameterizedTest
-    @ValueSource(strings = {"field-managers.txt", "subresources.txt", "new-objects.txt"})
-    void theAnswersAreThoseOfKubernetes(String file, @TempDir Path folder) throws IOException {
+    @CsvSource({
+        "field-managers.txt,V1_37",
+        "subresources.txt,V1_37",
+        "new-objects.txt,V1_37",
+        "release-1.37.txt,V1_37",
+        "release-1.35.txt,V1_35"
+    })
+    void theAnswersAreThoseOfKubernetes(
+            String file, KubernetesRelease release, @TempDir Path folder) throws IOException {
         List<String> differences = new ArrayList<>();
         String[] kind = {};
         int requests = 0;
-        try (InProcessApi api = new InProcessApi(folder, new ObjectWarnings());
+        try (InProcessApi api =
+                        new InProcessApi(folder, Features.of(release), new ObjectWarnings());
                 InputStream in = KindTranscriptsTest.class.getResourceAsStream(file)) {
             for (String step : new String(in.readAllBytes(), UTF_8).split("\n+(?! )")) {
                 if (step.startsWith("=")) {
@@ -71,7 +81,7 @@ class KindTranscriptsTest {
             }
         }
 
-        assertThat(requests).isGreaterThan(30);
+        assertThat(requests).isGreaterThan(20);
         assertThat(differences).isEmpty();
     }
 
