@@ -8,6 +8,9 @@ import io.leme.machinery.meta.release.FeatureGate;
 import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.meta.release.KubernetesRelease;
 import io.leme.machinery.meta.release.RuntimeConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -91,6 +94,20 @@ class ReleaseFlagsTest {
                     """)
     void badGatesAreRefused(String value, String error) {
         assertThatThrownBy(() -> gates(value)).hasMessageContaining(error);
+    }
+
+    @Test
+    void theDocsNameEachGateThatWorks() throws IOException {
+        String page =
+                Files.readString(
+                        Path.of(System.getProperty("leme.root"), "docs/gateway/versions.md"));
+
+        assertThat(GateSupport.load(Features.STANDARD))
+                .allSatisfy((gate, support) -> {
+                    if (support == GateSupport.WORKS) {
+                        assertThat(page).contains("`" + gate + "`");
+                    }
+                });
     }
 
     @Test
