@@ -14,6 +14,7 @@ import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /// The options of `leme gateway` about its connections and the requests on them.
@@ -24,6 +25,12 @@ final class RequestOptions {
                     "HOST[:PORT]",
                     "The gateway's name in discovery and in the URL of its public keys"
                             + " (default: --advertise-address).");
+    private static final Option ADVERTISED_PORT =
+            new Option(
+                    "--advertise-port",
+                    "PORT",
+                    "0",
+                    "The port that pods are sent to, as in k3s; 0 is --secure-port.");
     private static final Option LIVEZ_GRACE =
             new Option(
                     "--livez-grace-period",
@@ -38,7 +45,7 @@ final class RequestOptions {
                             ConnectionOptions.ALL,
                             LimitOptions.ALL,
                             BrowserOptions.ALL,
-                            List.of(EXTERNAL_HOST, LIVEZ_GRACE, LOG_FORMAT))
+                            List.of(EXTERNAL_HOST, ADVERTISED_PORT, LIVEZ_GRACE, LOG_FORMAT))
                     .flatMap(List::stream)
                     .toList();
 
@@ -53,12 +60,14 @@ final class RequestOptions {
             }
         }
         RequestLimits limits = LimitOptions.limits(values, problems);
+        int port = checks.port(ADVERTISED_PORT.name(), values.number(ADVERTISED_PORT));
         return new ServingSettings(
                 connections,
                 limits,
                 LimitOptions.shutdown(values, limits),
                 BrowserOptions.settings(values, problems),
                 externalHost(values, problems),
+                port == 0 ? OptionalInt.empty() : OptionalInt.of(port),
                 values.period(LIVEZ_GRACE),
                 isJsonLog(values, problems));
     }

@@ -118,10 +118,7 @@ class KubeApiserverArgumentsTest {
                 "--tls-private-key-file=" + file("apiserver.key"));
 
         requireService("10.96.0.1");
-        assertThat(errors().lines().filter(line -> line.contains(" WARN ")))
-                .as("one line for each reason")
-                .hasSize(1)
-                .anyMatch(line -> line.contains("have fixed names"));
+        assertThat(errors()).doesNotContain("WARN", "ERROR");
     }
 
     /// The gateway is ready, issues tokens that it knows, writes no files, and stops when told.

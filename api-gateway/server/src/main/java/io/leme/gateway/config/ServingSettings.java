@@ -6,11 +6,13 @@ import io.leme.gateway.config.serving.RequestLimits;
 import io.leme.gateway.config.serving.ShutdownSettings;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /// The settings of the port and of the requests on it.
 ///
 /// @param externalHost the name in URLs for clients, with or without a port; empty for the
 ///   advertised address
+/// @param advertisedPort in the endpoints of the service `kubernetes`; empty for the gateway's own
 /// @param livezGracePeriod after the start, in which `/livez` does not wait for the caches
 /// @param jsonLog whether the log is in Kubernetes' JSON format
 public record ServingSettings(
@@ -19,6 +21,7 @@ public record ServingSettings(
         ShutdownSettings shutdown,
         BrowserSettings browsers,
         Optional<String> externalHost,
+        OptionalInt advertisedPort,
         Duration livezGracePeriod,
         boolean jsonLog) {
     public static final ServingSettings STANDARD =
@@ -28,6 +31,7 @@ public record ServingSettings(
                     ShutdownSettings.AT_ONCE,
                     BrowserSettings.NONE,
                     Optional.empty(),
+                    OptionalInt.empty(),
                     Duration.ZERO,
                     false);
 }

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -55,6 +56,7 @@ record TestPort(ArmeriaServer server) implements AutoCloseable {
                         shutdown,
                         BrowserSettings.NONE,
                         Optional.empty(),
+                        OptionalInt.empty(),
                         Duration.ZERO,
                         false);
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
