@@ -9,6 +9,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.flush.FlushConsolidationHandler;
+import io.netty.handler.ssl.SniCompletionEvent;
 import io.netty.handler.ssl.SniHandler;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
@@ -93,6 +94,14 @@ final class TlsTermination {
     /// Logs failed handshakes at debug level, because any client can cause them. The connection is
     /// closed by then.
     private static final class HandshakeFailureHandler extends ChannelInboundHandlerAdapter {
+        /// Armeria warns of events that it does not know.
+        @Override
+        public void userEventTriggered(ChannelHandlerContext context, Object event) {
+            if (!(event instanceof SniCompletionEvent)) {
+                context.fireUserEventTriggered(event);
+            }
+        }
+
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
             if (cause instanceof DecoderException && cause.getCause() instanceof SSLException) {
