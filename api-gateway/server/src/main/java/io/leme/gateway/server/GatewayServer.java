@@ -34,7 +34,6 @@ import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -179,7 +178,7 @@ public final class GatewayServer implements AutoCloseable {
         metrics.bind(
                 new StateMetrics(
                         VersionHandler.info(schemas.features()),
-                        Map::of,
+                        caches::objectCounts,
                         api.controllers().remote()::states));
         RequestLimits limits = settings.serving().limits();
         var flows = new FlowControl(limits.seats(), limits.seatWait(), metrics.flows());
@@ -199,8 +198,9 @@ public final class GatewayServer implements AutoCloseable {
                                 .frontProxy()
                                 .map(FrontProxySettings::headers)
                                 .orElse(ProxyHeaders.NONE)));
-        ready.set(true);
+
         api.awaitReady();
+        ready.set(true);
         flowConfig.awaitFirstAttempt();
         return extension;
     }
