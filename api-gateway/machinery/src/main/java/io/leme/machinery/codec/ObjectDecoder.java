@@ -7,12 +7,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.codec.schema.ObjectSchema;
 import io.leme.machinery.codec.schema.ProtobufSchemas;
-import io.leme.machinery.codec.schema.SchemaCatalog;
 import io.leme.machinery.codec.schema.ZeroFields;
+import io.leme.machinery.codec.schema.ZeroValues;
 import io.leme.machinery.codec.syntax.TreeReader;
 import io.leme.machinery.codec.syntax.YamlErrors;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.option.FieldValidation;
+import io.leme.machinery.meta.release.Features;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;
@@ -30,22 +31,29 @@ public final class ObjectDecoder {
     private static final List<String> ENVELOPE = List.of("kind", "apiVersion", "metadata");
 
     private final TextBodyReader texts = new TextBodyReader();
-    private final SchemaCatalog schemas;
+    private final KindSchemas schemas;
     private final ProtobufReader protobuf;
 
     /// For the built-in kinds alone.
     public ObjectDecoder(ProtobufSchemas schemas) {
-        this(schemas, schemas);
+        this(new KindSchemas(schemas));
     }
 
     /// For built-in and custom kinds; only built-in kinds have a protobuf form.
     public ObjectDecoder(KindSchemas schemas) {
-        this(schemas, schemas.builtIn());
+        this.schemas = schemas;
+        this.protobuf = new ProtobufReader(schemas.builtIn());
     }
 
-    private ObjectDecoder(SchemaCatalog schemas, ProtobufSchemas builtIn) {
-        this.schemas = schemas;
-        this.protobuf = new ProtobufReader(builtIn);
+    /// The release that is served, with its feature gates.
+    public Features features() {
+        return schemas.features();
+    }
+
+    /// Adds the fields that kube-apiserver always writes to a decoded object.
+    public void fillZeroValues(ObjectNode object) {
+        schemas.find(GroupVersionKind.of(object))
+                .ifPresent(schema -> ZeroValues.fill(object, schema));
     }
 
     /// Decodes the body of a create or update.

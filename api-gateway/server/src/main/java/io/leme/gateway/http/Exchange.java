@@ -1,6 +1,9 @@
 package io.leme.gateway.http;
 
 import io.leme.gateway.audit.RequestAudit;
+import io.leme.gateway.authz.Action;
+import io.leme.gateway.authz.Authorizer;
+import io.leme.gateway.authz.Decision;
 import io.leme.gateway.http.request.RequestInfo;
 import io.leme.machinery.meta.User;
 import java.time.Duration;
@@ -9,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// A request, with what the filters have added to it so far.
@@ -35,6 +39,7 @@ public final class Exchange {
     private String auditId = "";
     private Optional<RequestAudit> audit = Optional.empty();
     private Runnable createCheck = () -> {};
+    private Function<Action, Decision> decisions = _ -> new Decision.NoOpinion("");
     private Optional<Duration> watchTimeout = Optional.empty();
 
     public Exchange(Request request) {
@@ -145,6 +150,15 @@ public final class Exchange {
 
     public void setWatchTimeout(Duration timeout) {
         watchTimeout = Optional.of(timeout);
+    }
+
+    /// Asks whether the user may do a further action. Before authorization, none is allowed.
+    public Decision decide(Action action) {
+        return decisions.apply(action);
+    }
+
+    public void setAuthorizer(Authorizer authorizer) {
+        decisions = action -> authorizer.decide(user, action);
     }
 
     public void setCreateCheck(Runnable check) {

@@ -34,6 +34,7 @@ public final class AuthorizationFilter implements Filter {
     public Reply handle(Exchange exchange, Handler next) {
         Action action = action(exchange);
         authorize(authorizer, exchange.user(), action);
+        exchange.setAuthorizer(authorizer);
         if (action instanceof Action.OnResource resource) {
             exchange.setCreateCheck(
                     () -> require(authorizer, exchange.user(), resource.as("create")));

@@ -2,13 +2,13 @@ package io.leme.gateway.http.resource;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.registry.ResourceDefinition;
-import io.leme.machinery.audit.AuditLevel;
 import io.leme.machinery.codec.BodyFormat;
 import io.leme.machinery.codec.DecodedObject;
 import io.leme.machinery.codec.ObjectDecoder;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.WriteOptions;
+import io.leme.machinery.meta.release.FeatureGate;
 import io.leme.machinery.meta.status.ApiErrors;
 import java.util.List;
 import java.util.stream.Stream;
@@ -38,7 +38,7 @@ final class RequestBodyDecoder {
         DecodedObject decoded =
                 decoder.decode(format(call), body, kind(call), options.fieldValidation());
         decoded.warnings().forEach(call.exchange()::warn);
-        ResourceAudit.requestObject(call, decoded.object());
+        ResourceAudit.requestObject(call, decoded.object(), decoder);
         return decoded.object();
     }
 
@@ -49,9 +49,15 @@ final class RequestBodyDecoder {
             return ApiDeleteOptions.fromQuery(call.request().query());
         }
         ObjectNode options = decoder.decodeDeleteOptions(format(call), body);
-        ResourceAudit.at(AuditLevel.REQUEST, call)
-                .ifPresent(audit -> audit.setRequestObject(options));
+        ResourceAudit.deleteOptions(call, options);
         return ApiDeleteOptions.fromBody(options);
+    }
+
+    /// Whether the options ask to delete a value that can't be read, and the feature gate lets
+    /// them.
+    boolean isUnsafe(ApiDeleteOptions options) {
+        return options.ignoresReadErrors()
+                && decoder.features().enabled(FeatureGate.ALLOW_UNSAFE_MALFORMED_OBJECT_DELETION);
     }
 
     /// The options of a write. The field manager defaults to the user agent.

@@ -1,10 +1,12 @@
 package io.leme.gateway.http.resource;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.audit.RequestAudit;
 import io.leme.gateway.registry.ObjectForm;
 import io.leme.gateway.registry.VersionConversion;
 import io.leme.machinery.audit.AuditLevel;
+import io.leme.machinery.codec.ObjectDecoder;
 import io.leme.machinery.codec.patch.PatchReader;
 import io.leme.machinery.codec.patch.PatchType;
 import io.leme.machinery.codec.syntax.YamlReader;
@@ -19,6 +21,8 @@ import java.util.regex.Pattern;
 final class ResourceAudit {
     private static final Pattern REMOVAL = Pattern.compile("unavailable in v(\\d+\\.\\d+)\\+");
 
+    private static final int TOKEN_SECONDS = 3600;
+
     private ResourceAudit() {}
 
     /// The audit of a request, if it has that level or a higher one.
@@ -26,14 +30,57 @@ final class ResourceAudit {
         return call.exchange().audit().filter(audit -> audit.records(level));
     }
 
-    /// The object of a create or update is recorded with its defaults.
-    static void requestObject(ResourceCall call, ObjectNode object) {
+    /// The object of a create or update is recorded as Kubernetes decodes it: with its defaults.
+    static void requestObject(ResourceCall call, ObjectNode object, ObjectDecoder decoder) {
         at(AuditLevel.METADATA, call)
                 .ifPresent(audit ->
                         audit.setRequestObject(
                                 audit.records(AuditLevel.REQUEST)
-                                        ? defaulted(call, object)
+                                        ? completed(call, object, decoder)
                                         : object));
+    }
+
+    private static ObjectNode completed(ResourceCall call, ObjectNode sent, ObjectDecoder decoder) {
+        ObjectNode object = defaulted(call, sent.deepCopy());
+        decoder.fillZeroValues(object);
+        GroupVersionKind kind = GroupVersionKind.of(object);
+        // Kubernetes sets these fields at another step than the gateway does.
+        switch (kind.group() + "/" + kind.kind()) {
+            case "/Pod" -> {
+                if (!sent.path("status").has("phase")) {
+                    object.withObjectProperty("status").remove("phase");
+                }
+            }
+            case "authentication.k8s.io/TokenRequest" ->
+                    object.withObjectProperty("spec")
+                            .putIfAbsent("expirationSeconds", object.numberNode(TOKEN_SECONDS));
+            case "apiextensions.k8s.io/CustomResourceDefinition" -> addStoredVersion(object);
+            default -> {}
+        }
+        return object;
+    }
+
+    private static void addStoredVersion(ObjectNode definition) {
+        ObjectNode status = definition.withObjectProperty("status");
+        for (JsonNode version : definition.at("/spec/versions")) {
+            if (version.path("storage").asBoolean() && status.path("storedVersions").isEmpty()) {
+                status.putArray("storedVersions").add(version.path("name").asText());
+            }
+        }
+    }
+
+    /// Kubernetes records options in its internal version, whichever was sent.
+    static void deleteOptions(ResourceCall call, ObjectNode options) {
+        at(AuditLevel.REQUEST, call)
+                .ifPresent(audit -> {
+                    ObjectNode recorded =
+                            options.objectNode()
+                                    .put("kind", "DeleteOptions")
+                                    .put("apiVersion", "meta.k8s.io/__internal");
+                    options.properties()
+                            .forEach(each -> recorded.putIfAbsent(each.getKey(), each.getValue()));
+                    audit.setRequestObject(recorded);
+                });
     }
 
     /// Defaults are defined for the stored version, but no conversion webhook is called for them.
@@ -46,7 +93,7 @@ final class ResourceAudit {
         if (conversion.mayBlock()) {
             return object;
         }
-        ObjectNode stored = conversion.toStored(object.deepCopy());
+        ObjectNode stored = conversion.toStored(object);
         form.get().defaults().accept(stored);
         return conversion.treeToServed(stored);
     }

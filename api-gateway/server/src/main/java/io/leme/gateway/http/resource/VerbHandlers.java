@@ -1,17 +1,27 @@
 package io.leme.gateway.http.resource;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.authz.Action;
+import io.leme.gateway.authz.Decision;
+import io.leme.gateway.authz.Selectors;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.request.NegotiatedMediaType;
 import io.leme.gateway.http.request.NegotiatedMediaType.ResponseKind;
+import io.leme.gateway.http.request.RequestInfo;
 import io.leme.gateway.registry.DeleteResult;
+import io.leme.machinery.audit.AuditAnnotations;
 import io.leme.machinery.meta.ObjectMeta;
+import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.status.FieldError;
+import java.util.List;
 
 /// Handles the verbs that take few steps, for all resources; see also [PatchHandler] and
 /// [WatchHandler].
 final class VerbHandlers {
+    private static final String UNSAFE_DELETE = "unsafe-delete-ignore-read-errors";
+
     private final RequestBodyDecoder bodies;
     private final ResponseEncoder responses;
 
@@ -89,7 +99,11 @@ final class VerbHandlers {
     Reply delete(ResourceCall call) {
         NegotiatedMediaType negotiated = responses.accepted(call, ResponseKind.OBJECT);
         var options = bodies.deleteOptions(call);
-        return switch (call.resource().delete(call.context(), call.name(), options)) {
+        DeleteResult result =
+                bodies.isUnsafe(options)
+                        ? deleteUnreadable(call, options)
+                        : call.resource().delete(call.context(), call.name(), options);
+        return switch (result) {
             case DeleteResult.Gone(var status) ->
                     responses.tree(call, negotiated, ResponseEncoder.OK, status.toJson());
             case DeleteResult.LastState(var object) ->
@@ -97,11 +111,50 @@ final class VerbHandlers {
         };
     }
 
+    /// This bypasses admission and finalizers, so it needs a permission of its own.
+    private static DeleteResult deleteUnreadable(ResourceCall call, ApiDeleteOptions options) {
+        AuditAnnotations.current().add("apiserver.k8s.io/unsafe-delete-ignore-read-error", "");
+        RequestInfo.OfResource info = call.info();
+        Decision decision =
+                call.exchange()
+                        .decide(
+                                new Action.OnResource(
+                                        UNSAFE_DELETE,
+                                        info.group(),
+                                        info.resource(),
+                                        info.subresource(),
+                                        call.namespace(),
+                                        info.name(),
+                                        info.version(),
+                                        Selectors.NONE));
+        if (!(decision instanceof Decision.Allowed)) {
+            String why =
+                    decision instanceof Decision.Failed
+                            ? "error while checking permission for \"%s\", %s"
+                            : "not permitted to do \"%s\", reason: %s";
+            throw ApiErrors.forbidden(
+                    call.definition().resource().groupResource(),
+                    info.name(),
+                    why.formatted(UNSAFE_DELETE, decision.reason()));
+        }
+        return call.resource().deleteUnreadable(call.name(), options.dryRun());
+    }
+
     /// Deletes the selected objects one after the other; responds with the list of them.
     Reply deleteCollection(ResourceCall call) {
         NegotiatedMediaType negotiated = responses.accepted(call, ResponseKind.LIST);
         var selection = ListOptions.forList(call.request().query());
         var options = bodies.deleteOptions(call);
+        if (bodies.isUnsafe(options)) {
+            throw ApiErrors.invalidOptions(
+                    "DeleteOptions",
+                    List.of(
+                            FieldError.invalid(
+                                    "ignoreStoreReadErrorWithClusterBreakingPotential",
+                                    true,
+                                    "is not allowed with DELETECOLLECTION, try again after"
+                                            + " removing the option")));
+        }
         var matched =
                 call.resource()
                         .deleteCollection(call.context(), call.namespace(), selection, options);
