@@ -2,6 +2,7 @@ package io.leme.gateway.inprocess;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.audit.AuditTrail;
+import io.leme.gateway.audit.AuditedObject;
 import io.leme.gateway.registry.DeleteResult;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
@@ -41,7 +42,7 @@ public final class AuditedWrites implements Resource {
     @Override
     public ApiObject create(
             RequestContext context, String namespace, ObjectNode object, WriteOptions options) {
-        return call(context, "create", new NamespacedName(namespace, ""), "", options.dryRun())
+        return call(context, "create", namespace, options.dryRun())
                 .record(
                         trail,
                         audit -> {
@@ -133,12 +134,7 @@ public final class AuditedWrites implements Resource {
             String namespace,
             ListOptions selection,
             ApiDeleteOptions options) {
-        return call(
-                        context,
-                        "deletecollection",
-                        new NamespacedName(namespace, ""),
-                        "",
-                        options.dryRun())
+        return call(context, "deletecollection", namespace, options.dryRun())
                 .record(
                         trail,
                         audit -> {
@@ -154,13 +150,15 @@ public final class AuditedWrites implements Resource {
             NamespacedName name,
             String subresource,
             boolean dryRun) {
-        return new InProcessCall(
-                context.requester(),
-                USER_AGENT,
-                verb,
-                definition().resource(),
-                name,
-                subresource,
-                dryRun);
+        var target =
+                new AuditedObject(
+                        definition().resource(), subresource, name.namespace(), name.name());
+        return new InProcessCall(context.requester(), USER_AGENT, verb, target, dryRun);
+    }
+
+    private InProcessCall call(
+            RequestContext context, String verb, String namespace, boolean dryRun) {
+        var collection = new AuditedObject(definition().resource(), "", namespace, "");
+        return new InProcessCall(context.requester(), USER_AGENT, verb, collection, dryRun);
     }
 }

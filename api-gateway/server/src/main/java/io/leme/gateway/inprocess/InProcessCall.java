@@ -13,7 +13,6 @@ import io.leme.gateway.registry.ResourceList;
 import io.leme.machinery.audit.AuditLevel;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.GroupVersionResource;
-import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.RandomUuid;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.status.ApiStatus;
@@ -29,16 +28,10 @@ import java.util.function.Supplier;
 /// request would have over HTTP, and no source address.
 ///
 /// @param verb as authorization names it
-/// @param name its parts are empty where the path has none
+/// @param target what the path names
 /// @param userAgent the field manager of the caller
 record InProcessCall(
-        User user,
-        String userAgent,
-        String verb,
-        GroupVersionResource resource,
-        NamespacedName name,
-        String subresource,
-        boolean dryRun) {
+        User user, String userAgent, String verb, AuditedObject target, boolean dryRun) {
     private static final int OK = 200;
     private static final int CREATED = 201;
 
@@ -57,14 +50,14 @@ record InProcessCall(
 
     /// Records `RequestReceived`.
     RequestAudit receive(AuditTrail trail) {
+        GroupVersionResource resource = target.resource();
         boolean isNamespace =
                 resource.group().isEmpty() && resource.resource().equals("namespaces");
-        var object =
-                new AuditedObject(
-                        resource,
-                        subresource,
-                        isNamespace ? name.name() : name.namespace(),
-                        name.name());
+        AuditedObject object =
+                isNamespace
+                        ? new AuditedObject(
+                                resource, target.subresource(), target.name(), target.name())
+                        : target;
         boolean watch = verb.equals("watch");
         String path = path();
         String query = watch ? "?watch=true" : "";
@@ -94,17 +87,18 @@ record InProcessCall(
     }
 
     private String path() {
+        GroupVersionResource resource = target.resource();
         var path = new StringBuilder(resource.group().isEmpty() ? "/api" : "/apis");
-        String scope = name.namespace().isEmpty() ? "" : "namespaces";
+        String scope = target.namespace().isEmpty() ? "" : "namespaces";
         for (String segment :
                 List.of(
                         resource.group(),
                         resource.version(),
                         scope,
-                        name.namespace(),
+                        target.namespace(),
                         resource.resource(),
-                        name.name(),
-                        subresource)) {
+                        target.name(),
+                        target.subresource())) {
             if (!segment.isEmpty()) {
                 path.append('/').append(segment);
             }

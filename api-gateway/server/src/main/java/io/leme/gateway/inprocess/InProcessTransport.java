@@ -1,6 +1,7 @@
 package io.leme.gateway.inprocess;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.audit.AuditedObject;
 import io.leme.gateway.audit.RequestAudit;
 import io.leme.gateway.authz.Action;
 import io.leme.gateway.http.filter.AuthorizationFilter;
@@ -95,14 +96,18 @@ final class InProcessTransport implements ApiTransport {
     }
 
     private InProcessCall call(String verb, ApiKind kind, String namespace) {
-        return call(verb, kind, new NamespacedName(namespace, ""), "", false);
+        var collection = new AuditedObject(path(kind), "", namespace, "");
+        return new InProcessCall(user, options.fieldManager(), verb, collection, false);
     }
 
     private InProcessCall call(
             String verb, ApiKind kind, NamespacedName name, String subresource, boolean dryRun) {
-        var resource = new GroupVersionResource(kind.group(), kind.version(), kind.resource());
-        return new InProcessCall(
-                user, options.fieldManager(), verb, resource, name, subresource, dryRun);
+        var target = new AuditedObject(path(kind), subresource, name.namespace(), name.name());
+        return new InProcessCall(user, options.fieldManager(), verb, target, dryRun);
+    }
+
+    private static GroupVersionResource path(ApiKind kind) {
+        return new GroupVersionResource(kind.group(), kind.version(), kind.resource());
     }
 
     private ObjectNode dispatch(ApiRequest request) {
@@ -172,7 +177,7 @@ final class InProcessTransport implements ApiTransport {
         Supplier<ResourceList> read =
                 () -> {
                     authorize(action("list", kind, namespace));
-                    return resource(kind).list(namespace, listOptions(selector, "", false));
+                    return resource(kind).listReadable(namespace, listOptions(selector, "", false));
                 };
         ResourceList list =
                 api.audit().isEnabled()
@@ -244,10 +249,7 @@ final class InProcessTransport implements ApiTransport {
     }
 
     private Resource resource(ApiKind kind) {
-        return api.catalog()
-                .get()
-                .find(new GroupVersionResource(kind.group(), kind.version(), kind.resource()))
-                .orElseThrow(RouteErrors::notFound);
+        return api.catalog().get().find(path(kind)).orElseThrow(RouteErrors::notFound);
     }
 
     private ObjectNode decode(Resource resource, String subresource, ObjectNode body) {

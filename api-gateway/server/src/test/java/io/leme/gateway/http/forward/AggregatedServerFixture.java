@@ -214,6 +214,7 @@ abstract class AggregatedServerFixture extends EngineFixture {
                                 () -> body.getBytes(StandardCharsets.UTF_8)));
         exchange.setInfo(RequestInfoParser.parse(method, path, Query.parse("")));
         exchange.setUser(user);
+        exchange.setAuditId("id-7");
         return handler.handle(exchange);
     }
 

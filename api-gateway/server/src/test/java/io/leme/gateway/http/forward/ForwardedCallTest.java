@@ -116,6 +116,7 @@ class ForwardedCallTest extends AggregatedServerFixture {
                     .contains(
                             "x-remote-user: " + name,
                             "x-remote-uid: 7",
+                            "audit-id: id-7",
                             "x-forwarded-proto: https",
                             "x-remote-group: a",
                             "x-remote-extra-a.b%2Fc: d",
