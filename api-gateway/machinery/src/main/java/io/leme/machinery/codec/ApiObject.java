@@ -95,10 +95,10 @@ public final class ApiObject {
     public static ApiObject stored(NamespacedName name, byte[] stored, long resourceVersion)
             throws IOException {
         byte[] text = StoredJson.withVersion(stored, resourceVersion);
-        if (text == null) {
-            return own(JsonText.parseStored(stored), resourceVersion);
-        }
-        ApiObject object = new ApiObject(resourceVersion);
+        ApiObject object =
+                text == null
+                        ? own(JsonText.parseStored(stored), resourceVersion)
+                        : new ApiObject(resourceVersion);
         object.name = name;
         object.json = text;
         return object;
@@ -146,10 +146,7 @@ public final class ApiObject {
                 known == null
                         ? null
                         : StoredJson.withOtherVersion(known, resourceVersion, otherVersion);
-        if (text == null) {
-            return own(copy(), otherVersion);
-        }
-        ApiObject object = new ApiObject(otherVersion);
+        ApiObject object = text == null ? own(copy(), otherVersion) : new ApiObject(otherVersion);
         object.name = name();
         object.json = text;
         return object;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.gateway.storage.ReadErrors;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
@@ -34,6 +35,9 @@ record IdempotentCreator(ResourceCatalog catalog, WriteOptions options, RequestC
             var _ = resource(resource).get(name, "");
             return true;
         } catch (ApiException failure) {
+            if (ReadErrors.isCauseOf(failure)) {
+                return true;
+            }
             failure.throwUnless(StatusReason.NOT_FOUND);
             return false;
         }

@@ -3,8 +3,11 @@ package io.leme.gateway.controller;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.gateway.storage.ReadErrors;
+import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.status.ApiException;
 import java.util.List;
 
 /// Creates the objects that every cluster has: the system namespaces and the two system priority
@@ -44,12 +47,21 @@ public final class SystemObjectsBootstrap {
     public boolean isTakenOver() {
         var leases = new GroupVersionResource("coordination.k8s.io", "v1", "leases");
         return ensuring.exists(leases, new NamespacedName("kube-system", "kube-controller-manager"))
-                && !ensuring.resource(PRIORITIES)
-                        .get(new NamespacedName("", FOR_NODES), "")
-                        .view()
-                        .path("description")
-                        .asText()
-                        .equals(FOR_NODES_TEXT);
+                && !isFounder();
+    }
+
+    /// False if that can't be known, because controllers must not run twice.
+    private boolean isFounder() {
+        try {
+            ApiObject priority =
+                    ensuring.resource(PRIORITIES).get(new NamespacedName("", FOR_NODES), "");
+            return priority.view().path("description").asText().equals(FOR_NODES_TEXT);
+        } catch (ApiException failure) {
+            if (!ReadErrors.isCauseOf(failure)) {
+                throw failure;
+            }
+            return false;
+        }
     }
 
     private void ensurePriority(String name, int value, String description) {

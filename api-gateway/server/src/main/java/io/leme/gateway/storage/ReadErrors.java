@@ -16,14 +16,30 @@ public final class ReadErrors {
     /// The most values that an error names.
     public static final int MAX_NAMED = 100;
 
+    /// The cause that tells this InternalError from others.
+    private static final class UnreadableValueException extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        UnreadableValueException() {
+            super(null, null, false, false);
+        }
+    }
+
     private ReadErrors() {}
+
+    /// Whether a request has failed because a value can't be read.
+    public static boolean isCauseOf(ApiException failure) {
+        return failure.getCause() instanceof UnreadableValueException
+                || failure.is(StatusReason.STORAGE_READ_ERROR);
+    }
 
     /// @return the object
     /// @throws ApiException InternalError if it is the placeholder of an unreadable value
     public static ApiObject requireReadable(ApiObject object) {
         ApiObject.ReadError error = object.readError();
         if (error != null) {
-            throw ApiErrors.internal(error.message());
+            throw new ApiException(
+                    ApiErrors.internal(error.message()).status(), new UnreadableValueException());
         }
         return object;
     }

@@ -65,6 +65,11 @@ public record StoredType(
         return new StoredType(resource, kind, keyPrefix, fields, definitionKey, others);
     }
 
+    /// Whether a key below the prefix has a name. Others are left alone.
+    public boolean isObjectKey(String key) {
+        return !key.endsWith("/");
+    }
+
     /// Extracts the object's name from its key.
     public NamespacedName nameOf(String key) {
         String path = key.substring(keyPrefix.length());

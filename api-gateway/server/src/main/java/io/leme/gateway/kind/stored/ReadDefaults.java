@@ -20,27 +20,11 @@ final class ReadDefaults {
         }
     }
 
-    /// Services from before dual stack have one address and no family. A headless one gets IPv4
-    /// first.
+    /// One release stored this field in services that have no endpoints.
     private static void service(ObjectNode spec) {
         if (spec.path("type").asText("").equals("ExternalName")) {
             spec.remove("internalTrafficPolicy");
-            return;
         }
-        String address = spec.path("clusterIP").asText("");
-        if (address.isEmpty() || !spec.path("ipFamilies").isEmpty()) {
-            return;
-        }
-        if (spec.path("clusterIPs").isEmpty()) {
-            spec.putArray("clusterIPs").add(address);
-        }
-        var families = spec.putArray("ipFamilies");
-        spec.path("clusterIPs")
-                .forEach(each -> families.add(each.asText().contains(":") ? "IPv6" : "IPv4"));
-        if (address.equals("None") && spec.path("selector").isEmpty()) {
-            families.add("IPv6");
-        }
-        spec.put("ipFamilyPolicy", families.size() == 1 ? "SingleStack" : "RequireDualStack");
     }
 
     /// The two fields of the source mirror each other.

@@ -220,8 +220,14 @@ final class DeleteOperation {
             throw ApiErrors.conflict(
                     resource.groupResource(),
                     name.name(),
-                    "Precondition failed: %1$s in precondition: %2$s, %1$s in object meta: %3$s"
-                            .formatted(field, asked, present));
+                    "%4$s failed: %1$s in precondition: %2$s, %1$s in object meta: %3$s"
+                            .formatted(
+                                    field,
+                                    asked,
+                                    present,
+                                    resource.groupResource().group().isEmpty()
+                                            ? "Precondition"
+                                            : "precondition"));
         }
         GroupKind kind = resource.strategy().definition().kind().groupKind();
         throw ApiErrors.conflict(

@@ -94,7 +94,11 @@ final class FeedWatch implements ObjectWatch, KeySpace.Listener {
             throws InterruptedException {
         List<ObjectChange> decoded = new ArrayList<>(changes.size());
         try {
-            changes.forEach(change -> decoded.add(decode(change, revision)));
+            for (KeySpace.KeyChange change : changes) {
+                if (type.isObjectKey(change.key())) {
+                    decoded.add(decode(change, revision));
+                }
+            }
         } catch (ApiException notNow) {
             session.fail(notNow.status());
             return;

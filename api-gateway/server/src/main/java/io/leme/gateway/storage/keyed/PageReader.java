@@ -105,7 +105,10 @@ final class PageReader {
             for (KeySpace.Entry entry : found.entries()) {
                 seen++;
                 noteValue(entry.value());
-                page.offer(values.read(entry.key(), entry.value(), entry.modRevision()).object());
+                if (type.isObjectKey(entry.key())) {
+                    page.offer(
+                            values.read(entry.key(), entry.value(), entry.modRevision()).object());
+                }
                 if (page.isFull() && found.count() > seen) {
                     return partialPage(
                             query,
