@@ -29,6 +29,7 @@ import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.release.FeatureGate;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.workqueue.PeriodicTask;
 import java.time.Duration;
 import java.util.List;
@@ -200,6 +201,7 @@ final class AdmissionRules implements AutoCloseable {
             complete.withObjectProperty("metadata").put("name", name);
             return complete;
         } catch (ApiException refused) {
+            refused.throwUnless(StatusReason.BAD_REQUEST, StatusReason.INVALID);
             throw ApiErrors.badRequest(refused.status().message().replace(other, name));
         }
     }

@@ -5,6 +5,7 @@ import io.leme.gateway.admission.webhook.RuleObjectCheck;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.format.NameRules;
 import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.StatusReason;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -31,7 +32,7 @@ import org.slf4j.LoggerFactory;
 public final class StaticManifests {
     private static final Logger LOG = LoggerFactory.getLogger(StaticManifests.class);
     private static final Pattern MANIFEST = Pattern.compile("(?i).*\\.(yaml|yml|json)");
-    private static final Pattern SEPARATOR = Pattern.compile("(?m)^---[ \t]*(#.*)?$");
+    private static final Pattern SEPARATOR = Pattern.compile("(?m)^---(?!\\S)");
     private static final String VERSION = "admissionregistration.k8s.io/v1";
     private static final String UNSUPPORTED = "not supported for static manifests";
 
@@ -40,6 +41,8 @@ public final class StaticManifests {
     private final UnaryOperator<ObjectNode> validation;
     private final Consumer<List<ObjectNode>> plugin;
     private Map<Path, String> texts;
+
+    /// Why the files could not be read, which is logged once.
     private String lastError = "";
 
     /// Reads the directory, and gives its objects to the plugin.
@@ -62,13 +65,13 @@ public final class StaticManifests {
     }
 
     /// Applies the files if they have changed and are all valid.
+    ///
+    /// @throws ApiException if they can't be validated at present
     public void reload() {
         try {
             Map<Path, String> now = readFiles();
             if (!now.equals(texts)) {
-                plugin.accept(objects(now));
-                texts = now;
-                LOG.info("Reloaded {}", directory);
+                apply(now);
             }
             lastError = "";
         } catch (AccessFileException wrong) {
@@ -77,6 +80,17 @@ public final class StaticManifests {
                 LOG.warn("Keeping the previous manifests: {}", lastError);
             }
         }
+    }
+
+    /// Invalid files are not validated again until they change.
+    private void apply(Map<Path, String> now) {
+        try {
+            plugin.accept(objects(now));
+            LOG.info("Reloaded {}", directory);
+        } catch (AccessFileException wrong) {
+            LOG.warn("Keeping the previous manifests: {}", wrong.getMessage());
+        }
+        texts = now;
     }
 
     private Map<Path, String> readFiles() {
@@ -159,6 +173,7 @@ public final class StaticManifests {
         try {
             return validation.apply(object.deepCopy());
         } catch (ApiException refused) {
+            refused.throwUnless(StatusReason.BAD_REQUEST, StatusReason.INVALID);
             manifest.at("metadata").at("name").invalid(refused.status().message());
             manifest.requireValid();
             throw refused;

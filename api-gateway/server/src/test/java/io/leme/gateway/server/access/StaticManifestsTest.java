@@ -3,7 +3,10 @@ package io.leme.gateway.server.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.meta.ObjectMeta;
+import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.status.ApiException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,12 +21,13 @@ class StaticManifestsTest {
 
     @TempDir Path folder;
     private List<String> names = List.of();
+    private boolean storeIsDown;
 
     @Test
     void aChangeTakesEffectOnlyIfAllFilesAreValid() throws IOException {
         Files.writeString(
                 folder.resolve("a.YAML"),
-                "# none\n---\n" + policy("z") + "\n--- # next\n" + policy("b"));
+                "# none\n--- " + policy("z") + "\n--- # next\n" + policy("b"));
         Files.writeString(folder.resolve("notes.txt"), "{");
         StaticManifests manifests = open();
         assertThat(names).containsExactly("b.static.k8s.io", "z.static.k8s.io");
@@ -67,6 +71,26 @@ class StaticManifestsTest {
                 .hasMessageContainingAll("a.yaml: line 3: ", error);
     }
 
+    @Test
+    void aChangeIsAppliedWhenTheStoreIsBack() throws IOException {
+        StaticManifests manifests = open();
+        Files.writeString(folder.resolve("a.yaml"), policy("a"));
+        storeIsDown = true;
+        assertThatThrownBy(manifests::reload).isInstanceOf(ApiException.class);
+
+        storeIsDown = false;
+        manifests.reload();
+
+        assertThat(names).containsExactly("a.static.k8s.io");
+    }
+
+    private ObjectNode validated(ObjectNode object) {
+        if (storeIsDown) {
+            throw ApiErrors.serviceUnavailable("no store");
+        }
+        return object;
+    }
+
     private static String policy(String name) {
         return "{%s, kind: Policy, metadata: {name: %s.static.k8s.io}}".formatted(VERSION, name);
     }
@@ -75,7 +99,7 @@ class StaticManifestsTest {
         return new StaticManifests(
                 folder,
                 List.of("Policy", "Binding"),
-                object -> object,
+                this::validated,
                 all -> names = all.stream().map(each -> ObjectMeta.of(each).name()).toList());
     }
 }
