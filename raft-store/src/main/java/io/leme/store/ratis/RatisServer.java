@@ -76,8 +76,7 @@ final class RatisServer implements AutoCloseable {
             throws IOException {
         RatisInternals.check();
         RatisNames.check();
-        // Ratis would end the process over some failures, without saying why.
-        ExitUtils.disableSystemExit();
+        keepProcess();
         PeerPort port = new PeerPort(settings, transport.service(), transport.channels());
         Duration callTimeout = Duration.ofMillis(2L * settings.timing().electionMillis());
         Parameters parameters = new Parameters();
@@ -107,6 +106,15 @@ final class RatisServer implements AutoCloseable {
         RaftServer.Division division = server.getDivision(group.getGroupId());
         port.connect(division, former);
         return new RatisServer(server, division, supervisor, port);
+    }
+
+    /// Ratis would end the process over some failures, without saying why. When it is first told
+    /// not to, it also takes over the uncaught exceptions of all threads, which nobody would see
+    /// then.
+    private static synchronized void keepProcess() {
+        Thread.UncaughtExceptionHandler own = Thread.getDefaultUncaughtExceptionHandler();
+        ExitUtils.disableSystemExit();
+        Thread.setDefaultUncaughtExceptionHandler(own);
     }
 
     RaftServer.Division division() {

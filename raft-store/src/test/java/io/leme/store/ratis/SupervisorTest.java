@@ -51,6 +51,15 @@ class SupervisorTest {
         }
     }
 
+    /// The handler of the process logs a thread that dies, and ends the process if memory ran out.
+    @Test
+    void ratisDoesNotTakeOverUncaughtExceptions() {
+        Cluster.start(directory, 1).close();
+
+        assertThat(String.valueOf(Thread.getDefaultUncaughtExceptionHandler()))
+                .doesNotContain("org.apache.ratis");
+    }
+
     @Test
     void aMemberThatIsClosedIsNotEnded() {
         Cluster.Node only;
