@@ -145,7 +145,7 @@ record ControllerStage(
             var server =
                     new ServiceUpkeep.Server(
                             address.host(services.network().address().family()),
-                            address.listen().getPort(),
+                            settings.serving().advertisedPort().orElse(address.listen().getPort()),
                             storage.connection().client(),
                             storage.caches().uncached());
             ServiceUpkeep upkeep =
