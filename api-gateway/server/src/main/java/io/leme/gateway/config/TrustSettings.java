@@ -1,5 +1,6 @@
 package io.leme.gateway.config;
 
+import io.leme.gateway.config.serving.ProxyHeaders;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -16,6 +17,10 @@ public record TrustSettings(
         TokenKeyFiles serviceAccounts,
         Optional<Path> rootAuthority,
         Optional<FrontProxySettings> frontProxy) {
+
+    public ProxyHeaders proxyHeaders() {
+        return frontProxy.map(FrontProxySettings::headers).orElse(ProxyHeaders.NONE);
+    }
 
     /// Empty unless a proxy in front of the gateway may name the user.
     public Optional<FrontProxySettings> believedProxy() {

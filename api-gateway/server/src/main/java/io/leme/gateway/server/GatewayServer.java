@@ -2,9 +2,7 @@ package io.leme.gateway.server;
 
 import io.leme.common.lifecycle.Closer;
 import io.leme.gateway.cache.CachedObjectStores;
-import io.leme.gateway.config.FrontProxySettings;
 import io.leme.gateway.config.ServerSettings;
-import io.leme.gateway.config.serving.ProxyHeaders;
 import io.leme.gateway.config.serving.RequestLimits;
 import io.leme.gateway.controller.flow.FlowConfigController;
 import io.leme.gateway.flow.FlowControl;
@@ -191,13 +189,7 @@ public final class GatewayServer implements AutoCloseable {
         catalog.addComputed(extension.resources());
         Handler chain = chain(api, flows, metrics, extension.containers());
         checks.attach(api);
-        handler.set(
-                FrontProxyHandler.around(
-                        chain,
-                        settings.trust()
-                                .frontProxy()
-                                .map(FrontProxySettings::headers)
-                                .orElse(ProxyHeaders.NONE)));
+        handler.set(FrontProxyHandler.around(chain, settings.trust().proxyHeaders()));
 
         api.awaitReady();
         ready.set(true);
@@ -232,7 +224,8 @@ public final class GatewayServer implements AutoCloseable {
                         deadlines,
                         Clock.systemUTC()),
                 metrics,
-                writer);
+                writer,
+                schemas.features());
     }
 
     /// The address that the gateway listens on.

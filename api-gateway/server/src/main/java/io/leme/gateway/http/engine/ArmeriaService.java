@@ -88,7 +88,8 @@ final class ArmeriaService implements HttpService {
         return HttpResponse.of(call.response());
     }
 
-    /// Armeria detects HTTP/2 by its first bytes, also if the handshake has not offered it.
+    /// Whether HTTP/2 is served: Armeria detects it by its first bytes, also if the handshake has
+    /// not offered it. Ends the connection if not, or by the chance of GOAWAY.
     private boolean admitHttp2(ServiceRequestContext context) {
         ConnectionSettings connections = settings.connections();
         boolean served = connections.tls().http2();

@@ -91,8 +91,8 @@ final class TlsTermination {
         }
     }
 
-    /// Logs failed handshakes at debug level, because any client can cause them. The connection is
-    /// closed by then.
+    /// Keeps handshakes out of the log. Failed ones are logged at debug level, because any client
+    /// can cause them. The connection is closed by then.
     private static final class HandshakeFailureHandler extends ChannelInboundHandlerAdapter {
         /// Armeria warns of events that it does not know.
         @Override

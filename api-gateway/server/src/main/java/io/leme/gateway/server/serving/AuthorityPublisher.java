@@ -17,7 +17,7 @@ import java.util.Optional;
 /// Threads: one at a time.
 public final class AuthorityPublisher {
     private final AuthenticationConfigMaps maps;
-    private final Optional<FrontProxySettings> proxy;
+    private final TrustSettings trust;
     private final Optional<ReloadedPem<List<X509Certificate>>> clients;
     private final Optional<ReloadedPem<List<X509Certificate>>> proxies;
 
@@ -26,9 +26,12 @@ public final class AuthorityPublisher {
 
     private AuthorityPublisher(ResourceCatalog catalog, TrustSettings trust) {
         maps = new AuthenticationConfigMaps(catalog, Clock.systemUTC());
-        proxy = trust.frontProxy();
+        this.trust = trust;
         clients = trust.clientAuthority().map(ReloadedPem::certificates);
-        proxies = proxy.map(FrontProxySettings::authority).map(ReloadedPem::certificates);
+        proxies =
+                trust.frontProxy()
+                        .map(FrontProxySettings::authority)
+                        .map(ReloadedPem::certificates);
     }
 
     /// Publishes the authorities now, and after each change until the result is closed.
@@ -52,13 +55,12 @@ public final class AuthorityPublisher {
 
     /// Without configured headers, aggregated API servers are told those that the gateway sends.
     private boolean publish() {
+        ProxyHeaders headers = trust.proxyHeaders();
         return maps.publish(
                 new AuthenticationConfigMaps.Authorities(
                         clients.map(ReloadedPem::get).orElse(List.of()),
                         proxies.map(ReloadedPem::get).orElse(List.of()),
-                        proxy.map(FrontProxySettings::names).orElse(List.of()),
-                        proxy.map(FrontProxySettings::headers)
-                                .filter(headers -> !headers.equals(ProxyHeaders.NONE))
-                                .orElse(ProxyHeaders.STANDARD)));
+                        trust.frontProxy().map(FrontProxySettings::names).orElse(List.of()),
+                        headers.equals(ProxyHeaders.NONE) ? ProxyHeaders.STANDARD : headers));
     }
 }
