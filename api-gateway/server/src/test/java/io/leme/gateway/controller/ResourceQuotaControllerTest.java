@@ -105,6 +105,15 @@ class ResourceQuotaControllerTest {
     }
 
     @Test
+    void aQuotaWithoutLimitsIsCountedAndRefusesNothing() {
+        quota("{}");
+
+        pod("a", "{'cpu':'200m'}");
+
+        assertThat(used()).isEmpty();
+    }
+
+    @Test
     void aQuotaThatWasNotCountedYetLetsNothingIn() {
         create(
                 "resourcequotas",

@@ -115,6 +115,10 @@ public final class QuotaUsageCounter {
     /// Sets the status: the limits, and how much of them is used.
     public void write() {
         ObjectNode status = quota.withObjectProperty("status");
+        if (used.isEmpty()) {
+            status.removeAll();
+            return;
+        }
         status.set("hard", spec.path("hard").deepCopy());
         ObjectNode shown = status.putObject("used");
         used.forEach((name, amount) ->
