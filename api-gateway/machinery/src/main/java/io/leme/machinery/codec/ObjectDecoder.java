@@ -29,8 +29,8 @@ public final class ObjectDecoder {
             new GroupVersionKind("policy", "v1beta1", "Eviction");
     private static final JsonNode NOT_STORED = MissingNode.getInstance();
     private static final List<String> ENVELOPE = List.of("kind", "apiVersion", "metadata");
+    private static final TextBodyReader TEXTS = new TextBodyReader();
 
-    private final TextBodyReader texts = new TextBodyReader();
     private final KindSchemas schemas;
     private final ProtobufReader protobuf;
 
@@ -77,6 +77,11 @@ public final class ObjectDecoder {
         }
     }
 
+    /// The configuration of a server-side apply as [#decodeConfiguration] reads it, unchecked.
+    public static JsonNode readConfiguration(byte[] body) throws IOException {
+        return TEXTS.readYaml(body).tree();
+    }
+
     /// Decodes the configuration of a server-side apply: YAML, which includes JSON. Zero values are
     /// kept, because the applier owns every field that it names. For the same reason unknown fields
     /// are refused, whatever the validation. Quantities stay as they are written, because
@@ -88,7 +93,7 @@ public final class ObjectDecoder {
             byte[] body, GroupVersionKind expected, FieldValidation validation) {
         TreeReader.Read read;
         try {
-            read = texts.readYaml(body);
+            read = TEXTS.readYaml(body);
         } catch (IOException broken) {
             throw DecodeErrors.notYaml("decoding", String.valueOf(broken.getMessage()));
         }
@@ -119,7 +124,7 @@ public final class ObjectDecoder {
 
     private DecodedObject decodeText(
             BodyFormat format, byte[] body, GroupVersionKind expected, FieldValidation validation) {
-        TreeReader.Read read = texts.readTree(format, body, expected);
+        TreeReader.Read read = TEXTS.readTree(format, body, expected);
         ObjectNode object = TextBodyReader.asObject(read, expected, body);
         if (!GroupVersionKind.of(object).equals(expected)) {
             if (isCustom(expected)) {
@@ -134,7 +139,7 @@ public final class ObjectDecoder {
         return reported(
                 object,
                 inOrder
-                        ? texts.inOrder(body, read.problems(), unknown)
+                        ? TEXTS.inOrder(body, read.problems(), unknown)
                         : FieldProblems.sorted(format, read.problems(), unknown),
                 validation);
     }
@@ -179,7 +184,7 @@ public final class ObjectDecoder {
             return protobuf.readAs(body, DELETE_OPTIONS);
         }
 
-        TreeReader.Read read = texts.readTree(format, body, DELETE_OPTIONS);
+        TreeReader.Read read = TEXTS.readTree(format, body, DELETE_OPTIONS);
         ObjectNode object = TextBodyReader.asObject(read, DELETE_OPTIONS, body);
         String kind = object.path("kind").asText("");
         if (!kind.isEmpty() && !kind.equals(DELETE_OPTIONS.kind())) {

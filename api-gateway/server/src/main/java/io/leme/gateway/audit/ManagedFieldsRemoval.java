@@ -4,7 +4,7 @@ import io.leme.machinery.codec.text.JsonCursor;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
-/// Cuts `metadata.managedFields` out of the compact JSON of an object, a list or a table.
+/// Cuts `metadata.managedFields` out of the JSON of an object, a list or a table.
 final class ManagedFieldsRemoval {
     private static final byte[] METADATA = bytes("metadata");
     private static final byte[] MANAGED_FIELDS = bytes("managedFields");
@@ -75,13 +75,19 @@ final class ManagedFieldsRemoval {
 
     private void metadata() {
         boolean open = cursor.enter('{');
-        for (int from = cursor.position(); open && cursor.nextField(); from = cursor.position()) {
+        for (int from = next(); open && cursor.nextField(); from = next()) {
             boolean unwanted = cursor.stringEquals(MANAGED_FIELDS);
             cursor.skip();
             if (unwanted) {
-                cut(from, cursor.position());
+                cut(from, next());
             }
         }
+    }
+
+    /// The position of the next token.
+    private int next() {
+        byte _ = cursor.peek();
+        return cursor.position();
     }
 
     /// A field begins with its comma, except the first, which takes that of the next with it.

@@ -18,6 +18,7 @@ import io.leme.machinery.meta.status.ApiStatus;
 import io.leme.machinery.meta.status.StatusReason;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -143,10 +144,10 @@ public final class RequestAudit {
         }
     }
 
-    /// @param json compact, and not changed afterwards
+    /// @param json not changed afterwards
     public void setResponseObject(byte[] json) {
         if (records(AuditLevel.REQUEST_RESPONSE)) {
-            bodies = new Bodies(bodies.request(), reduced(json));
+            bodies = new Bodies(bodies.request(), inOneLine(reduced(json)));
         }
     }
 
@@ -187,6 +188,17 @@ public final class RequestAudit {
         } catch (IOException tooLong) {
             annotations.add(AuditEvent.TRUNCATED, "true");
         }
+    }
+
+    /// Another program may have stored the text with line breaks, which in JSON are white space.
+    private static byte[] inOneLine(byte[] json) {
+        for (byte each : json) {
+            if (each == '\n' || each == '\r') {
+                String text = new String(json, StandardCharsets.UTF_8);
+                return text.replace('\n', ' ').replace('\r', ' ').getBytes(StandardCharsets.UTF_8);
+            }
+        }
+        return json;
     }
 
     private byte[] reduced(byte[] json) {

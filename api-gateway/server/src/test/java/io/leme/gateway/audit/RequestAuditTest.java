@@ -38,6 +38,20 @@ class RequestAuditTest {
     }
 
     @Test
+    void aStoredObjectWithLineBreaksIsOneLineToo() {
+        var lean = new AuditPolicy.Scope(AuditLevel.REQUEST_RESPONSE, Set.of(), true);
+        var log = new RecordingTrail(lean, AuditBackend.Format.JSON_LINE, Long.MAX_VALUE);
+
+        RequestAudit audit = receive(log, "");
+        audit.setResponseObject(json("{'metadata': {\n M ,\r\n'name': 'a'\n}}\n"));
+        finish(audit);
+
+        assertThat(log.lines().getLast()).hasLineCount(1);
+        assertThat(log.events().getLast().path("responseObject"))
+                .hasToString("{\"metadata\":{\"name\":\"a\"}}");
+    }
+
+    @Test
     void timesHaveMicrosecondsAndASlowRequestIsAnnotated() {
         var log = new RecordingTrail(AuditLevel.METADATA);
 

@@ -9,7 +9,6 @@ import io.leme.machinery.audit.AuditLevel;
 import io.leme.machinery.codec.ObjectDecoder;
 import io.leme.machinery.codec.patch.PatchReader;
 import io.leme.machinery.codec.patch.PatchType;
-import io.leme.machinery.codec.syntax.YamlReader;
 import io.leme.machinery.meta.GroupVersionKind;
 import java.io.IOException;
 import java.util.Map;
@@ -98,7 +97,7 @@ final class ResourceAudit {
         return conversion.treeToServed(stored);
     }
 
-    /// A patch that can't be read is left out: the request is about to be refused for it.
+    /// A patch is read by the parser that applies it, so one that is left out is also refused.
     static void requestPatch(ResourceCall call, PatchType type) {
         Optional<RequestAudit> audit = at(AuditLevel.REQUEST, call);
         if (audit.isEmpty()) {
@@ -109,7 +108,7 @@ final class ResourceAudit {
             audit.get()
                     .setRequestPatch(
                             type == PatchType.APPLY
-                                    ? YamlReader.read(body).tree()
+                                    ? ObjectDecoder.readConfiguration(body)
                                     : PatchReader.document(body));
         } catch (IOException unreadable) {
             // The decoder reports it.
