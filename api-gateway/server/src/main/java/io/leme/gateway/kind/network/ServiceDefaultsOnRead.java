@@ -1,6 +1,7 @@
 package io.leme.gateway.kind.network;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.registry.VersionConversion;
 import io.leme.gateway.storage.ObjectWatch;
 import io.leme.machinery.codec.ApiObject;
@@ -27,6 +28,12 @@ public final class ServiceDefaultsOnRead implements VersionConversion {
     @Override
     public ApiObject toServed(ApiObject stored) {
         return stored.completed(defaults);
+    }
+
+    /// A request gets these fields later, when its manager no longer comes to own them.
+    @Override
+    public ObjectNode treeToServed(ObjectNode stored) {
+        return stored;
     }
 
     @Override

@@ -49,7 +49,7 @@ public final class ServiceUpkeep implements AutoCloseable {
     private static final Duration MAX_LEAVE = Duration.ofSeconds(3);
 
     /// The first repair may time out while the caches are filled. One that can't succeed, because a
-    /// service is unreadable, must not prevent the start.
+    /// record is unreadable, must not prevent the start.
     private static final int FIRST_REPAIR_ATTEMPTS = 5;
 
     private final BuiltInKinds.Served builtIn;

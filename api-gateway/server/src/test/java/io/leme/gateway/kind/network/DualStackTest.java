@@ -119,6 +119,19 @@ class DualStackTest extends ServiceFixture {
     }
 
     @Test
+    void aClientDoesNotOwnTheFamiliesThatItsServiceIsGiven() {
+        Gateway gateway = gateway(V4, PORTS);
+        gateway.create("a", "'clusterIP':'None'");
+
+        JsonNode managers =
+                gateway.services()
+                        .get(name("default", "a"), "")
+                        .tree()
+                        .at("/metadata/managedFields");
+        assertThat(managers.toString()).contains("f:clusterIP").doesNotContain("f:ipFamilies");
+    }
+
+    @Test
     void anAddressIsTakenInAllItsSpellings() {
         Gateway gateway = gateway(V6, PORTS);
         gateway.create("a", "'clusterIP':'fd00:0:0::A'");
@@ -140,9 +153,7 @@ class DualStackTest extends ServiceFixture {
                         "{'clusterIPs':['10.0.0.7'],'ipFamilies':['IPv4'],"
                                 + "'ipFamilyPolicy':'SingleStack'}");
 
-        ApiObject read =
-                new ServiceDefaultsOnRead(gateway.served().services().network())
-                        .toServed(gateway.services().get(name("default", "a"), ""));
+        ApiObject read = gateway.services().get(name("default", "a"), "");
 
         assertThat(read.tree().path("spec").properties()).containsAll(expected.properties());
         assertThat(gateway.replace("a", "").properties()).containsAll(expected.properties());

@@ -184,6 +184,19 @@ class SharedAllocationsTest extends ServiceFixture {
     }
 
     @Test
+    void aServiceThatCanNotBeReadKeepsItsValuesAndHindersNoOther() {
+        markBits(FIRST);
+        writeAsOther("a", "10.0.0.7", FIRST, "own");
+        keys.put(SERVICES + "default/a", new byte[] {1}, keys.revision());
+        advance(LONG_PAUSE);
+
+        IntStream.range(0, 5).forEach(_ -> gateway.repair());
+
+        assertTaken(FIRST, "10.0.0.7");
+        gateway.create("b", "'type':'NodePort'");
+    }
+
+    @Test
     void aChangedRangeKeepsThePortsOfServices() {
         markBits();
         gateway.create("a", nodePort(FIRST + 2));

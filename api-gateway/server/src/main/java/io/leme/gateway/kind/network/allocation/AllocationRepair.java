@@ -100,10 +100,11 @@ public final class AllocationRepair {
                 bitmap.change(state -> {
                     found.clear();
                     BitSet next = services.ports();
+                    boolean allKnown = services.areAllReadable();
                     Set<String> allocated = ports.all().keySet();
                     for (int port :
                             state.ports().stream().filter(each -> !next.get(each)).toArray()) {
-                        if (!allocated.contains(Integer.toString(port))) {
+                        if (allKnown && !allocated.contains(Integer.toString(port))) {
                             found.put(port, suspects.getOrDefault(port, 0) + 1);
                         }
                         next.set(port, found.getOrDefault(port, 0) <= RUNS_BEFORE_CLEARING);

@@ -7,6 +7,7 @@ import io.leme.gateway.storage.ListQuery;
 import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.ObjectUpdate;
 import io.leme.gateway.storage.ObjectUpdate.Decision;
+import io.leme.gateway.storage.OnUnreadable;
 import io.leme.gateway.storage.ReadVersion;
 import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.gateway.storage.UpdateOutcome;
@@ -123,7 +124,9 @@ final class AllocationStore {
 
     /// All allocations, by their values.
     Map<String, ApiObject> all() {
-        var query = ListQuery.mostRecent(SelectionPredicate.namespace(form.directory()));
+        var query =
+                ListQuery.mostRecent(
+                        SelectionPredicate.namespace(form.directory()).with(OnUnreadable.SKIP));
         return store.list(query).items().stream()
                 .collect(Collectors.toMap(each -> each.name().name(), each -> each));
     }

@@ -2,6 +2,7 @@ package io.leme.gateway.kind.network.allocation;
 
 import io.leme.gateway.storage.ListQuery;
 import io.leme.gateway.storage.ObjectStore;
+import io.leme.gateway.storage.OnUnreadable;
 import io.leme.gateway.storage.ReadVersion;
 import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.machinery.codec.ApiObject;
@@ -136,7 +137,9 @@ public final class ClusterIpAllocator {
 
     /// The ranges from which addresses are given, those of the default `ServiceCIDR` first.
     private List<AddressRange> ranges(IpFamily family, ReadVersion version) {
-        var query = new ListQuery(SelectionPredicate.EVERYTHING, version, 0, "");
+        var query =
+                new ListQuery(
+                        SelectionPredicate.EVERYTHING.with(OnUnreadable.SKIP), version, 0, "");
         List<AddressRange> defaults = configured;
         List<AddressRange> further = new ArrayList<>();
         for (ApiObject cidr :

@@ -2,6 +2,7 @@ package io.leme.gateway.kind.network.allocation;
 
 import io.leme.gateway.storage.ListQuery;
 import io.leme.gateway.storage.ObjectStore;
+import io.leme.gateway.storage.OnUnreadable;
 import io.leme.gateway.storage.SelectionPredicate;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -41,7 +42,9 @@ public final class StoreSharing {
         if (isShared()) {
             return true;
         }
-        var query = ListQuery.mostRecent(SelectionPredicate.namespace("kube-system"));
+        var query =
+                ListQuery.mostRecent(
+                        SelectionPredicate.namespace("kube-system").with(OnUnreadable.SKIP));
         boolean found =
                 leases.get().stream()
                         .flatMap(store -> store.list(query).items().stream())

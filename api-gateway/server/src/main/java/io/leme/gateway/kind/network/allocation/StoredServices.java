@@ -2,11 +2,14 @@ package io.leme.gateway.kind.network.allocation;
 
 import io.leme.gateway.storage.ListQuery;
 import io.leme.gateway.storage.ObjectStore;
+import io.leme.gateway.storage.OnUnreadable;
 import io.leme.gateway.storage.ReadVersion;
 import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.WriteGuard;
+import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.StatusReason;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
@@ -16,8 +19,25 @@ import java.util.function.Supplier;
 ///
 /// @param store asked for when it is first needed
 record StoredServices(Supplier<ObjectStore> store) {
+    /// Without those that can't be read.
     List<ApiObject> all() {
-        return store.get().list(ListQuery.mostRecent(SelectionPredicate.EVERYTHING)).items();
+        return list(OnUnreadable.SKIP);
+    }
+
+    boolean areAllReadable() {
+        try {
+            var _ = list(OnUnreadable.FAIL);
+            return true;
+        } catch (ApiException failure) {
+            failure.throwUnless(StatusReason.STORAGE_READ_ERROR);
+            return false;
+        }
+    }
+
+    private List<ApiObject> list(OnUnreadable choice) {
+        return store.get()
+                .list(ListQuery.mostRecent(SelectionPredicate.EVERYTHING.with(choice)))
+                .items();
     }
 
     BitSet ports() {
@@ -38,10 +58,17 @@ record StoredServices(Supplier<ObjectStore> store) {
         return WriteGuard.unchanged(store.get().key(service.name()), service.resourceVersion());
     }
 
-    /// A guard that holds while the service of an allocation lacks its value; empty if it has it.
+    /// A guard that holds while the service of an allocation lacks its value; empty if it has it,
+    /// or can't be read.
     Optional<WriteGuard> whileUnused(ApiObject allocation) {
         NamespacedName owner = Claim.ownerOf(allocation);
-        Optional<ApiObject> service = store.get().get(owner, new ReadVersion.MostRecent());
+        Optional<ApiObject> service;
+        try {
+            service = store.get().get(owner, new ReadVersion.MostRecent());
+        } catch (ApiException failure) {
+            failure.throwUnless(StatusReason.STORAGE_READ_ERROR, StatusReason.INTERNAL_ERROR);
+            return Optional.empty();
+        }
         if (service.isEmpty()) {
             return Optional.of(WriteGuard.unchanged(store.get().key(owner), 0));
         }

@@ -1,0 +1,67 @@
+package io.leme.launcher.flag;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.leme.gateway.config.ServiceSettings;
+import io.leme.launcher.flag.option.OptionValues;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ServiceOptionsTest {
+    private final List<String> problems = new ArrayList<>();
+    private final List<String> notices = new ArrayList<>();
+
+    @Test
+    void withoutFlagsTheSettingsAreTheStandardOnes() {
+        assertThat(settings()).isEqualTo(ServiceSettings.STANDARD);
+        assertThat(problems).isEmpty();
+        assertThat(notices).isEmpty();
+    }
+
+    @Test
+    void theNetworksKeepTheirOrder() {
+        ServiceSettings settings =
+                settings(
+                        "--service-cluster-ip-range=fd00::/108," + "10.96.0.1/12",
+                        "--endpoint-reconciler-type=master-count",
+                        "--apiserver-count=3");
+
+        assertThat(settings.networks()).hasToString("[fd00::/108, 10.96.0.0/12]");
+        assertThat(settings.reconciler()).isEqualTo(ServiceSettings.Reconciler.MASTER_COUNT);
+        assertThat(settings.serverCount()).isEqualTo(3);
+        assertThat(problems).isEmpty();
+        assertThat(notices).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "--service-cluster-ip-range=10.0.0.0 | '10.0.0.0' is neither",
+                "--service-cluster-ip-range=10.0.0.0/31 | at most 30 bits",
+                "--service-cluster-ip-range=fd00::/63 | 64 to 126",
+                "--service-cluster-ip-range=10.0.0.0/24,10.1.0.0/24 | 10.1.0.0/24 is a second",
+                "--service-node-port-range=9-8 | '9-8' is not a range of ports",
+                "--kubernetes-service-node-port=443 | 443 is not in the range",
+                "--endpoint-reconciler-type=leases | 'leases' is none of",
+                "--apiserver-count=0 | at least 1"
+            })
+    void aBadValueIsNamedWithItsFlag(String flag, String problem) {
+        settings(flag);
+
+        assertThat(problems)
+                .singleElement()
+                .asString()
+                .startsWith(flag.substring(0, flag.indexOf('=')))
+                .contains(problem);
+    }
+
+    private ServiceSettings settings(String... flags) {
+        var values = OptionValues.parse(ServiceOptions.ALL, List.of(flags), problems);
+        return ServiceOptions.settings(values, new FlagChecks(problems), notices);
+    }
+}
