@@ -121,11 +121,11 @@ func addStoredFacts(messages map[string]message, json table) {
 	}
 }
 
-// addZeros fills zero-values.txt, for resources and for all structures in them.
+// addZeros fills zero-values.txt, for resources, reviews and all structures in them.
 func addZeros(messages map[string]message, zeros table) {
 	found := map[string]bool{}
 	for _, m := range messages {
-		if m.isResource() {
+		if m.isResource() || m.isReview() {
 			collect(m, messages, found)
 		}
 	}

@@ -109,3 +109,8 @@ func (m message) isObject() bool {
 func (m message) isResource() bool {
 	return m.isObject() && m.hasField("metadata") && (m.pkg.types[m.name+"List"] != nil || m.name == "Scale")
 }
+
+// isReview reports whether objects of the kind are posted and answered, but not kept.
+func (m message) isReview() bool {
+	return m.isObject() && (strings.HasSuffix(m.name, "Review") && m.hasField("metadata") || m.name == "TokenRequest")
+}
