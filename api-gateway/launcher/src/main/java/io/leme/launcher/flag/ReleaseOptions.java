@@ -91,6 +91,12 @@ final class ReleaseOptions {
                         .orElse(KubernetesRelease.NEWEST.minor());
         KubernetesRelease release = KubernetesRelease.parse("1." + minor).orElseThrow();
         int compatible = minor(COMPATIBLE, OLDEST_COMPATIBLE_MINOR, minor).orElse(minor - 1);
+        if (compatible == KubernetesRelease.V1_37.minor()) {
+            problems.add(
+                    COMPATIBLE.name()
+                            + ": 1.37 would allow the CEL function includes, which the"
+                            + " gateway lacks");
+        }
         var gates = new FeatureGatesFlag(release, compatible);
         return read(
                 GATES,

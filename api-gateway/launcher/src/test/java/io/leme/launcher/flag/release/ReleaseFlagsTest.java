@@ -3,6 +3,7 @@ package io.leme.launcher.flag.release;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.leme.launcher.flag.GatewaySettings;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.release.FeatureGate;
 import io.leme.machinery.meta.release.Features;
@@ -108,6 +109,20 @@ class ReleaseFlagsTest {
                         assertThat(page).contains("`" + gate + "`");
                     }
                 });
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    --min-compatibility-version=1.37 | --min-compatibility-version: 1.37 would
+                    --emulation-forward-compatible   | needs an --emulated-version below 1.37
+                    --emulated-version=1.38          | --emulated-version: version 1.38 is not
+                    """)
+    void aProblemNamesItsFlag(String flag, String problem) {
+        assertThatThrownBy(() -> GatewaySettings.parse(List.of(flag)))
+                .hasMessageContaining(problem);
     }
 
     @Test
