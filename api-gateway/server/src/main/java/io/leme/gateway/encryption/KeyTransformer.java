@@ -38,7 +38,7 @@ final class KeyTransformer implements ValueTransformer {
 
     @Override
     public Plain fromStorage(String key, byte[] stored) throws IOException {
-        return new Plain(cipher.decrypt(key, stored, 0), false);
+        return new Plain(cipher.decrypt(key, stored), false);
     }
 
     /// Warns at the advised number, and whenever the count has doubled.

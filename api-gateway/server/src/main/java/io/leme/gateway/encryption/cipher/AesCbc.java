@@ -40,8 +40,8 @@ public final class AesCbc implements ValueCipher {
     }
 
     @Override
-    public byte[] decrypt(String key, byte[] stored, int from) throws IOException {
-        int length = stored.length - from;
+    public byte[] decrypt(String key, byte[] stored) throws IOException {
+        int length = stored.length;
         ValueCipher.requireLength(length, 2 * BLOCK_BYTES);
         if (length % BLOCK_BYTES != 0) {
             throw new IOException("the stored data is not a multiple of the block size");
@@ -51,9 +51,9 @@ public final class AesCbc implements ValueCipher {
             cipher.init(
                     Cipher.DECRYPT_MODE,
                     secret,
-                    new IvParameterSpec(stored, from, BLOCK_BYTES),
+                    new IvParameterSpec(stored, 0, BLOCK_BYTES),
                     random);
-            byte[] plain = cipher.doFinal(stored, from + BLOCK_BYTES, length - BLOCK_BYTES);
+            byte[] plain = cipher.doFinal(stored, BLOCK_BYTES, length - BLOCK_BYTES);
             ciphers.release(cipher);
             return plain;
         } catch (GeneralSecurityException e) {

@@ -30,9 +30,9 @@ public final class AesGcm implements ValueCipher {
     private final int infoBytes;
     private final SecureRandom random;
 
-    /// The key of the value that begins at `from`.
+    /// The key of a value.
     private interface KeySource {
-        SecretKeySpec of(byte[] stored, int from) throws GeneralSecurityException;
+        SecretKeySpec of(byte[] stored) throws GeneralSecurityException;
     }
 
     private AesGcm(KeySource keys, int infoBytes, SecureRandom random) {
@@ -44,21 +44,21 @@ public final class AesGcm implements ValueCipher {
     /// @param secret of 16, 24 or 32 bytes
     public static AesGcm withKey(byte[] secret, SecureRandom random) {
         var key = new SecretKeySpec(secret, "AES");
-        return new AesGcm((_, _) -> key, 0, random);
+        return new AesGcm(_ -> key, 0, random);
     }
 
     /// @param seed of at least [#SEED_BYTES]
     public static AesGcm withSeed(byte[] seed, SecureRandom random) {
         var key = new SecretKeySpec(seed, HMAC);
-        return new AesGcm((stored, from) -> expand(key, stored, from), INFO_BYTES, random);
+        return new AesGcm(stored -> expand(key, stored), INFO_BYTES, random);
     }
 
     /// The first block of HKDF-Expand with SHA-256, as in RFC 5869.
-    private static SecretKeySpec expand(SecretKeySpec seed, byte[] info, int from)
+    private static SecretKeySpec expand(SecretKeySpec seed, byte[] info)
             throws GeneralSecurityException {
         Mac mac = Mac.getInstance(HMAC);
         mac.init(seed);
-        mac.update(info, from, INFO_BYTES);
+        mac.update(info, 0, INFO_BYTES);
         mac.update((byte) 1);
         return new SecretKeySpec(mac.doFinal(), "AES");
     }
@@ -68,7 +68,7 @@ public final class AesGcm implements ValueCipher {
         int head = infoBytes + NONCE_BYTES;
         byte[] stored = Nonces.start(head + plain.length + TAG_BYTES, head, random);
         try {
-            Cipher cipher = begin(Cipher.ENCRYPT_MODE, key, stored, 0);
+            Cipher cipher = begin(Cipher.ENCRYPT_MODE, key, stored);
             cipher.doFinal(plain, 0, plain.length, stored, head);
             ciphers.release(cipher);
             return stored;
@@ -78,11 +78,11 @@ public final class AesGcm implements ValueCipher {
     }
 
     @Override
-    public byte[] decrypt(String key, byte[] stored, int from) throws IOException {
-        int start = from + infoBytes + NONCE_BYTES;
+    public byte[] decrypt(String key, byte[] stored) throws IOException {
+        int start = infoBytes + NONCE_BYTES;
         ValueCipher.requireLength(stored.length - start, TAG_BYTES);
         try {
-            Cipher cipher = begin(Cipher.DECRYPT_MODE, key, stored, from);
+            Cipher cipher = begin(Cipher.DECRYPT_MODE, key, stored);
             byte[] plain = cipher.doFinal(stored, start, stored.length - start);
             ciphers.release(cipher);
             return plain;
@@ -91,12 +91,10 @@ public final class AesGcm implements ValueCipher {
         }
     }
 
-    private Cipher begin(int mode, String key, byte[] stored, int from)
-            throws GeneralSecurityException {
+    private Cipher begin(int mode, String key, byte[] stored) throws GeneralSecurityException {
         Cipher cipher = ciphers.take();
-        var nonce =
-                new GCMParameterSpec(TAG_BYTES * Byte.SIZE, stored, from + infoBytes, NONCE_BYTES);
-        cipher.init(mode, keys.of(stored, from), nonce, random);
+        var nonce = new GCMParameterSpec(TAG_BYTES * Byte.SIZE, stored, infoBytes, NONCE_BYTES);
+        cipher.init(mode, keys.of(stored), nonce, random);
         cipher.updateAAD(key.getBytes(StandardCharsets.UTF_8));
         return cipher;
     }

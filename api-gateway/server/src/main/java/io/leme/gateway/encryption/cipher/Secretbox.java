@@ -30,7 +30,7 @@ public final class Secretbox implements ValueCipher {
     public byte[] encrypt(String key, byte[] plain) {
         byte[] stored = Nonces.start(HEAD_BYTES + plain.length, NONCE_BYTES, random);
         var stream = new XSalsa20Engine();
-        Poly1305 tag = begin(stream, stored, 0);
+        Poly1305 tag = begin(stream, stored);
         stream.processBytes(plain, 0, plain.length, stored, HEAD_BYTES);
         tag.update(stored, HEAD_BYTES, plain.length);
         tag.doFinal(stored, NONCE_BYTES);
@@ -38,26 +38,24 @@ public final class Secretbox implements ValueCipher {
     }
 
     @Override
-    public byte[] decrypt(String key, byte[] stored, int from) throws IOException {
-        ValueCipher.requireLength(stored.length - from, HEAD_BYTES);
-        int start = from + HEAD_BYTES;
-        byte[] plain = new byte[stored.length - start];
+    public byte[] decrypt(String key, byte[] stored) throws IOException {
+        ValueCipher.requireLength(stored.length, HEAD_BYTES);
+        byte[] plain = new byte[stored.length - HEAD_BYTES];
         var stream = new XSalsa20Engine();
-        Poly1305 tag = begin(stream, stored, from);
-        tag.update(stored, start, plain.length);
+        Poly1305 tag = begin(stream, stored);
+        tag.update(stored, HEAD_BYTES, plain.length);
         byte[] expected = new byte[TAG_BYTES];
         tag.doFinal(expected, 0);
-        if (!MessageDigest.isEqual(
-                expected, Arrays.copyOfRange(stored, start - TAG_BYTES, start))) {
+        if (!MessageDigest.isEqual(expected, Arrays.copyOfRange(stored, NONCE_BYTES, HEAD_BYTES))) {
             throw new IOException("secretbox: message authentication failed");
         }
-        stream.processBytes(stored, start, plain.length, plain, 0);
+        stream.processBytes(stored, HEAD_BYTES, plain.length, plain, 0);
         return plain;
     }
 
-    /// Starts the stream with the nonce at `from`. Its first bytes are the key of the tag.
-    private Poly1305 begin(XSalsa20Engine stream, byte[] stored, int from) {
-        stream.init(true, new ParametersWithIV(secret, stored, from, NONCE_BYTES));
+    /// Starts the stream with the nonce of a value. Its first bytes are the key of the tag.
+    private Poly1305 begin(XSalsa20Engine stream, byte[] stored) {
+        stream.init(true, new ParametersWithIV(secret, stored, 0, NONCE_BYTES));
         byte[] tagKey = new byte[KEY_BYTES];
         stream.processBytes(tagKey, 0, KEY_BYTES, tagKey, 0);
         var tag = new Poly1305();

@@ -7,9 +7,8 @@ public interface ValueCipher {
     /// @param key of the value in the store, which some ciphers authenticate
     byte[] encrypt(String key, byte[] plain);
 
-    /// @param from where the encrypted bytes begin
-    /// @throws IOException if they are damaged, or were encrypted with another key
-    byte[] decrypt(String key, byte[] stored, int from) throws IOException;
+    /// @throws IOException if the value is damaged, or was encrypted with another key
+    byte[] decrypt(String key, byte[] stored) throws IOException;
 
     /// @throws IOException if a value has fewer bytes than its layout needs
     static void requireLength(int length, int least) throws IOException {

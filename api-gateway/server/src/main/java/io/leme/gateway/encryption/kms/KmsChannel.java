@@ -41,7 +41,7 @@ final class KmsChannel implements AutoCloseable {
                 @Override
                 public KmsMessage parse(InputStream bytes) {
                     try {
-                        return KmsMessage.parse(bytes.readAllBytes(), 0);
+                        return KmsMessage.parse(bytes.readAllBytes());
                     } catch (IOException e) {
                         throw Status.INTERNAL
                                 .withDescription("invalid protobuf")

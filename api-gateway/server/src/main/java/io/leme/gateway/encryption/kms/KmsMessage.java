@@ -14,9 +14,8 @@ record KmsMessage(UnknownFieldSet fields) {
     private static final int ENTRY_KEY = 1;
     private static final int ENTRY_VALUE = 2;
 
-    static KmsMessage parse(byte[] bytes, int from) throws IOException {
-        return new KmsMessage(
-                UnknownFieldSet.newBuilder().mergeFrom(bytes, from, bytes.length - from).build());
+    static KmsMessage parse(byte[] bytes) throws IOException {
+        return new KmsMessage(UnknownFieldSet.parseFrom(bytes));
     }
 
     /// Empty if the field is absent.

@@ -28,12 +28,13 @@ public final class KmsTransformer implements ValueTransformer, AutoCloseable {
     /// A plugin that fails is asked at this interval.
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 
-    /// A healthy plugin is asked after this time, or after the next if somebody checks its health.
+    /// A healthy plugin is asked by the first poll after this time.
     private static final Duration STATUS_LIFETIME = Duration.ofSeconds(55);
 
+    /// A health check asks it earlier.
     private static final Duration HEALTH_LIFETIME = Duration.ofSeconds(20);
 
-    /// There is one seed for each start of an API server and each key; this holds some thousand.
+    /// There is one seed for each start of an API server and each key; this holds about 4,000.
     private static final long MAX_CACHE_BYTES = 16 << 20;
 
     /// A key and its idle ciphers.
@@ -102,7 +103,7 @@ public final class KmsTransformer implements ValueTransformer, AutoCloseable {
 
     @Override
     public Plain fromStorage(String key, byte[] stored) throws IOException {
-        KmsMessage object = KmsMessage.parse(stored, 0);
+        KmsMessage object = KmsMessage.parse(stored);
         SealedKey sealed = SealedKey.of(object);
         byte[] data = object.bytes(SealedKey.DATA_FIELD).toByteArray();
         if (data.length == 0) {
@@ -110,13 +111,13 @@ public final class KmsTransformer implements ValueTransformer, AutoCloseable {
         }
         KmsProbe.Seed own = probe.seed();
         if (own != null && own.sealed().equals(sealed)) {
-            return new Plain(own.cipher().decrypt(key, data, 0), false);
+            return new Plain(own.cipher().decrypt(key, data), false);
         }
         boolean stale =
                 sealed.type() != SealedKey.SEED
                         || own == null
                         || !own.sealed().keyId().equals(sealed.keyId());
-        return new Plain(cipher(sealed).decrypt(key, data, 0), stale);
+        return new Plain(cipher(sealed).decrypt(key, data), stale);
     }
 
     private ValueCipher cipher(SealedKey sealed) throws IOException {

@@ -1,5 +1,6 @@
 /// Builds authenticators and authorizers from kube-apiserver's files: AuthenticationConfiguration,
-/// AuthorizationConfiguration, and the kubeconfigs of webhooks.
+/// AuthorizationConfiguration, and the kubeconfigs of webhooks. Reads its EncryptionConfiguration
+/// too.
 ///
 /// Invariants: a file takes effect as a whole or not at all. Unknown fields of a configuration are
 /// errors, because a misspelled rule would not be enforced.
