@@ -43,6 +43,9 @@ public final class RemoteServer implements AutoCloseable {
     private volatile Availability availability = Availability.NOT_CHECKED;
     private volatile List<RemoteResource> resources = List.of();
 
+    /// At the last check, also if that was before a change of the `APIService`.
+    private volatile boolean wasAvailable;
+
     /// @param checked called after each check by its thread
     RemoteServer(
             RemoteApi api,
@@ -65,6 +68,7 @@ public final class RemoteServer implements AutoCloseable {
     /// be called before [#start].
     void inherit(RemoteServer previous) {
         outages.putAll(previous.outages);
+        wasAvailable = previous.wasAvailable;
         resources =
                 previous.resources.stream()
                         .map(each ->
@@ -119,9 +123,10 @@ public final class RemoteServer implements AutoCloseable {
         checks.addAfter(api.name(), WHILE_AVAILABLE);
         Optional<Availability> fault = service.fault(api.service());
         Availability found = fault.isPresent() ? fault.get() : discover();
-        if (isAvailable() && !found.available()) {
+        if (wasAvailable && !found.available()) {
             outages.merge(found.reason(), 1L, Long::sum);
         }
+        wasAvailable = found.available();
         availability = found;
         checked.accept(this);
         return isAvailable();

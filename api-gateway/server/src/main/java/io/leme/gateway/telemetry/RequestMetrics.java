@@ -1,6 +1,5 @@
 package io.leme.gateway.telemetry;
 
-import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
@@ -8,16 +7,13 @@ import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
-import io.prometheus.metrics.core.datapoints.GaugeDataPoint;
 import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.core.metrics.Histogram;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
-import org.jspecify.annotations.Nullable;
 
 /// Counts requests and measures their duration. Thread-safe.
 ///
@@ -67,7 +63,7 @@ public final class RequestMetrics {
 
     /// The meters of the registry by their labels, because the registry sorts and compares tags at
     /// each look-up.
-    private final Map<Labels, Meters> meters = new ConcurrentHashMap<>();
+    private final Map<Labels, RequestMeters> meters = new ConcurrentHashMap<>();
 
     public RequestMetrics() {
         new JvmMemoryMetrics().bindTo(registry);
@@ -99,6 +95,19 @@ public final class RequestMetrics {
                     series.call(writesInFlight.get(), "mutating");
                 },
                 "request_kind");
+        publishZeros();
+    }
+
+    /// The burn rates of kube-prometheus are sums over these series, and have no value while one is
+    /// missing. kube-apiserver soon has them from its own requests, which the gateway does not send
+    /// by HTTP.
+    private void publishZeros() {
+        for (String scope : List.of("namespace", "cluster")) {
+            sli.initLabelValues(new Labels("LIST", "", "", "", "", scope).values());
+        }
+        for (String verb : List.of("GET", "POST")) {
+            of(Labels.unknown(verb)).publishZero(500);
+        }
     }
 
     /// The labels of a request, with the names and values of kube-apiserver.
@@ -120,11 +129,11 @@ public final class RequestMetrics {
             return new Labels(verb, "", "", "", "", "");
         }
 
-        private String[] values() {
+        String[] values() {
             return new String[] {verb, group, version, resource, subresource, scope, "apiserver"};
         }
 
-        private Tags tags() {
+        Tags tags() {
             String[] values = values();
             Tags tags = Tags.empty();
             for (int i = 0; i < values.length; i++) {
@@ -134,89 +143,20 @@ public final class RequestMetrics {
         }
     }
 
-    /// The meters of one set of labels. Each appears with its first value.
-    public final class Meters {
-        private final Labels labels;
-        private final Map<Outcome, Counter> counters = new ConcurrentHashMap<>();
-        private volatile @Nullable Durations durations;
-
-        private Meters(Labels labels) {
-            this.labels = labels;
-        }
-
-        public void count(int code, boolean dryRun) {
-            var outcome = new Outcome(code, dryRun);
-            Counter counter = counters.get(outcome);
-            (counter == null ? counters.computeIfAbsent(outcome, this::counter) : counter)
-                    .increment();
-        }
-
-        public void countTermination(int code) {
-            registry.counter(
-                            "apiserver_request_terminations",
-                            labels.tags().and("code", Integer.toString(code)))
-                    .increment();
-        }
-
-        /// A dry run does not count for the SLO, as in kube-apiserver.
-        public void time(Duration took, RequestMeasurement measurement, boolean dryRun) {
-            Durations known = durations;
-            if (known == null) {
-                known =
-                        new Durations(
-                                histogram("apiserver_request_duration", labels.tags(), registry),
-                                sli.labelValues(labels.values()));
-                durations = known;
-            }
-            known.whole().record(took);
-            if (!dryRun) {
-                known.sli()
-                        .observe(
-                                MetricFamilies.seconds(
-                                        Math.max(0, took.toNanos() - measurement.excludedNanos())));
-            }
-        }
-
-        /// Counts a watch or a connection as open.
-        ///
-        /// @return ends that; any thread may run it, more than once
-        public Runnable open() {
-            GaugeDataPoint open = longRunning.labelValues(labels.values());
-            open.inc();
-            var ended = new AtomicBoolean();
-            return () -> {
-                if (!ended.getAndSet(true)) {
-                    open.dec();
-                }
-            };
-        }
-
-        private Counter counter(Outcome outcome) {
-            String code = Integer.toString(outcome.code());
-            return registry.counter(
-                    "apiserver_request",
-                    labels.tags().and("code", code, "dry_run", outcome.dryRun() ? "All" : ""));
-        }
-    }
-
-    private record Outcome(int code, boolean dryRun) {}
-
-    private record Durations(Timer whole, DistributionDataPoint sli) {}
-
     /// @param reading whether the request changes nothing
     public RequestMeasurement begin(boolean reading) {
         return new RequestMeasurement(reading ? readsInFlight : writesInFlight, probes);
     }
 
     /// Past the limit, new labels lose all but their verb.
-    public Meters of(Labels labels) {
-        Meters known = meters.get(labels);
+    public RequestMeters of(Labels labels) {
+        RequestMeters known = meters.get(labels);
         if (known != null) {
             return known;
         }
         return meters.computeIfAbsent(
                 meters.size() < MAX_LABEL_SETS ? labels : Labels.unknown(labels.verb()),
-                Meters::new);
+                each -> new RequestMeters(each, registry, sli, longRunning));
     }
 
     /// @param remaining negative if the certificate has expired

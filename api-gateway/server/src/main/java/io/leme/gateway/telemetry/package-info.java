@@ -1,7 +1,10 @@
 /// The metrics of the gateway, with the names that kube-apiserver gives them, so that existing
 /// dashboards work.
 ///
-/// Used by `http`, which measures requests; created by `server`.
+/// Invariant: every label has a bounded number of values, whatever clients send.
+///
+/// Used by `http`, which measures requests, and by the parts that report their own; created by
+/// `server`.
 @NullMarked
 package io.leme.gateway.telemetry;
 

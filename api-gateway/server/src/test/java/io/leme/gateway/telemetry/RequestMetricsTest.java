@@ -77,6 +77,15 @@ class RequestMetricsTest {
     }
 
     @Test
+    void theSeriesThatBurnRatesAddUpExistFromTheStart() {
+        assertThat(metrics.scrape())
+                .containsPattern("sli_duration_seconds_bucket.*scope=\"cluster\".*le=\"30.0\"} 0")
+                .containsPattern("sli_duration_seconds_bucket.*scope=\"namespace\".*le=\"5.0\"} 0")
+                .containsPattern("apiserver_request_total.code=\"500\".*verb=\"GET\"")
+                .containsPattern("apiserver_request_total.code=\"500\".*verb=\"POST\"");
+    }
+
+    @Test
     void expiredCertificatesAreInTheFirstBucket() {
         metrics.recordCertificate(Duration.ofHours(-1));
         metrics.recordCertificate(Duration.ofDays(3));

@@ -7,6 +7,7 @@ import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.Request;
 import io.leme.gateway.http.request.RequestInfo;
 import io.leme.gateway.telemetry.RequestMeasurement;
+import io.leme.gateway.telemetry.RequestMeters;
 import io.leme.gateway.telemetry.RequestMetrics;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
@@ -49,7 +50,7 @@ final class MetricsFilter implements Filter {
             }
             return reply;
         }
-        RequestMetrics.Meters meters =
+        RequestMeters meters =
                 metrics.of(
                         exchange.isServed()
                                 ? labels(info)
@@ -66,7 +67,7 @@ final class MetricsFilter implements Filter {
         return reply;
     }
 
-    private static Reply countedWhileOpen(Reply reply, RequestMetrics.Meters meters) {
+    private static Reply countedWhileOpen(Reply reply, RequestMeters meters) {
         return switch (reply) {
             case Reply.Stream stream ->
                     new Reply.Stream(

@@ -12,6 +12,7 @@ import io.leme.gateway.http.openapi.OpenApiV2Handler;
 import io.leme.gateway.http.openapi.OpenApiV3Handler;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.gateway.telemetry.StateMetrics;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
@@ -19,6 +20,7 @@ import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.WriteOptions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -140,6 +142,10 @@ class ForwardingHandlerTest extends AggregatedServerFixture {
                 RequestContext.GATEWAY, name("", "v1.a.example"), "", moved, WriteOptions.DEFAULT);
 
         assertEventually(() -> assertThat(condition()).startsWith("False ServiceNotFound"));
+        assertThat(servers.states())
+                .containsExactly(
+                        new StateMetrics.ApiService(
+                                "v1.a.example", false, Map.of("ServiceNotFound", 1L)));
         assertThat(found).hasSize(1);
         assertRefused(
                 503,
