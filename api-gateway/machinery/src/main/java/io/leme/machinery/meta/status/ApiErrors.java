@@ -195,7 +195,10 @@ public final class ApiErrors {
     }
 
     public static ApiException internal(String message) {
-        return of(StatusReason.INTERNAL_ERROR, "Internal error occurred: " + message);
+        return of(
+                StatusReason.INTERNAL_ERROR,
+                "Internal error occurred: " + message,
+                StatusDetails.NONE.withCauses(List.of(new StatusCause("", message, ""))));
     }
 
     /// An error for which kube-apiserver has no reason: a plain error with code 500.

@@ -10,10 +10,12 @@ import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.format.NameRules;
 import io.leme.machinery.meta.format.Quantity;
+import io.leme.machinery.meta.status.GoText;
 import io.leme.machinery.view.ReclaimPolicy;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Consumer;
 
 /// Warns of new objects, and of changed ones but pods, which are updated often and not by people.
@@ -53,6 +55,10 @@ public final class ObjectWarnings implements AdmissionPlugin {
             }
             case "persistentvolumes" -> volume(object, warnings);
             case "secrets" -> secret(object, warnings);
+            case "customresourcedefinitions.apiextensions.k8s.io" ->
+                    DefinitionWarnings.about(object, old, warnings);
+            case "resourceslices.resource.k8s.io" ->
+                    driver(object.at("/spec/driver").asText(""), warnings);
             case "nodes" -> {
                 if (object.path("spec").has("externalID")) {
                     warnings.accept(
@@ -114,6 +120,15 @@ public final class ObjectWarnings implements AdmissionPlugin {
             default -> {
                 // There is nothing to warn of.
             }
+        }
+    }
+
+    private static void driver(String name, Consumer<String> warnings) {
+        if (!name.equals(name.toLowerCase(Locale.ROOT))) {
+            warnings.accept(
+                    "spec.driver: driver names should be lowercase; "
+                            + GoText.quoted(name)
+                            + " contains uppercase characters");
         }
     }
 
