@@ -2,19 +2,23 @@ package io.leme.launcher.flag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.gateway.config.AdmissionSettings;
 import io.leme.gateway.config.BuiltInPlugin;
+import io.leme.launcher.flag.option.OptionValues;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The page about admission says which plugins are on.
+/// The flags of admission, and the page that says which plugins are on.
 class AdmissionPluginsPageTest {
     private static final Pattern ROW = Pattern.compile("(?m)^\\| (`.*`) \\| (on|off) \\|");
     private static final Pattern NAME = Pattern.compile("`(\\w+)`");
@@ -54,6 +58,25 @@ class AdmissionPluginsPageTest {
         assertThat(problems)
                 .containsExactly(
                         "--disable-admission-plugins: NamespaceLifecycle can't be switched off");
+    }
+
+    @Test
+    void theFlagsReachTheSettings(@TempDir Path folder) throws IOException {
+        Path file = Files.createFile(folder.resolve("admission.yaml"));
+        List<String> problems = new ArrayList<>();
+        var values =
+                OptionValues.parse(
+                        AdmissionOptions.ALL,
+                        List.of(
+                                "--admission-control-config-file=" + file,
+                                "--default-unreachable-toleration-seconds=40"),
+                        problems);
+
+        assertThat(AdmissionOptions.settings(values, new FlagChecks(problems), new ArrayList<>()))
+                .isEqualTo(
+                        new AdmissionSettings(
+                                BuiltInPlugin.STANDARD, true, Optional.of(file), 300, 40));
+        assertThat(problems).isEmpty();
     }
 
     private static int chosen(List<String> enabled, List<String> disabled) {

@@ -10,6 +10,7 @@ import io.leme.machinery.meta.GroupVersionResource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Sets the default class on new volume claims, or new ingresses, that name none. If several
 /// classes are marked as the default, the newest one is used.
@@ -79,14 +80,18 @@ public final class DefaultClasses implements AdmissionPlugin {
                         && !object.path("spec").has(kind.field())
                         && !object.at("/metadata/annotations").has(kind.older());
         if (open) {
-            defaultClass()
+            defaultClass(kind, objects.all(kind.classes(), "").stream())
                     .ifPresent(name -> object.withObjectProperty("spec").put(kind.field(), name));
         }
     }
 
-    private Optional<String> defaultClass() {
-        return objects.all(kind.classes(), "").stream()
-                .filter(kind::isDefault)
+    /// The name of the storage class among these that new claims get.
+    public static Optional<String> defaultStorageClass(Stream<ObjectNode> classes) {
+        return defaultClass(VOLUME_CLAIMS, classes);
+    }
+
+    private static Optional<String> defaultClass(ClassifiedKind kind, Stream<ObjectNode> classes) {
+        return classes.filter(kind::isDefault)
                 .map(each -> each.path("metadata"))
                 .min(
                         Comparator.comparing(DefaultClasses::creationTimestamp)

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.admission.plugin.DefaultClasses;
 import io.leme.gateway.http.body.EncodingCache;
 import io.leme.gateway.http.body.ListDocument;
 import io.leme.gateway.registry.ResourceDefinition;
@@ -35,6 +36,8 @@ import java.util.List;
 record TableConverter(
         ResourceDefinition definition, String version, Included included, InstantSource clock) {
     private static final GroupVersionKind POD = new GroupVersionKind("", "v1", "Pod");
+    private static final GroupVersionKind STORAGE_CLASS =
+            new GroupVersionKind("storage.k8s.io", "v1", "StorageClass");
     private static final byte[] OBJECT_FIELD = ",\"object\":".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] NULL = "null".getBytes(StandardCharsets.US_ASCII);
 
@@ -84,6 +87,9 @@ record TableConverter(
     ///
     /// @param metadata of the list, or the resource version of a single object
     ListDocument table(ObjectNode metadata, List<ApiObject> objects, EncodingCache cache) {
+        if (definition.kind().equals(STORAGE_CLASS)) {
+            return storageClasses(metadata, objects);
+        }
         return new ListDocument(
                 envelope(metadata, true),
                 "rows",
@@ -92,6 +98,24 @@ record TableConverter(
                     Instant now = clock.instant();
                     var form = new CellsForm(definition.columns(), now.getEpochSecond());
                     row(object, cache.get(object, form, () -> cells(object.view(), now)), out);
+                });
+    }
+
+    /// Of several classes that are annotated as the default, only the one in effect is shown so.
+    private ListDocument storageClasses(ObjectNode metadata, List<ApiObject> classes) {
+        String effective =
+                DefaultClasses.defaultStorageClass(classes.stream().map(ApiObject::view))
+                        .orElse("");
+        return new ListDocument(
+                envelope(metadata, true),
+                "rows",
+                classes,
+                (each, out) -> {
+                    ObjectNode shown = each.copy();
+                    if (!each.meta().name().equals(effective)) {
+                        shown.withObjectProperty("metadata").remove("annotations");
+                    }
+                    row(each, cells(shown, clock.instant()), out);
                 });
     }
 
