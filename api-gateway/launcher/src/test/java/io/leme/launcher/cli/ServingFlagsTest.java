@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.leme.common.jwt.JsonWebToken;
+import io.leme.common.jwt.SigningAlgorithm;
 import io.leme.common.lifecycle.Closer;
 import io.leme.launcher.process.RawClient;
 import io.leme.machinery.pki.CertificateProfile;
@@ -20,10 +22,12 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.security.PrivateKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -120,6 +124,38 @@ class ServingFlagsTest {
         HttpResponse<String> response = gateway.get("/.well-known/openid-configuration");
         assertThat(response.body()).contains("https://api.example.com:443/openid/v1/jwks");
         assertThat(response.headers().firstValue("x-kubernetes-pf-flowschema-uid")).isEmpty();
+    }
+
+    @Test
+    void theUseOfTheTokenOfASecretIsNotedInIt() throws Exception {
+        String team = "/api/v1/namespaces/default/";
+        String uid =
+                json(gateway.send(
+                                "POST",
+                                team + "serviceaccounts",
+                                "{\"metadata\":{\"name\":\"a\"}}"))
+                        .at("/metadata/uid")
+                        .asText();
+        String claims =
+                """
+                {"iss":"kubernetes/serviceaccount","sub":"system:serviceaccount:default:a",
+                "~namespace":"default","~secret.name":"s",
+                "~service-account.name":"a","~service-account.uid":"%s"}
+                """
+                        .formatted(uid)
+                        .replace("~", "kubernetes.io/serviceaccount/");
+        PrivateKey key = UpCertificates.serviceAccounts(keys("gateway/pki")).read().key();
+        String token = JsonWebToken.sign(SigningAlgorithm.of(key), key, Map.of(), claims);
+        gateway.send(
+                "POST",
+                team + "secrets",
+                "{\"metadata\":{\"name\":\"s\"},\"stringData\":{\"token\":\"" + token + "\"}}");
+
+        assertThat(proxy.send("GET", "/api", "", "Authorization", "Bearer " + token).statusCode())
+                .isEqualTo(200);
+
+        assertThat(json(gateway.get(team + "secrets/s")).at("/metadata/labels").toString())
+                .contains("kubernetes.io/legacy-token-last-used");
     }
 
     @Test
