@@ -5,6 +5,7 @@ import io.leme.gateway.flow.RequestLimiter;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
+import io.leme.gateway.telemetry.RequestMeasurement;
 
 /// Runs requests by priority and fairness, and names their flow schema and priority level in the
 /// response. A watch holds its seat until it is established. Requests for kubelets and pods need
@@ -30,8 +31,16 @@ final class FlowControlFilter implements Filter {
                         exchange.user(),
                         AuthorizationFilter.action(exchange.info()),
                         found -> report(found, exchange),
-                        () -> next.handle(exchange))
-                .orElse(REFUSED);
+                        () -> {
+                            RequestMeasurement.markAdmitted();
+                            return next.handle(exchange);
+                        })
+                .orElseGet(FlowControlFilter::refuse);
+    }
+
+    private static Reply refuse() {
+        RequestMeasurement.markTerminated();
+        return REFUSED;
     }
 
     private static void report(FlowControl.Classification found, Exchange exchange) {

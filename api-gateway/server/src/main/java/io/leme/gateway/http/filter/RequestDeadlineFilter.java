@@ -5,6 +5,7 @@ import io.leme.gateway.config.serving.RequestLimits;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
+import io.leme.gateway.telemetry.RequestMeasurement;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import java.time.Duration;
@@ -41,6 +42,7 @@ public final class RequestDeadlineFilter implements Filter, AutoCloseable {
             return next.handle(exchange);
         } catch (RuntimeException e) {
             if (deadline.isMissed()) {
+                RequestMeasurement.markTerminated();
                 throw ApiErrors.timeout("request did not complete within the allotted timeout");
             }
             throw e;
