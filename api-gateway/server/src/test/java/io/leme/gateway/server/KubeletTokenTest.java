@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// With the plugin NodeRestriction, kubelets get tokens for their own pods and audiences only. The
-/// messages are those of kube-apiserver 1.36.8.
+/// messages are those of kube-apiserver 1.37.2.
 class KubeletTokenTest extends EngineFixture {
     private static final String FORBIDDEN = "serviceaccounts \"default\" is forbidden: ";
     private static final String CLAIM =
