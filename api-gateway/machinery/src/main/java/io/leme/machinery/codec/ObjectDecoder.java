@@ -253,17 +253,27 @@ public final class ObjectDecoder {
         if (actual.equals(expected)) {
             return;
         }
-        if (schemas.find(actual).isEmpty()) {
+        boolean isStatus = actual.equals(new GroupVersionKind("", "v1", "Status"));
+        if (!isStatus && schemas.find(actual).isEmpty()) {
             throw DecodeErrors.notRegistered(actual);
         }
-        if (!actual.groupVersion().equals(expected.groupVersion())) {
+        // Kubernetes compares versions only after a conversion, which these two kinds lack.
+        if (!isStatus
+                && !actual.kind().equals("Scale")
+                && !actual.groupVersion().equals(expected.groupVersion())) {
             throw DecodeErrors.otherVersion(actual, expected);
         }
 
         throw new ObjectMismatchException(
                 actual,
-                "converting (v1.%s) to (core.%s): unknown conversion"
-                        .formatted(actual.kind(), expected.kind()));
+                "converting (%s.%s) to (%s.%s): unknown conversion"
+                        .formatted(
+                                actual.version(),
+                                actual.kind(),
+                                expected.group().isEmpty()
+                                        ? "core"
+                                        : expected.group().split("\\.", 2)[0],
+                                expected.kind()));
     }
 
     /// Puts `kind`, `apiVersion` and `metadata` first and keeps the order of the other fields.

@@ -55,16 +55,30 @@ record DisruptionBudget(ObjectNode tree) {
             throw notCurrent();
         }
         if (tree.at("/status/disruptedPods").size() > MAX_DISRUPTED_PODS) {
-            throw ApiErrors.forbidden(
-                    BUDGETS,
-                    meta.name(),
-                    "DisruptedPods map too big - too many evictions not confirmed by PDB "
-                            + "controller");
+            throw tooManyUnconfirmed(meta.name());
         }
         if (status("disruptionsAllowed") <= 0) {
             // Without a `Retry-After`, so that `kubectl drain` tells its user why it waits.
             throw refusal(whyExhausted(), 0);
         }
+    }
+
+    private static ApiException tooManyUnconfirmed(String name) {
+        String why = "evictions not confirmed by PDB controller";
+        ApiStatus status =
+                ApiErrors.forbidden(BUDGETS, name, "DisruptedPods map too big - too many " + why)
+                        .status();
+        String cause =
+                ("The disruption budget %s does not allow evicting pods currently: too"
+                                + " many pending %s")
+                        .formatted(name, why);
+        return new ApiException(
+                ApiStatus.failure(
+                        StatusReason.FORBIDDEN,
+                        status.message(),
+                        status.details()
+                                .withCauses(
+                                        List.of(new StatusCause("DisruptionBudget", cause, "")))));
     }
 
     private String whyExhausted() {

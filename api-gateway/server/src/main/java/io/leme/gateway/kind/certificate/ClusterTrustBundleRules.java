@@ -17,6 +17,11 @@ public final class ClusterTrustBundleRules implements KindRules {
         bundle.at("metadata")
                 .at("name")
                 .validateIfNonEmpty(name -> SignerValidation.bundleName(signer, name));
+        // A prefix may end with a dash.
+        bundle.at("metadata")
+                .at("generateName")
+                .validateIfNonEmpty(prefix ->
+                        SignerValidation.bundleName(signer, prefix.replaceFirst("-$", "a")));
         anchors(bundle.at("spec").at("trustBundle"));
     }
 

@@ -24,6 +24,9 @@ final class SigningRequestStatus {
     private static final String CONDITIONS = "conditions";
     private static final String CERTIFICATE = "certificate";
 
+    private static final String APPROVED = "conditions[{\"type\": \"Approved\"}]";
+    private static final String DENIED = "conditions[{\"type\": \"Denied\"}]";
+
     private SigningRequestStatus() {}
 
     /// @param approval whether the write goes through that subresource
@@ -87,7 +90,9 @@ final class SigningRequestStatus {
                 condition.at("type").duplicate();
             }
             if (DECISIONS.contains(type) && types.containsAll(DECISIONS)) {
-                conditions.invalid(type, "Approved and Denied conditions are mutually exclusive");
+                conditions.invalid(
+                        "{%s, %s}".formatted(APPROVED, DENIED),
+                        "must specify at most one of: `%s`, `%s`".formatted(APPROVED, DENIED));
             }
         }
         for (String type : FINAL) {

@@ -97,7 +97,11 @@ public final class AuthorizationFile implements Authorizer {
             list.forbidden("non-webhook authorizer types must not change");
         }
         top.requireValid();
-        return AuthorizerChain.of(modes, webhooks.stream().map(Supplier::get).toList(), watching);
+        return AuthorizerChain.of(
+                modes,
+                list.elements().stream().map(each -> each.at("name").text()).toList(),
+                webhooks.stream().map(Supplier::get).toList(),
+                watching);
     }
 
     private static List<AuthorizationMode> fixed(List<AuthorizationMode> modes) {

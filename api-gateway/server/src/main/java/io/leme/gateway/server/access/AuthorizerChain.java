@@ -2,6 +2,7 @@ package io.leme.gateway.server.access;
 
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.BuiltInRules;
+import io.leme.gateway.authz.NamedAuthorizer;
 import io.leme.gateway.authz.PrivilegedGroupAuthorizer;
 import io.leme.gateway.authz.webhook.WebhookAuthorizer;
 import io.leme.gateway.config.access.AuthorizationMode;
@@ -12,6 +13,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 
 /// The configured authorizers, between the permissions that no configuration has to grant.
 ///
@@ -27,8 +29,16 @@ public record AuthorizerChain(List<AuthorizationMode> modes, Authorizer authoriz
     /// @throws AccessFileException if the kubeconfig of the webhook can't be used
     public static AuthorizerChain of(
             AuthorizationSettings.ByFlags flags, Watching watching, InstantSource clock) {
+        List<String> names =
+                flags.modes().stream()
+                        .map(mode ->
+                                mode == AuthorizationMode.WEBHOOK
+                                        ? "default"
+                                        : mode.name().toLowerCase(Locale.ROOT))
+                        .toList();
         return of(
                 flags.modes(),
+                names,
                 flags.webhook().map(each -> webhook(each, clock)).stream().toList(),
                 watching);
     }
@@ -36,16 +46,21 @@ public record AuthorizerChain(List<AuthorizationMode> modes, Authorizer authoriz
     /// Without roles, the built-in rules take the place of the standard ones. They come after
     /// webhooks, which can deny.
     ///
+    /// @param names one for each mode
     /// @param webhooks one for each mode `Webhook`
     static AuthorizerChain of(
-            List<AuthorizationMode> modes, List<Authorizer> webhooks, Watching watching) {
+            List<AuthorizationMode> modes,
+            List<String> names,
+            List<Authorizer> webhooks,
+            Watching watching) {
         Iterator<Authorizer> webhook = webhooks.iterator();
         List<Authorizer> chain = new ArrayList<>(List.of(PrivilegedGroupAuthorizer.ADMINISTRATORS));
-        for (AuthorizationMode mode : modes) {
-            switch (mode) {
-                case RBAC -> chain.add(watching.roles());
-                case NODE -> chain.add(watching.nodes());
-                case WEBHOOK -> chain.add(webhook.next());
+        for (int i = 0; i < modes.size(); i++) {
+            String name = names.get(i);
+            switch (modes.get(i)) {
+                case RBAC -> chain.add(new NamedAuthorizer(name, watching.roles()));
+                case NODE -> chain.add(new NamedAuthorizer(name, watching.nodes()));
+                case WEBHOOK -> chain.add(new NamedAuthorizer(name, webhook.next()));
                 case ALWAYS_ALLOW -> chain.add(PrivilegedGroupAuthorizer.ALWAYS_ALLOW);
                 case ALWAYS_DENY -> {}
             }
