@@ -66,6 +66,15 @@ class AuthorizationWiringTest extends EngineFixture {
     }
 
     @Test
+    void aRefusalNamesTheAuthorizerOfEachReason() {
+        var kubelet = User.authenticated("system:node:n1", "", List.of(User.NODES));
+        var action = new Action.OnResource("delete", "", "secrets", "", "a", "b");
+
+        assertThat(wiring(AnonymousAccess.BY_ROLES).authorizer().decide(kubelet, action))
+                .isEqualTo(new Decision.NoOpinion("node: can only read resources of this type"));
+    }
+
+    @Test
     void admissionAsksAboutAUserWithItsExtras() {
         var scoped =
                 new User("jane", "", List.of(), new TreeMap<>(Map.of("scope", List.of("read"))));

@@ -5,25 +5,13 @@ package io.leme.machinery.meta.release;
 public enum FeatureGate {
     ALLOW_UNSAFE_MALFORMED_OBJECT_DELETION("AllowUnsafeMalformedObjectDeletion"),
     CLUSTER_TRUST_BUNDLE("ClusterTrustBundle"),
-    CLUSTER_TRUST_BUNDLE_PROJECTION("ClusterTrustBundleProjection"),
     CONSTRAINED_IMPERSONATION("ConstrainedImpersonation"),
-    CRD_OBSERVED_GENERATION_TRACKING("CRDObservedGenerationTracking"),
-    DRA_CONSUMABLE_CAPACITY("DRAConsumableCapacity"),
-    DRA_DEVICE_BINDING_CONDITIONS("DRADeviceBindingConditions"),
-    DRA_DEVICE_TAINT_RULES("DRADeviceTaintRules"),
-    DRA_DEVICE_TAINTS("DRADeviceTaints"),
-    DRA_EXTENDED_RESOURCE("DRAExtendedResource"),
-    DRA_FRACTIONAL_CAPACITY_RANGE("DRAFractionalCapacityRange"),
-    DRA_PARTITIONABLE_DEVICES("DRAPartitionableDevices"),
     DRA_RESOURCE_CLAIM_GRANULAR_STATUS_AUTHORIZATION("DRAResourceClaimGranularStatusAuthorization"),
     EXCLUDE_ADMISSION_WEBHOOK_VIRTUAL_RESOURCES("ExcludeAdmissionWebhookVirtualResources"),
-    GENERIC_WORKLOAD("GenericWorkload"),
-    HPA_GENERATION("HPAGeneration"),
     HPA_SCALE_TO_ZERO("HPAScaleToZero"),
     IN_PLACE_POD_LEVEL_RESOURCES_VERTICAL_SCALING("InPlacePodLevelResourcesVerticalScaling"),
     IN_PLACE_POD_VERTICAL_SCALING_INIT_CONTAINERS("InPlacePodVerticalScalingInitContainers"),
     MANIFEST_BASED_ADMISSION_CONTROL_CONFIG("ManifestBasedAdmissionControlConfig"),
-    MAX_UNAVAILABLE_STATEFUL_SET("MaxUnavailableStatefulSet"),
     MUTABLE_POD_RESOURCES_FOR_SUSPENDED_JOBS("MutablePodResourcesForSuspendedJobs"),
     MUTABLE_SCHEDULING_DIRECTIVES_FOR_SUSPENDED_JOBS("MutableSchedulingDirectivesForSuspendedJobs"),
     MUTATING_ADMISSION_POLICY("MutatingAdmissionPolicy"),
@@ -31,13 +19,7 @@ public enum FeatureGate {
     POD_CERTIFICATE_REQUEST("PodCertificateRequest"),
     POD_LEVEL_RESOURCES_FIX_DEFAULTING("PodLevelResourcesFixDefaulting"),
     POD_LEVEL_RESOURCES_FIX_KUBELET_QOS_CLASS("PodLevelResourcesFixKubeletQOSClass"),
-    POD_TOPOLOGY_LABELS_ADMISSION("PodTopologyLabelsAdmission"),
-    RELAXED_SERVICE_NAME_VALIDATION("RelaxedServiceNameValidation"),
-    RESTART_ALL_CONTAINERS_ON_CONTAINER_EXITS("RestartAllContainersOnContainerExits"),
-    SERVICE_CIDR_STATUS_FIELD_WIPING("ServiceCIDRStatusFieldWiping"),
-    STORAGE_VERSION_MIGRATOR("StorageVersionMigrator"),
-    STRICT_IP_CIDR_VALIDATION("StrictIPCIDRValidation"),
-    WORKLOAD_WITH_JOB("WorkloadWithJob");
+    POD_TOPOLOGY_LABELS_ADMISSION("PodTopologyLabelsAdmission");
 
     private final String spelling;
 
