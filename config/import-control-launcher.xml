@@ -16,6 +16,7 @@
   <allow pkg="io.leme.common"/>
   <allow pkg="io.leme.machinery"/>
   <allow pkg="io.leme.gateway.config"/>
+  <allow class="io.leme.gateway.kind.network.allocation.AddressRange"/>
   <allow pkg="io.leme.simulation.config"/>
   <allow pkg="io.leme.launcher.flag"/>
   <allow pkg="io.leme" local-only="true"/>

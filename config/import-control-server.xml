@@ -34,7 +34,7 @@
     <allow pkg="io.leme.gateway.encryption"/>
 
     <subpackage name="kms">
-      <allow pkg="com.google.common.cache"/>
+      <allow pkg="com.google.common"/>
       <allow pkg="com.google.protobuf"/>
       <allow pkg="io.grpc"/>
       <allow pkg="io.netty"/>
@@ -50,6 +50,7 @@
   </subpackage>
 
   <subpackage name="inprocess">
+    <allow class="io.leme.gateway.http.body.ListDocument"/>
     <allow pkg="io.leme.gateway.audit"/>
     <allow pkg="io.leme.gateway.admission"/>
     <allow pkg="io.leme.gateway.authz"/>
@@ -85,7 +86,9 @@
   </subpackage>
 
   <subpackage name="telemetry">
+    <allow pkg="com.sun.management"/>
     <allow pkg="io.micrometer"/>
+    <allow pkg="io.prometheus"/>
   </subpackage>
 
   <subpackage name="authn">
@@ -134,6 +137,7 @@
 
   <!-- Aggregated API servers, which `http.forward` asks on behalf of callers. -->
   <subpackage name="aggregation">
+    <allow pkg="io.leme.gateway.telemetry"/>
     <allow pkg="io.leme.gateway.aggregation"/>
     <allow pkg="io.leme.gateway.admission"/>
     <allow pkg="io.leme.gateway.registry"/>
@@ -142,6 +146,7 @@
 
   <!-- The controllers of every gateway. -->
   <subpackage name="controller">
+    <allow pkg="io.leme.gateway.config"/>
     <disallow pkg="io.leme.gateway.storage.etcd"/>
     <allow pkg="io.leme.gateway.storage"/>
     <allow pkg="io.leme.gateway.admission"/>
@@ -195,6 +200,7 @@
   </subpackage>
 
   <subpackage name="admission">
+    <allow pkg="io.leme.gateway.telemetry"/>
     <allow pkg="io.leme.gateway.authn"/>
     <allow pkg="io.leme.gateway.webhook"/>
     <allow pkg="io.leme.gateway.admission"/>
