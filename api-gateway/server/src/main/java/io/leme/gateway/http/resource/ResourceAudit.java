@@ -50,9 +50,11 @@ final class ResourceAudit {
                     object.withObjectProperty("status").remove("phase");
                 }
             }
-            case "authentication.k8s.io/TokenRequest" ->
-                    object.withObjectProperty("spec")
-                            .putIfAbsent("expirationSeconds", object.numberNode(TOKEN_SECONDS));
+            case "authentication.k8s.io/TokenRequest" -> {
+                if (!object.path("spec").hasNonNull("expirationSeconds")) {
+                    object.withObjectProperty("spec").put("expirationSeconds", TOKEN_SECONDS);
+                }
+            }
             case "apiextensions.k8s.io/CustomResourceDefinition" -> addStoredVersion(object);
             default -> {}
         }
