@@ -63,7 +63,7 @@ class HttpFaceTest {
         var response = admin.send(request, BodyHandlers.ofString());
 
         assertThat(response.version()).isEqualTo(version);
-        assertThat(response.body()).contains("\"major\": \"1\"", "\"minor\": \"36\"");
+        assertThat(response.body()).contains("\"major\": \"1\"", "\"minor\": \"37\"");
     }
 
     @Test
@@ -109,6 +109,7 @@ class HttpFaceTest {
                         [+]poststarthook/start-system-namespaces-controller ok
                         [+]poststarthook/scheduling/bootstrap-system-priority-classes ok
                         [+]poststarthook/rbac/bootstrap-roles ok
+                        [+]shutdown ok
                         readyz check passed
                         """);
         assertThat(send(admin, "/readyz/poststarthook/rbac/bootstrap-roles").body())

@@ -22,11 +22,6 @@ import java.util.function.Supplier;
 ///
 /// Threads: any.
 public final class FlowControl implements RequestLimiter {
-    /// kube-apiserver's `--max-requests-inflight` plus `--max-mutating-requests-inflight`.
-    public static final int STANDARD_SEATS = 600;
-
-    /// A quarter of the request timeout, as in kube-apiserver.
-    public static final Duration STANDARD_WAIT = Duration.ofSeconds(15);
 
     private final int allSeats;
     private final Duration longestWait;
