@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.network.allocation.Allocators;
 import io.leme.gateway.kind.network.allocation.IpFamily;
 import io.leme.gateway.kind.network.allocation.ServiceValues;
+import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.TextList;
 import io.leme.machinery.meta.WriteGuard;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,11 +40,21 @@ public record ServiceAllocator(
                 || ServiceTypes.isExternalName(spec)) {
             return List.of();
         }
-        var allocation = new ServiceAllocation(this, service, current, dryRun);
+        // A create under a name that is taken allocates nothing, because kube-apiserver's repair
+        // would report its addresses. The guard fails it also if the name has become free.
+        Optional<WriteGuard> namesake =
+                current == null
+                        ? allocators
+                                .services()
+                                .find(NamespacedName.of(ObjectMeta.of(service)))
+                                .map(allocators.services()::whileUnchanged)
+                        : Optional.empty();
+        var allocation =
+                new ServiceAllocation(this, service, current, dryRun || namesake.isPresent());
         try {
             reserveAddresses(spec, allocation);
             reservePorts(spec, allocation, current == null);
-            return allocation.guards();
+            return namesake.map(List::of).orElseGet(allocation::guards);
         } catch (ApiException failure) {
             release(ObjectMeta.of(service), allocation.allocated(), 0);
             throw failure;

@@ -134,7 +134,7 @@ public final class ServiceUpkeep implements AutoCloseable {
                                 server.stores(),
                                 new EtcdExpiringKeys(server.client(), MasterLeases.TIME_TO_LIVE),
                                 address,
-                                sharing()::isShared)
+                                sharing()::detect)
                         : new EndpointMembership.ByCount(address, settings.serverCount());
         return new KubernetesEndpoints(builtIn.catalog(), membership, address, server.port());
     }

@@ -3,6 +3,7 @@ package io.leme.gateway.kind.network;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
@@ -65,6 +66,20 @@ class SharedAllocationsTest extends ServiceFixture {
         assertThatThrownBy(() -> gateway.create("b", "'type':'NodePort'"))
                 .hasMessageEndingWith("failed to allocate a nodePort: range is full");
         assertThat(addresses()).hasSize(1);
+    }
+
+    @Test
+    void aCreateUnderATakenNameWritesNothingUnlessTheNameBecomesFree() {
+        gateway.create("a", "'type':'NodePort'");
+        long revision = keys.revision();
+
+        assertThatThrownBy(() -> gateway.create("a", "'type':'NodePort'"))
+                .hasMessageEndingWith("already exists");
+        assertThat(keys.revision()).isEqualTo(revision);
+
+        keys.beforeNextWrite(SERVICES, () -> gateway.delete("a"));
+        JsonNode spec = gateway.create("a", "'type':'NodePort'");
+        assertTaken(spec.at("/ports/0/nodePort").asInt(), spec.path("clusterIP").asText());
     }
 
     @Test
@@ -269,6 +284,20 @@ class SharedAllocationsTest extends ServiceFixture {
         all.forEach(this::remove);
 
         gateway.create("b", nodePort(FIRST) + ",'clusterIP':'10.0.0.7'");
+    }
+
+    @Test
+    void theRequestThatMeetsTheFirstKubeApiserverLeavesNothingBehind() {
+        gateway.repair();
+        startKubeApiserver();
+        markBits(FIRST);
+
+        assertThatThrownBy(() -> gateway.create("a", nodePort(FIRST)))
+                .hasMessageContaining("already allocated");
+
+        assertThat(addresses()).isEmpty();
+        assertThat(stored(BITMAP + "/" + FIRST)).isEmpty();
+        assertThat(bits()).containsExactly(FIRST);
     }
 
     @Test

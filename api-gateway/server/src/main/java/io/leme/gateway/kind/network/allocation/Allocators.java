@@ -17,6 +17,7 @@ public record Allocators(
         ClusterIpAllocator addresses,
         NodePortAllocator ports,
         StoreSharing sharing,
+        StoredServices services,
         AllocationRepair repair) {
     private static final GroupVersionKind SERVICE = new GroupVersionKind("", "v1", "Service");
     private static final GroupVersionKind CIDR =
@@ -59,6 +60,7 @@ public record Allocators(
                 new ClusterIpAllocator(networks, addresses, () -> served.apply(CIDR), sharing),
                 new NodePortAllocator(nodePorts, bitmap, ports, sharing, services),
                 sharing,
+                services,
                 new AllocationRepair(addresses, ports, bitmap, sharing, services));
     }
 }

@@ -119,7 +119,11 @@ public final class ClusterIpAllocator {
     /// @param heldUntil a revision up to which the stored service had the address; 0 if it never
     ///   did
     public void release(IpAddress address, ObjectMeta service, long heldUntil) {
-        var _ = allocations.release(claim(address, service, sharing.isShared()), heldUntil);
+        boolean shared = sharing.isShared();
+        if (!allocations.release(claim(address, service, shared), heldUntil) && shared) {
+            // The store may have become shared since the address was allocated.
+            var _ = allocations.release(claim(address, service, false), heldUntil);
+        }
     }
 
     /// Earlier gateways, which know only IPv4, take an address for an orphan unless its object has

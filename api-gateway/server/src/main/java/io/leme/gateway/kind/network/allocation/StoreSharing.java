@@ -38,7 +38,7 @@ public final class StoreSharing {
     /// Looks for a kube-apiserver now, and records it for all gateways.
     ///
     /// @return whether the store is shared
-    boolean detect() {
+    public boolean detect() {
         if (isShared()) {
             return true;
         }

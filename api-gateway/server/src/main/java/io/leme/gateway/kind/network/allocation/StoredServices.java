@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 /// Reads the most recent state of services, to find out which values are in use.
 ///
 /// @param store asked for when it is first needed
-record StoredServices(Supplier<ObjectStore> store) {
+public record StoredServices(Supplier<ObjectStore> store) {
     /// Without those that can't be read.
     List<ApiObject> all() {
         return list(OnUnreadable.SKIP);
@@ -46,15 +46,18 @@ record StoredServices(Supplier<ObjectStore> store) {
         return ports;
     }
 
+    public Optional<ApiObject> find(NamespacedName name) {
+        return store.get().get(name, new ReadVersion.MostRecent());
+    }
+
     /// Whether this is still the most recent state of a service.
     boolean isCurrent(ApiObject service) {
-        return store.get()
-                .get(service.name(), new ReadVersion.MostRecent())
+        return find(service.name())
                 .filter(each -> each.resourceVersion() == service.resourceVersion())
                 .isPresent();
     }
 
-    WriteGuard whileUnchanged(ApiObject service) {
+    public WriteGuard whileUnchanged(ApiObject service) {
         return WriteGuard.unchanged(store.get().key(service.name()), service.resourceVersion());
     }
 
@@ -64,7 +67,7 @@ record StoredServices(Supplier<ObjectStore> store) {
         NamespacedName owner = Claim.ownerOf(allocation);
         Optional<ApiObject> service;
         try {
-            service = store.get().get(owner, new ReadVersion.MostRecent());
+            service = find(owner);
         } catch (ApiException failure) {
             failure.throwUnless(StatusReason.STORAGE_READ_ERROR, StatusReason.INTERNAL_ERROR);
             return Optional.empty();
