@@ -30,6 +30,10 @@
     <allow pkg="io.leme.machinery.codec"/>
   </subpackage>
 
+  <subpackage name="memory">
+    <allow pkg="io.leme.machinery.audit"/>
+  </subpackage>
+
   <subpackage name="pki">
     <allow pkg="org.bouncycastle"/>
     <allow pkg="javax.crypto"/>
