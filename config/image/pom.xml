@@ -91,6 +91,10 @@
                 </excludes>
               </path>
               <path>
+                <from>${project.basedir}/bin</from>
+                <into>/usr/local/bin</into>
+              </path>
+              <path>
                 <from>${image.work}/volume</from>
                 <into>/var/lib</into>
               </path>
@@ -98,6 +102,10 @@
             <permissions>
               <permission>
                 <file>${image.home}/bin/*</file>
+                <mode>755</mode>
+              </permission>
+              <permission>
+                <file>/usr/local/bin/*</file>
                 <mode>755</mode>
               </permission>
               <permission>
