@@ -72,9 +72,6 @@ class GatewayOptionsTest {
                 "--tls-cert-file=/none | --tls-cert-file needs --tls-private-key-file with it",
                 "--client-ca-file=/none | is not a file that can be read",
                 "--token-auth-file=/none | is not a file that can be read",
-                "--service-cluster-ip-range=10.0.0.0 | '10.0.0.0' is not an IPv4 network",
-                "--service-cluster-ip-range=10.0.0.0/8 | an IPv4 network with a prefix of 12",
-                "--service-cluster-ip-range=fd00::/108 | is not an IPv4 network",
                 "--service-account-key-file=/none | is not a file that can be read",
                 "--service-account-signing-key-file=/none | is not a file that can be read",
                 "--authorization-mode=ABAC | --authorization-mode: there is no mode ABAC",
@@ -91,7 +88,12 @@ class GatewayOptionsTest {
                 "--disable-admission-plugins=Foo | there is no plugin Foo",
                 "--max-rule-age=500ms | --max-rule-age must be at least 1s, or 0s for no limit",
                 "--v=much | --v: much is not a number",
-                "--encryption-provider-config=f | --encryption-provider-config is not supported",
+                "--egress-selector-config-file=f | --egress-selector-config-file is not supported",
+                "--enable-garbage-collector=false | --enable-garbage-collector is not supported",
+                "--etcd-servers-overrides=events#http://a:1 | is not of the form GROUP/RESOURCE#",
+                "--etcd-servers-overrides=/events#a:1 | is not of the form http[s]://HOST:PORT",
+                "--storage-media-type=application/yaml | application/yaml is neither",
+                "--event-ttl=-1s | --event-ttl",
                 "--profiling=maybe | --profiling: maybe is neither true nor false",
                 "--unknown=1 | unknown option or word: --unknown=1",
                 "--data-dir | --data-dir needs a value"
@@ -258,17 +260,6 @@ class GatewayOptionsTest {
     }
 
     @Test
-    void servicesGetTheirAddressesFromTheFirstRange() {
-        GatewaySettings settings =
-                gateway(STORE, "--service-cluster-ip-range=10.96.0.1/12,fd00::/108");
-
-        assertThat(settings.api().services().network()).hasToString("10.96.0.0/12");
-        assertThat(settings.notices())
-                .containsExactly(
-                        "--service-cluster-ip-range: services get addresses of 10.96.0.1/12 only");
-    }
-
-    @Test
     void modesOfAuthorizationKeepTheirOrder() {
         assertThat(modes(STORE)).containsExactly(AuthorizationMode.NODE, AuthorizationMode.RBAC);
         assertThat(modes(STORE, "--authorization-mode=RBAC,Node,AlwaysAllow"))
@@ -301,8 +292,8 @@ class GatewayOptionsTest {
         GatewaySettings settings =
                 gateway(
                         STORE,
-                        "--disable-admission-plugins=ServiceAccount,NamespaceLifecycle,PodSecurity",
-                        "--enable-admission-plugins=AlwaysDeny,LimitRanger,EventRateLimit");
+                        "--disable-admission-plugins=ServiceAccount,PodSecurity",
+                        "--enable-admission-plugins=AlwaysDeny,LimitRanger,PodGroupProtection");
 
         assertThat(settings.api().admission().plugins())
                 .contains(
@@ -312,9 +303,9 @@ class GatewayOptionsTest {
                 .doesNotContain(BuiltInPlugin.SERVICE_ACCOUNT, BuiltInPlugin.POD_SECURITY)
                 .hasSize(BuiltInPlugin.STANDARD.size() - 2 + 1);
         assertThat(settings.notices())
-                .containsExactly(
-                        "--enable-admission-plugins: not enforced: EventRateLimit",
-                        "--disable-admission-plugins: always on: NamespaceLifecycle");
+                .singleElement()
+                .asString()
+                .contains("PodGroupProtection does nothing");
         assertThatThrownBy(() ->
                         gateway(
                                 STORE,
@@ -375,9 +366,9 @@ class GatewayOptionsTest {
                 gateway(
                                 STORE,
                                 "--profiling=false",
-                                "--requestheader-username-headers=X-Remote-User",
-                                "--requestheader-group-headers",
-                                "X-Remote-Group",
+                                "--peer-advertise-ip=192.0.2.1",
+                                "--peer-advertise-port",
+                                "6443",
                                 "--max-connection-bytes-per-sec=1")
                         .notices();
 
@@ -385,8 +376,8 @@ class GatewayOptionsTest {
                 .hasSize(2)
                 .anySatisfy(notice ->
                         assertThat(notice)
-                                .contains("--requestheader-username-headers")
-                                .contains("--requestheader-group-headers"))
+                                .contains("--peer-advertise-ip")
+                                .contains("--peer-advertise-port"))
                 .anySatisfy(
                         notice -> assertThat(notice).startsWith("No effect of --max-connection"));
     }

@@ -30,7 +30,7 @@ class GatewayPageTest {
         requireTable("| refused | because |", rows(Treatment.REFUSE));
     }
 
-    /// The names are those of kube-apiserver 1.36.
+    /// The names are those of kube-apiserver 1.37.
     @Test
     void everyOptionOfKubeApiserverIsKnown() throws IOException {
         var others = new UnsupportedOptions();
