@@ -28,6 +28,15 @@ record AutoscalingV1Annotations(ObjectDecoder decoder) {
     private static final String CURRENT_METRICS = PREFIX + "current-metrics";
     private static final String CONDITIONS = PREFIX + "conditions";
 
+    private static final List<String> CONDITION_FIELDS =
+            List.of(
+                    "type",
+                    "status",
+                    "lastTransitionTime",
+                    "reason",
+                    "message",
+                    "observedGeneration");
+
     /// Still read, because saved manifests may have it.
     private static final String V2_SPEC = "autoscaling.leme.io/v2-spec";
 
@@ -39,7 +48,19 @@ record AutoscalingV1Annotations(ObjectDecoder decoder) {
         put(v1, METRICS, AutoscalingV1Metrics.SPEC.toV1(otherMetrics));
         put(v1, BEHAVIOR, behavior(v2.at("/spec/behavior")));
         put(v1, CURRENT_METRICS, AutoscalingV1Metrics.STATUS.toV1(v2.at("/status/currentMetrics")));
-        put(v1, CONDITIONS, v2.at("/status/conditions"));
+        put(v1, CONDITIONS, conditions(v2.at("/status/conditions")));
+    }
+
+    /// The text does not depend on the order in which a client has sent the fields.
+    private static ArrayNode conditions(JsonNode conditions) {
+        ArrayNode shown = JsonNodeFactory.instance.arrayNode();
+        for (JsonNode condition : conditions) {
+            ObjectNode ordered = shown.addObject();
+            CONDITION_FIELDS.stream()
+                    .filter(condition::has)
+                    .forEach(field -> ordered.set(field, condition.get(field)));
+        }
+        return shown;
     }
 
     private static void put(ObjectNode v1, String key, JsonNode value) {
