@@ -123,7 +123,7 @@ class ServicesTest extends EngineFixture {
         assertThat(spec("a").has("ipFamilies")).isFalse();
         create("b", "'clusterIP':'" + address + "'");
         assertThat(change(service, "type", "NodePort")).isEmpty();
-        assertThat(spec("a").has("externalName")).isFalse();
+        assertThat(spec("a").path("externalName").asText()).isEqualTo("a.b");
         assertThat(spec("a").path("clusterIP").asText()).startsWith("10.96.").isNotEqualTo(address);
         assertThat(change(service, "clusterIP", "10.96.9.9")).contains("may not change once set");
         assertThat(change(service, "clusterIP", "")).isEmpty();

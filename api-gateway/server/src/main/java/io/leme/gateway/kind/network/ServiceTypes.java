@@ -13,7 +13,7 @@ final class ServiceTypes {
     static final String EXTERNAL_POLICY = "externalTrafficPolicy";
     static final String HEALTH_PORT = "healthCheckNodePort";
     static final String NODE_PORT = "nodePort";
-    private static final String EXTERNAL_NAME = "externalName";
+
     private static final String ALLOCATES = "allocateLoadBalancerNodePorts";
     private static final List<String> LOAD_BALANCER_FIELDS =
             List.of(ALLOCATES, "loadBalancerClass");
@@ -70,9 +70,7 @@ final class ServiceTypes {
 
     /// Removes fields that only the previous type used, unless the update changes them.
     static void dropFieldsOfOldType(ObjectNode spec, JsonNode current) {
-        if (isExternalName(current) && !isExternalName(spec)) {
-            removeIfSame(spec, current, EXTERNAL_NAME);
-        }
+
         if (!isExternalName(current) && isExternalName(spec)) {
             removeIfSame(spec, current, "internalTrafficPolicy");
         }
