@@ -180,8 +180,11 @@ public final class GatewayServer implements AutoCloseable {
                         api.controllers().remote()::states));
         RequestLimits limits = settings.serving().limits();
         var flows = new FlowControl(limits.seats(), limits.seatWait(), metrics.flows());
+        boolean maintains = settings.api().activity().maintains();
         var flowConfig =
-                closer.add(FlowConfigController.start(catalog.get(), flows, Clock.systemUTC()));
+                closer.add(
+                        FlowConfigController.start(
+                                catalog.get(), flows, Clock.systemUTC(), maintains));
         var served =
                 new ServedApi(catalog, api.access().authorizer(), schemas, memory)
                         .audited(api.audit());

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 
 /// Follows flow schemas and priority levels. As kube-apiserver does, it restores the standard ones
-/// at the start and once a minute.
+/// at the start and once a minute, unless the gateway changes nothing by itself.
 ///
 /// Threads: one does all the work; two informers wake it.
 public final class FlowConfigController implements AutoCloseable {
@@ -28,6 +28,7 @@ public final class FlowConfigController implements AutoCloseable {
 
     private final FlowObjects objects;
     private final FlowControl flows;
+    private final boolean writes;
     private final CountDownLatch attempted = new CountDownLatch(1);
     private final List<ResourceInformer> informers;
     private final WorkQueue<Step> queue;
@@ -37,7 +38,8 @@ public final class FlowConfigController implements AutoCloseable {
         PUBLISH
     }
 
-    private FlowConfigController(FlowObjects objects, FlowControl flows) {
+    private FlowConfigController(FlowObjects objects, FlowControl flows, boolean writes) {
+        this.writes = writes;
         this.objects = objects;
         this.flows = flows;
         this.queue =
@@ -62,14 +64,15 @@ public final class FlowConfigController implements AutoCloseable {
                         ResourceInformer.start(objects.levels(), wake));
     }
 
+    /// @param writes false to follow the objects as they are
     public static FlowConfigController start(
-            ResourceCatalog catalog, FlowControl flows, InstantSource clock) {
+            ResourceCatalog catalog, FlowControl flows, InstantSource clock, boolean writes) {
         var objects =
                 new FlowObjects(
                         find(catalog, "flowschemas"),
                         find(catalog, "prioritylevelconfigurations"),
                         clock);
-        return new FlowConfigController(objects, flows);
+        return new FlowConfigController(objects, flows, writes);
     }
 
     /// Waits for the end of the first attempt. If it has failed, requests are served by the
@@ -100,7 +103,9 @@ public final class FlowConfigController implements AutoCloseable {
     private void restore() {
         queue.addAfter(Step.RESTORE, RESTORE_INTERVAL);
         try {
-            objects.ensureStandard();
+            if (writes) {
+                objects.ensureStandard();
+            }
         } finally {
             // The cache has what the informers have reported, but not yet what was just written.
             publish(ListOptions.ALL);
@@ -111,7 +116,9 @@ public final class FlowConfigController implements AutoCloseable {
         Collection<ObjectNode> schemas = FlowObjects.read(objects.schemas(), fresh).values();
         Map<String, ObjectNode> levels = FlowObjects.read(objects.levels(), fresh);
         flows.configure(schemas, levels.values());
-        schemas.forEach(schema -> objects.reportLevel(schema, levels.keySet()));
+        if (writes) {
+            schemas.forEach(schema -> objects.reportLevel(schema, levels.keySet()));
+        }
     }
 
     private static Resource find(ResourceCatalog catalog, String resource) {

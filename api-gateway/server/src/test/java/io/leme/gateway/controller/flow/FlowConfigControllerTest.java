@@ -34,7 +34,7 @@ class FlowConfigControllerTest extends EngineFixture {
     private final RequestMetrics metrics = new RequestMetrics();
     private final FlowControl flows = new FlowControl(600, Duration.ZERO, metrics.flows());
     private final FlowConfigController controller =
-            FlowConfigController.start(catalog, flows, InstantSource.system());
+            FlowConfigController.start(catalog, flows, InstantSource.system(), true);
 
     @BeforeEach
     void awaitStandardObjects() throws InterruptedException {
@@ -107,6 +107,23 @@ class FlowConfigControllerTest extends EngineFixture {
         assertThat(schema("system-nodes").at("/spec/matchingPrecedence").asInt()).isEqualTo(7);
         assertThatThrownBy(() -> setPrecedence("catch-all", "false"))
                 .hasMessageContaining("spec of 'catch-all' must equal the fixed value");
+    }
+
+    @Test
+    void aControllerThatOnlyFollowsRestoresNothingAndSetsNoCondition() throws Exception {
+        controller.close();
+        setPrecedence("probes", "true");
+        levels.delete(
+                RequestContext.GATEWAY, new NamespacedName("", "system"), ApiDeleteOptions.DEFAULT);
+        long revision = keys.revision();
+
+        try (var follower =
+                FlowConfigController.start(catalog, flows, InstantSource.system(), false)) {
+            follower.awaitFirstAttempt();
+        }
+
+        assertThat(schemaOf(VERSION, "a", "system:nodes")).isEqualTo("global-default");
+        assertThat(keys.revision()).isEqualTo(revision);
     }
 
     private void setPrecedence(String name, String autoupdate) {
