@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("server")
 class BackupTest {
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
+    private static final String LOG = "/api/v1/namespaces/default/pods/a/log";
     private static final String DEFINITIONS =
             "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
 
@@ -46,7 +47,7 @@ class BackupTest {
     private static Path backup;
     private static long revision;
 
-    /// Stands for the webhooks. It is open only while backups are served.
+    /// Stands for the webhooks and the kubelet. It is open only while backups are served.
     private static int port;
 
     private final Closer closer = new Closer();
@@ -60,7 +61,8 @@ class BackupTest {
                     new ConfiguredGateway(
                             folder.resolve("gateway"),
                             store.endpoint(),
-                            "--controllers=-garbagecollector")) {
+                            "--controllers=-garbagecollector",
+                            "--disable-admission-plugins=ServiceAccount")) {
                 fill(gateway);
             }
             revision = store.client().kv().get(ByteSequence.utf8("a")).revision();
@@ -75,6 +77,20 @@ class BackupTest {
     }
 
     private static void fill(ConfiguredGateway gateway) throws Exception {
+        gateway.create(
+                "/api/v1/nodes",
+                """
+                {"metadata": {"name": "a"}, "status": {
+                  "addresses": [{"type": "InternalIP", "address": "127.0.0.1"}],
+                  "daemonEndpoints": {"kubeletEndpoint": {"Port": %d}}}}
+                """
+                        .formatted(port));
+        gateway.create(
+                "/api/v1/namespaces/default/pods",
+                """
+                {"metadata": {"name": "a"},
+                  "spec": {"nodeName": "a", "containers": [{"name": "a", "image": "a"}]}}
+                """);
         gateway.create(
                 MAPS,
                 """
@@ -131,8 +147,7 @@ class BackupTest {
                         .isEqualTo(404);
                 assertThat(send(client, "DELETE", MAPS + "/orphan", "").body())
                         .contains("the gateway is read-only", "403");
-                assertThat(send(client, "GET", "/api/v1/namespaces/default/pods/a/log", "").body())
-                        .contains("connects to no server");
+                assertThat(send(client, "GET", LOG, "").body()).contains("connects to no server");
                 assertThat(send(client, "POST", REVIEWS, MAY_DELETE).body())
                         .contains("\"allowed\":true");
             }
@@ -171,6 +186,20 @@ class BackupTest {
                 "");
         Eventually.assertEventually(() ->
                 assertThat(send(client, "GET", MAPS + "/orphan", "").statusCode()).isEqualTo(404));
+    }
+
+    @Test
+    void aReadOnlyGatewayAsksTheKubeletForLogs() throws Exception {
+        LongTests.require();
+        RawClient client =
+                up(
+                        closer,
+                        folder.resolve("logs"),
+                        "--from=" + backup,
+                        "--call-servers",
+                        "--read-only");
+
+        assertThat(send(client, "GET", LOG, "").body()).contains("127.0.0.1:" + port);
     }
 
     @Test

@@ -110,7 +110,8 @@ final class GatewayRoutes {
                         new ProtobufWriter(schemas.builtIn()),
                         api.context().clock());
         var binding = new KubeletClientBinding(catalog, api.access().authorizer());
-        var backends = Backends.of(kubelets, binding::ensure);
+        boolean createsRoles = api.controllers().roles().isPresent();
+        var backends = Backends.of(kubelets, createsRoles ? binding::ensure : _ -> {});
         AdmissionChain admission = api.registry().builtIn().dependencies().admission();
         return new ConnectHandler(
                 catalog::enabled, admission, backends, simulation, api.context().memory(), objects);
