@@ -1,8 +1,10 @@
 package io.leme.store.server;
 
+import io.leme.store.apply.AlarmTable;
 import io.leme.store.apply.StateRestore;
 import io.leme.store.auth.AuthState;
 import io.leme.store.auth.AuthTable;
+import io.leme.store.command.SwitchAlarm;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.offline.DataDirectoryBuilder;
 import io.leme.store.offline.SnapshotFile;
@@ -18,7 +20,8 @@ import java.nio.file.Path;
 
 /// Makes a data directory in which to look at a backup: a snapshot of an etcd or of this store, or
 /// the database of a stopped etcd. Users and roles of the store are left out, because whoever has
-/// the file can read all of it. The file is only read.
+/// the file can read all of it, and so are its alarms, which would refuse requests. The file is
+/// only read.
 public final class BackupImport {
     /// A database consists of whole pages; a snapshot has a checksum after them.
     private static final int PAGE_BYTES = 4096;
@@ -33,7 +36,6 @@ public final class BackupImport {
         DataDirectoryBuilder.Source content =
                 snapshot.isDatabase()
                         ? new EtcdSnapshot(snapshot, hasChecksum, RocksBackend::open)
-                                .withoutAlarms()
                         : snapshot::unpack;
         new DataDirectoryBuilder(
                         settings,
@@ -42,16 +44,18 @@ public final class BackupImport {
                 .build(
                         directory -> {
                             content.fill(directory);
-                            removeUsers(directory);
+                            removeUsersAndAlarms(directory);
                         },
                         StateRestore.DEFAULT);
     }
 
-    private static void removeUsers(Path directory) {
+    private static void removeUsersAndAlarms(Path directory) {
         try (Backend state = RocksBackend.open(directory)) {
             Batch batch = state.newBatch();
             var rows = new IndexedBatch(state, batch);
             AuthTable.write(rows, AuthTable.read(rows), AuthState.FRESH);
+            AlarmTable.all(rows)
+                    .forEach(each -> AlarmTable.put(rows, new SwitchAlarm(each, false)));
             rows.seal();
             state.write(batch);
             state.flush();
