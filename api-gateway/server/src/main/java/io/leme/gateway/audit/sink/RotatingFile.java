@@ -98,14 +98,18 @@ public final class RotatingFile implements LogOutput {
         return new FileOutputStream(file.toFile(), true);
     }
 
-    /// A full disk or a crash may have cut the last line, which must not spoil the next one.
+    /// A full disk or a crash may have cut the last line, which must not spoil the next one. The
+    /// file is opened only to read and to append, because it may have the attribute append-only.
     private void endLastLine() throws IOException {
-        try (var content = new RandomAccessFile(file.toFile(), "rw")) {
+        try (var content = new RandomAccessFile(file.toFile(), "r")) {
             content.seek(sizeBytes - 1);
-            if (content.read() != '\n') {
-                content.write('\n');
-                sizeBytes++;
+            if (content.read() == '\n') {
+                return;
             }
+        }
+        try (var end = new FileOutputStream(file.toFile(), true)) {
+            end.write('\n');
+            sizeBytes++;
         }
     }
 
