@@ -230,6 +230,20 @@ class ConfiguredPluginsTest extends ConfiguredAdmissionFixture {
             assertThat(annotations)
                     .isEqualTo(
                             Map.of("imagepolicywebhook.image-policy.k8s.io/failed-open", "true"));
+
+            Thread request = Thread.currentThread();
+            server.answer(_ -> {
+                request.interrupt();
+                return "404";
+            });
+            try {
+                assertThatThrownBy(() -> pod("anna", "default", ""))
+                        .as("the deadline of the request is no failure of the webhook")
+                        .hasMessageContaining("request did not complete");
+            } finally {
+                boolean _ = Thread.interrupted();
+            }
+            assertThat(annotations).isEmpty();
         }
     }
 }

@@ -9,6 +9,7 @@ import io.leme.gateway.admission.plugin.PodAdmission;
 import io.leme.gateway.webhook.ReviewCache;
 import io.leme.gateway.webhook.ReviewWebhook;
 import io.leme.gateway.webhook.WebhookCallException;
+import io.leme.machinery.meta.status.ApiErrors;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -55,6 +56,10 @@ public final class ImagePolicyWebhook implements AdmissionPlugin {
                                             ? List.of("ephemeralContainers")
                                             : List.of("containers", "initContainers")));
         } catch (WebhookCallException failure) {
+            // A client must not bring the failure about by a short timeout of its request.
+            if (Thread.currentThread().isInterrupted()) {
+                throw ApiErrors.timeout("request did not complete within requested timeout");
+            }
             if (!backend.failsOpen()) {
                 throw PodAdmission.forbidden(pod, String.valueOf(failure.getMessage()));
             }
