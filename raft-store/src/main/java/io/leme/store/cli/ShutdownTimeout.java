@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 /// may go unnoticed. Acknowledged writes are in the log on disk, so no data is lost.
 public final class ShutdownTimeout {
     /// Less than the 30 s after which Kubernetes kills a container.
-    private static final Duration LIMIT = Duration.ofSeconds(25);
+    public static final Duration LIMIT = Duration.ofSeconds(25);
 
     private static final int TOOK_TOO_LONG = 4;
     private static final int LOGGED_FRAMES = 30;

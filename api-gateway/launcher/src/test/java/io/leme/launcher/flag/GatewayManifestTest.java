@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import io.leme.store.cli.ShutdownTimeout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,6 +52,21 @@ class GatewayManifestTest {
         assertThat(settings.identity()).isPresent();
         assertThat(settings.clientAuthority()).isPresent();
         assertThat(settings.tokenKeys()).isPresent();
+    }
+
+    /// A gateway that is killed loses the audit events that it has not yet sent.
+    @Test
+    void kubernetesAndSystemdWaitForTheLongestStop() throws IOException {
+        var request = GatewaySettings.parse(List.of("--etcd-servers=http://127.0.0.1:1"));
+        GatewaySettings settings = ((GatewaySettings.Request.Start) request).settings();
+        long longest =
+                settings.serving().shutdown().longest().plus(ShutdownTimeout.LIMIT).toSeconds();
+
+        long grace = deployment().at("/spec/template/spec/terminationGracePeriodSeconds").asLong();
+
+        assertThat(grace).isGreaterThan(longest);
+        assertThat(Files.readAllLines(MANIFEST.resolveSibling("../systemd/leme-gateway.service")))
+                .contains("TimeoutStopSec=" + grace);
     }
 
     private static JsonNode deployment() throws IOException {
