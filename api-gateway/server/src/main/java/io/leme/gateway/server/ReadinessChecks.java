@@ -37,10 +37,12 @@ final class ReadinessChecks {
     /// The checks of `/livez`. Tasks that run once after the start are left out, because a restart
     /// would not help them.
     List<HealthCheck> liveness() {
+        HealthCheck caches = check("informer-sync", ApiWiring::cacheFault);
         return List.of(
                 HealthCheck.PING,
                 check("etcd", ApiWiring::storeFault),
-                check("informer-sync", opened -> opened.cacheFault().filter(_ -> isPastGrace())));
+                new HealthCheck(
+                        caches.name(), () -> caches.fault().get().filter(_ -> isPastGrace())));
     }
 
     private boolean isPastGrace() {

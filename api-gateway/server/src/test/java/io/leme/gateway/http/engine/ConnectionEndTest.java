@@ -5,6 +5,7 @@ import static java.net.http.HttpResponse.BodyHandlers.ofInputStream;
 import static java.net.http.HttpResponse.BodyHandlers.ofString;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.gateway.config.ServingSettings;
 import io.leme.gateway.config.serving.ConnectionSettings;
 import io.leme.gateway.config.serving.ShutdownSettings;
 import io.leme.gateway.config.serving.TlsPolicy;
@@ -21,7 +22,7 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// How connections end: by GOAWAY, and in a shutdown.
+/// The settings of connections, and how they end: by GOAWAY, and in a shutdown.
 class ConnectionEndTest {
     @TempDir static Path folder;
 
@@ -60,6 +61,18 @@ class ConnectionEndTest {
         }
     }
 
+    /// As `leme up` stops.
+    @Test
+    void withTheStandardSettingsNoRequestIsWaitedFor() {
+        var drain = new RequestDrain();
+        assertThat(drain.enter()).isTrue();
+
+        assertThat(ServingSettings.STANDARD.shutdown().longest()).isZero();
+        drain.drain(ServingSettings.STANDARD.shutdown());
+
+        assertThat(drain.enter()).isFalse();
+    }
+
     @Test
     void afterGoawayAClientConnectsAnewAndKeepsItsRequests() throws Exception {
         var always = new ConnectionSettings(TlsPolicy.STANDARD, List.of(), 10, 1, false, false);
@@ -80,6 +93,19 @@ class ConnectionEndTest {
 
             released.complete(true);
             assertThat(slow.get().statusCode()).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void clientsAreToldHowManyStreamsAConnectionMayHave() throws Exception {
+        var seven = new ConnectionSettings(TlsPolicy.STANDARD, List.of(), 7, 0, false, false);
+        try (TestPort port =
+                TestPort.open(
+                        TestPort.tls(folder, Map.of()),
+                        seven,
+                        ShutdownSettings.AT_ONCE,
+                        this::handle)) {
+            assertThat(port.maxStreams()).isEqualTo(7);
         }
     }
 

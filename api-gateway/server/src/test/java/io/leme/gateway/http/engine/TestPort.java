@@ -10,7 +10,10 @@ import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.Identity;
 import io.leme.machinery.pki.PkiDirectory;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -22,6 +25,7 @@ import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -95,6 +99,25 @@ record TestPort(ArmeriaServer server) implements AutoCloseable {
                     session.getCipherSuite(),
                     socket.getApplicationProtocol(),
                     session.getPeerPrincipal().getName());
+        }
+    }
+
+    /// The limit of concurrent streams in the first frame of HTTP/2 that the server sends.
+    int maxStreams() throws IOException, GeneralSecurityException {
+        try (var socket =
+                context()
+                        .getSocketFactory()
+                        .createSocket("127.0.0.1", server.address().getPort())) {
+            socket.getOutputStream()
+                    .write(ByteBufUtil.getBytes(Http2CodecUtil.connectionPrefaceBuf()));
+            var in = new DataInputStream(socket.getInputStream());
+            int length = in.readInt() >>> Byte.SIZE;
+            in.skipNBytes(Http2CodecUtil.FRAME_HEADER_LENGTH - Integer.BYTES);
+            Map<Character, Integer> settings = new HashMap<>();
+            for (int read = 0; read < length; read += Http2CodecUtil.SETTING_ENTRY_LENGTH) {
+                settings.put(in.readChar(), in.readInt());
+            }
+            return settings.getOrDefault(Http2CodecUtil.SETTINGS_MAX_CONCURRENT_STREAMS, -1);
         }
     }
 
