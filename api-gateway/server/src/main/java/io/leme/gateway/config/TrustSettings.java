@@ -17,7 +17,6 @@ public record TrustSettings(
         TokenKeyFiles serviceAccounts,
         Optional<Path> rootAuthority,
         Optional<FrontProxySettings> frontProxy) {
-
     public ProxyHeaders proxyHeaders() {
         return frontProxy.map(FrontProxySettings::headers).orElse(ProxyHeaders.NONE);
     }

@@ -22,7 +22,6 @@ import java.util.function.Supplier;
 ///
 /// Threads: any.
 public final class FlowControl implements RequestLimiter {
-
     private final int allSeats;
     private final Duration longestWait;
     private final FlowMetrics metrics;

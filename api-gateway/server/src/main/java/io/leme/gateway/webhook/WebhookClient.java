@@ -84,7 +84,6 @@ public final class WebhookClient {
                         .filter(JsonNode::isObject)
                         .map(ServiceReference::of);
         String path = clientConfig.at("/service/path").asText("").replaceFirst("^/", "");
-
         this.address =
                 service.map(each -> "https://" + each.authority() + "/" + path)
                         .orElseGet(

@@ -24,7 +24,6 @@ import java.util.function.LongSupplier;
 ///
 /// Also refuses invalid labels of namespaces, and warns when existing pods violate a new standard.
 public final class PodSecurityAdmission implements AdmissionPlugin {
-
     /// Subresources of pods that change no `spec`, or only their node.
     private static final Set<String> IGNORED_SUBRESOURCES =
             Set.of(

@@ -84,7 +84,6 @@ public final class MutatingWebhooks implements AdmissionPlugin {
             AdmissionRequest request) {
         ObjectNode before = variables.object();
         ObjectNode object = request.object();
-
         if (before == null || object == null) {
             throw ApiErrors.internal(
                     "admission webhook \""
