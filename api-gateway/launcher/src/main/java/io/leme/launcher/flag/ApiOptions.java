@@ -58,7 +58,7 @@ final class ApiOptions {
     static ApiSettings settings(OptionValues values, List<String> problems, List<String> notices) {
         var checks = new FlagChecks(problems);
         AuthorizationSettings authorization = AccessOptions.authorization(values, checks);
-        TokenNames tokens = TokenOptions.names(values, problems);
+        TokenNames tokens = TokenOptions.names(values, problems, notices);
         return new ApiSettings(
                 advertisedAddress(values, problems),
                 ServiceOptions.settings(values, checks, notices),

@@ -59,7 +59,8 @@ final class FrontProxyOptions {
 
     private FrontProxyOptions() {}
 
-    static Optional<FrontProxySettings> settings(OptionValues values, FlagChecks checks) {
+    static Optional<FrontProxySettings> settings(
+            OptionValues values, FlagChecks checks, List<String> notices) {
         Optional<KeyPairFiles> identity = checks.keyPair(values, CERTIFICATE, KEY);
         Optional<Path> authority = checks.file(AUTHORITY.name(), values.path(AUTHORITY));
         if (values.path(CERTIFICATE).isPresent()) {
@@ -73,8 +74,13 @@ final class FrontProxyOptions {
                         headers(values, UID, checks),
                         headers(values, GROUPS, checks),
                         headers(values, EXTRA, checks));
-        if (!headers.user().isEmpty()) {
-            checks.requireTogether(USER.name(), true, AUTHORITY.name(), authority.isPresent());
+        if (!headers.user().isEmpty() && authority.isEmpty()) {
+            notices.add(
+                    "No effect of "
+                            + USER.name()
+                            + " without "
+                            + AUTHORITY.name()
+                            + ": no proxy is believed");
         }
         if (!headers.uid().isEmpty()
                 && headers.uid().stream().noneMatch("X-Remote-Uid"::equalsIgnoreCase)) {

@@ -73,7 +73,7 @@ final class GatewayOptions {
                 clientAuthority,
                 ServingOptions.tokens(values, checks),
                 TokenOptions.keys(values, checks),
-                FrontProxyOptions.settings(values, checks),
+                FrontProxyOptions.settings(values, checks, notices),
                 dataDirectory(values),
                 ServingOptions.controllers(values, checks),
                 api,

@@ -76,17 +76,26 @@ final class TokenOptions {
 
     private TokenOptions() {}
 
-    static TokenNames names(OptionValues values, List<String> problems) {
+    static TokenNames names(OptionValues values, List<String> problems, List<String> notices) {
         String keysUri = values.text(KEYS_URI);
         if (!keysUri.isEmpty() && !keysUri.startsWith("https://")) {
             problems.add(KEYS_URI.name() + ": " + keysUri + " is not an https URL");
+        }
+        Optional<Duration> maxLifetime = maxLifetime(values, problems);
+        boolean limited = maxLifetime.isPresent() && !values.isGiven(EXTEND);
+        if (limited) {
+            notices.add(
+                    MAX_LIFETIME.name()
+                            + " also limits the tokens that are mounted into pods. To"
+                            + " extend them to a year, as kube-apiserver does, add "
+                            + EXTEND.name());
         }
         return new TokenNames(
                 values.list(ISSUER),
                 values.list(AUDIENCES),
                 Optional.of(keysUri).filter(uri -> !uri.isEmpty()),
-                maxLifetime(values, problems),
-                values.isOn(EXTEND),
+                maxLifetime,
+                values.isOn(EXTEND) && !limited,
                 values.isOn(LOOKUP));
     }
 

@@ -69,6 +69,10 @@ class ServingFlagsTest {
                         "--cors-allowed-origins=//example\\.com$",
                         "--strict-transport-security-directives=max-age=60,preload",
                         "--external-hostname=api.example.com:443",
+                        "--bind-address=127.0.0.1",
+                        "--advertise-address=192.0.2.1",
+                        "--advertise-port=8443",
+                        "--disable-admission-plugins=NamespaceLifecycle",
                         "--min-request-timeout=1",
                         "--enable-priority-and-fairness=false",
                         "--shutdown-delay-duration=10m");
@@ -124,6 +128,21 @@ class ServingFlagsTest {
         HttpResponse<String> response = gateway.get("/.well-known/openid-configuration");
         assertThat(response.body()).contains("https://api.example.com:443/openid/v1/jwks");
         assertThat(response.headers().firstValue("x-kubernetes-pf-flowschema-uid")).isEmpty();
+    }
+
+    @Test
+    void podsAreSentToTheAdvertisedPort() {
+        assertEventually(() ->
+                assertThat(
+                                json(gateway.get("/api/v1/namespaces/default/endpoints/kubernetes"))
+                                        .at("/subsets/0/ports/0/port")
+                                        .asInt())
+                        .isEqualTo(8443));
+    }
+
+    @Test
+    void withoutNamespaceLifecycleAnObjectNeedsNoNamespace() throws Exception {
+        gateway.create("/api/v1/namespaces/missing/configmaps", "{\"metadata\":{\"name\":\"a\"}}");
     }
 
     @Test

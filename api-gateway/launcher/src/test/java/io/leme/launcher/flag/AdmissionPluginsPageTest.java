@@ -48,19 +48,6 @@ class AdmissionPluginsPageTest {
     }
 
     @Test
-    void aPluginThatIsAlwaysOnIsNotSwitchedOffInSilence() {
-        List<String> problems = new ArrayList<>();
-
-        var _ =
-                BuiltInPlugin.parse(
-                        List.of(), List.of("NamespaceLifecycle"), problems, new ArrayList<>());
-
-        assertThat(problems)
-                .containsExactly(
-                        "--disable-admission-plugins: NamespaceLifecycle can't be switched off");
-    }
-
-    @Test
     void theFlagsReachTheSettings(@TempDir Path folder) throws IOException {
         Path file = Files.createFile(folder.resolve("admission.yaml"));
         List<String> problems = new ArrayList<>();

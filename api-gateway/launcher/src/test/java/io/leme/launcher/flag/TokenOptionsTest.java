@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class TokenOptionsTest {
+    private static final String LIMIT = "--service-account-max-token-expiration=";
+    private static final String EXTEND = "--service-account-extend-token-expiration";
+
     @Test
     void theLifetimeOfTokensIsLimitedToAnHourOrMore() {
         assertThat(maxLifetime("1h")).contains(Duration.ofHours(1));
@@ -18,12 +22,25 @@ class TokenOptionsTest {
         }
     }
 
+    @Test
+    void tokensOutlastALimitOnlyIfThatIsAskedFor() {
+        assertThat(parse().api().tokens().extendExpiration()).isTrue();
+
+        GatewaySettings limited = parse(LIMIT + "2h");
+        assertThat(limited.api().tokens().extendExpiration()).isFalse();
+        assertThat(limited.notices()).singleElement().asString().contains(EXTEND);
+
+        assertThat(parse(LIMIT + "2h", EXTEND).api().tokens().extendExpiration()).isTrue();
+        assertThat(parse(LIMIT + "2h", EXTEND + "=false").notices()).isEmpty();
+    }
+
     private static Optional<Duration> maxLifetime(String value) {
-        List<String> arguments =
-                List.of(
-                        "--etcd-servers=http://127.0.0.1:1",
-                        "--service-account-max-token-expiration=" + value);
-        var start = (GatewaySettings.Request.Start) GatewaySettings.parse(arguments);
-        return start.settings().api().tokens().maxLifetime();
+        return parse(LIMIT + value).api().tokens().maxLifetime();
+    }
+
+    private static GatewaySettings parse(String... flags) {
+        List<String> arguments = new ArrayList<>(List.of(flags));
+        arguments.add("--etcd-servers=http://127.0.0.1:1");
+        return ((GatewaySettings.Request.Start) GatewaySettings.parse(arguments)).settings();
     }
 }

@@ -30,6 +30,7 @@ public enum BuiltInPlugin {
     MUTATING_WEBHOOK("MutatingAdmissionWebhook", true),
     NAMESPACE_AUTO_PROVISION("NamespaceAutoProvision", false),
     NAMESPACE_EXISTS("NamespaceExists", false),
+    NAMESPACE_LIFECYCLE("NamespaceLifecycle", true),
     NODE_RESTRICTION("NodeRestriction", true),
     OWNER_REFERENCE_PERMISSIONS("OwnerReferencesPermissionEnforcement", false),
     POD_NODE_SELECTOR("PodNodeSelector", false),
@@ -54,8 +55,6 @@ public enum BuiltInPlugin {
                     .filter(plugin -> plugin.onByDefault)
                     .collect(Collectors.toUnmodifiableSet());
 
-    private static final String LIFECYCLE = "NamespaceLifecycle";
-
     /// Plugins that do nothing without a feature gate that the gateway can't switch on. Kubernetes
     /// 1.37 has only the second.
     private static final Set<String> INERT =
@@ -71,8 +70,7 @@ public enum BuiltInPlugin {
 
     /// Chooses plugins by `--enable-admission-plugins` and `--disable-admission-plugins`.
     ///
-    /// @param problems receives an entry for each name that is unknown, in both lists, or can't be
-    ///   switched off
+    /// @param problems receives an entry for each name that is unknown or in both lists
     /// @param notices receives the names that change nothing
     public static Set<BuiltInPlugin> parse(
             List<String> enabled,
@@ -88,8 +86,10 @@ public enum BuiltInPlugin {
                                 "--enable-admission-plugins and --disable-admission-plugins: "
                                         + name
                                         + " is in both"));
-        if (disabled.contains(LIFECYCLE)) {
-            problems.add("--disable-admission-plugins: " + LIFECYCLE + " can't be switched off");
+        if (disabled.contains(NAMESPACE_LIFECYCLE.nameInKubernetes)) {
+            notices.add(
+                    "--disable-admission-plugins: without NamespaceLifecycle, objects can be"
+                            + " created in missing namespaces, and kube-system can be deleted");
         }
         enabled.stream()
                 .filter(INERT::contains)
@@ -112,10 +112,7 @@ public enum BuiltInPlugin {
 
     /// Whether kube-apiserver has a plugin of this name.
     public static boolean isKnown(String name) {
-        return name.equals("AlwaysAdmit")
-                || name.equals(LIFECYCLE)
-                || INERT.contains(name)
-                || named(name).isPresent();
+        return name.equals("AlwaysAdmit") || INERT.contains(name) || named(name).isPresent();
     }
 
     public static Optional<BuiltInPlugin> named(String name) {

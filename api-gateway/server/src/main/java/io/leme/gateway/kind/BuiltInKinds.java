@@ -80,15 +80,26 @@ public final class BuiltInKinds {
             ObjectStores stores,
             ServiceNetwork services,
             Map<String, SubresourceAction> accountActions) {
+        return serve(dependencies, stores, services, accountActions, true);
+    }
+
+    /// @param namespaceLifecycle false to leave [NamespaceLifecycle] out
+    public static Served serve(
+            ResourceDependencies dependencies,
+            ObjectStores stores,
+            ServiceNetwork services,
+            Map<String, SubresourceAction> accountActions,
+            boolean namespaceLifecycle) {
         NamespaceStrategy namespaces = new NamespaceStrategy();
         BuiltInKinds withoutLifecycle = new BuiltInKinds(dependencies, stores, accountActions);
         ObjectStore namespaceStore = withoutLifecycle.open(namespaces, List.of());
+        var lifecycle =
+                new NamespaceLifecycle(
+                        name -> find(namespaceStore, name, new ReadVersion.Any()),
+                        name -> find(namespaceStore, name, new ReadVersion.MostRecent()),
+                        dependencies.clock());
         ResourceDependencies guarded =
-                dependencies.withFirstPlugin(
-                        new NamespaceLifecycle(
-                                name -> find(namespaceStore, name, new ReadVersion.Any()),
-                                name -> find(namespaceStore, name, new ReadVersion.MostRecent()),
-                                dependencies.clock()));
+                namespaceLifecycle ? dependencies.withFirstPlugin(lifecycle) : dependencies;
         BuiltInKinds kinds = new BuiltInKinds(guarded, stores, accountActions);
         kinds.resources.add(new StoredResource(namespaces, namespaceStore, guarded));
         kinds.addStrategies();

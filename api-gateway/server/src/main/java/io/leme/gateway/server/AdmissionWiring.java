@@ -86,7 +86,12 @@ final class AdmissionWiring {
     /// @param gate the first plugin of a chain with webhooks or policies
     /// @param writes the chain of stored resources
     /// @param reviews the chain of token and access reviews
-    record Chains(AdmissionGate gate, AdmissionChain writes, AdmissionChain reviews) {}
+    /// @param namespaceLifecycle whether that plugin is on; the registry puts it before the others
+    record Chains(
+            AdmissionGate gate,
+            AdmissionChain writes,
+            AdmissionChain reviews,
+            boolean namespaceLifecycle) {}
 
     /// What the plugins are made from.
     ///
@@ -169,7 +174,11 @@ final class AdmissionWiring {
                         quotas::fenceKey,
                         configured.limitedResources()));
         addForClients(BuiltInPlugin.ALWAYS_DENY, new AlwaysDeny());
-        return new Chains(gate, new AdmissionChain(plugins), forReviews(rules));
+        return new Chains(
+                gate,
+                new AdmissionChain(plugins),
+                forReviews(rules),
+                enabled.contains(BuiltInPlugin.NAMESPACE_LIFECYCLE));
     }
 
     /// As in kube-apiserver, policies never see reviews, and webhooks did until 1.36.

@@ -49,7 +49,11 @@ record RegistryStage(
                 new TokenRequests(lookup, access.authentication().accounts(), Clock.systemUTC());
         BuiltInKinds.Served builtIn =
                 BuiltInKinds.serve(
-                        dependencies, storage.caches(), network, Map.of("token", tokens));
+                        dependencies,
+                        storage.caches(),
+                        network,
+                        Map.of("token", tokens),
+                        access.admission().namespaceLifecycle());
         var catalog =
                 new ServedCatalog(
                         builtIn.catalog(), computed(storage, access), release.runtimeConfig());

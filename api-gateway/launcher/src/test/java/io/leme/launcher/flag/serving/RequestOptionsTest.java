@@ -73,6 +73,21 @@ class RequestOptionsTest {
     }
 
     @Test
+    void theLimitOfStreamsAndTheGracePeriodReachTheSettings() {
+        ServingSettings serving =
+                parse("--http2-max-streams-per-connection=7", "--livez-grace-period=2m").serving();
+        assertThat(serving.connections().maxStreams()).isEqualTo(7);
+        assertThat(serving.livezGracePeriod()).hasMinutes(2);
+    }
+
+    @Test
+    void withoutAnAuthorityNoProxyIsBelieved() {
+        GatewaySettings settings = parse("--requestheader-username-headers=X-User");
+        assertThat(settings.frontProxy()).isEmpty();
+        assertThat(settings.notices()).singleElement().asString().contains("no proxy is believed");
+    }
+
+    @Test
     void theDefaultsAreThoseOfTheSettings() {
         ServingSettings serving = parse().serving();
         assertThat(serving.connections()).isEqualTo(ConnectionSettings.STANDARD);
@@ -105,7 +120,6 @@ class RequestOptionsTest {
                     --cors-allowed-origins=^($ | no regular expression
                     --external-hostname=https://a.test | is not of the form
                     --logging-format=xml | neither text nor json
-                    --requestheader-username-headers=X-User | needs --requestheader-client-ca-file
                     --requestheader-allowed-names=, | empty value
                     --requestheader-uid-headers=X-Uid | lacks X-Remote-Uid
                     """)
