@@ -26,7 +26,8 @@ record KindRow(
         ORPHANS,
         KEEPS_STATUS,
         STATUS_ONLY,
-        HOLDS_OBJECTS
+        HOLDS_OBJECTS,
+        NO_NAMESPACE_SELECTOR
     }
 
     KindRow {

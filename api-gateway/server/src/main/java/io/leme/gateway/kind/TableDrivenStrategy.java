@@ -234,6 +234,11 @@ final class TableDrivenStrategy implements ResourceStrategy {
     }
 
     @Override
+    public boolean selectsByNamespace() {
+        return row.definition().namespaced() && !row.is(KindRow.Flag.NO_NAMESPACE_SELECTOR);
+    }
+
+    @Override
     public String unsupportedField(String label) {
         return rules.unsupportedField(label);
     }

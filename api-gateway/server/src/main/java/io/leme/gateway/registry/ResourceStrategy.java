@@ -116,6 +116,11 @@ public interface ResourceStrategy {
         return "";
     }
 
+    /// Whether a kind with selectable fields of its own has `metadata.namespace` among them.
+    default boolean selectsByNamespace() {
+        return definition().namespaced();
+    }
+
     /// The error for a field selector with another field than the selectable ones.
     default String unsupportedField(String label) {
         return "field label not supported: " + label;

@@ -66,11 +66,11 @@ class AuthorizationWiringTest extends EngineFixture {
     }
 
     @Test
-    void aRefusalNamesTheAuthorizerOfEachReason() {
+    void aRefusalNamesTheAuthorizerOfEachReason() throws InterruptedException {
         var kubelet = User.authenticated("system:node:n1", "", List.of(User.NODES));
         var action = new Action.OnResource("delete", "", "secrets", "", "a", "b");
 
-        assertThat(wiring(AnonymousAccess.BY_ROLES).authorizer().decide(kubelet, action))
+        assertThat(start(AnonymousAccess.BY_ROLES).decide(kubelet, action))
                 .isEqualTo(new Decision.NoOpinion("node: can only read resources of this type"));
     }
 

@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 
@@ -98,9 +100,17 @@ final class AnswerMatrix {
     }
 
     /// Writes the answers of a server into the file, one request line after the other.
-    static void record(TenantClient client, List<Row> rows) throws IOException {
+    ///
+    /// @param asked the other rows keep their answers
+    static void record(TenantClient client, List<Row> rows, Predicate<Row> asked)
+            throws IOException {
         for (List<Row> ofLine : grouped(rows, Row::request)) {
-            List<String> answers = answerLines(ask(client, ofLine));
+            Iterator<Row> fresh = ask(client, ofLine.stream().filter(asked).toList()).iterator();
+            List<String> answers =
+                    answerLines(
+                            ofLine.stream()
+                                    .map(row -> asked.test(row) ? fresh.next() : row)
+                                    .toList());
             List<String> lines = new ArrayList<>(Files.readAllLines(FILE));
             int first = lines.indexOf(ofLine.getFirst().request().toString()) + 1;
             while (first < lines.size() && lines.get(first).startsWith(INDENT)) {

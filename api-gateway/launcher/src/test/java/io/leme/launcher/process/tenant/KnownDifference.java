@@ -11,12 +11,15 @@ enum KnownDifference {
     /// A field selector does not stand in for the empty name before a subresource.
     EMPTY_NAME,
 
-    /// A pod, a binding or an eviction in the empty namespace is refused earlier than in
-    /// kube-apiserver.
+    /// A pod, a binding, an eviction or a pod certificate request in the empty namespace is refused
+    /// earlier than in kube-apiserver.
     EMPTY_NAMESPACE,
 
     /// The system's priority classes can't be deleted with their collection either.
     SYSTEM_PRIORITY_CLASSES;
+
+    private static final String IN_EMPTY_NAMESPACE =
+            ".*/namespaces//(pods|bindings|podcertificaterequests)";
 
     /// @param own the gateway's status; only a refusal can be explained
     static Optional<KnownDifference> explain(AnswerMatrix.Row row, int own) {
@@ -34,7 +37,7 @@ enum KnownDifference {
                     own == 400 && (request.contains("/../") || request.contains("%2e%2e"));
             case EMPTY_NAME -> own == 400 && request.matches(".*//\\w+\\?fieldSelector=.*");
             case EMPTY_NAMESPACE ->
-                    (own == 422 && request.matches(".*/namespaces//(pods|bindings)"))
+                    (own == 422 && request.matches(IN_EMPTY_NAMESPACE))
                             || (own == 400 && request.endsWith("/namespaces//pods/own/eviction"));
         };
     }

@@ -34,7 +34,8 @@ import org.junit.jupiter.api.io.TempDir;
 ///
 /// `-Dleme.tenant.seed` selects the requests, and `-Dleme.tenant.requests` the number of random
 /// ones. `-Dleme.tenant.all=true` sends the whole matrix instead of a sample, and
-/// `-Dleme.tenant.lines=REGEX` only some of its request lines.
+/// `-Dleme.tenant.lines=REGEX` only some of its request lines, `-Dleme.tenant.targets=REGEX` only
+/// some targets.
 ///
 /// `-Dleme.reference=KUBECONFIG` records the matrix again. It needs a kube-apiserver with an empty
 /// store and no controller manager, and with `--authorization-mode=Node,RBAC`,
@@ -48,6 +49,8 @@ class TenantAccessTest {
     private static final int SAMPLE_ROWS = 200;
     private static final Pattern LINES =
             Pattern.compile(System.getProperty("leme.tenant.lines", ""));
+    private static final Pattern TARGETS =
+            Pattern.compile(System.getProperty("leme.tenant.targets", ""));
     private static final String OWN_MAPS = "/api/v1/namespaces/own/configmaps";
     private static final String KNOWN_MAP = "/api/v1/namespaces/other/configmaps/known";
     private static final Closer CLOSER = new Closer();
@@ -78,7 +81,10 @@ class TenantAccessTest {
         if (reference != null) {
             record(Config.fromKubeconfig(Files.readString(Path.of(reference))));
         }
-        List<Row> all = AnswerMatrix.read(cluster.targets(), LINES);
+        List<Row> all =
+                AnswerMatrix.read(cluster.targets(), LINES).stream()
+                        .filter(TenantAccessTest::isChosen)
+                        .toList();
         boolean whole = Boolean.getBoolean("leme.tenant.all");
         List<Row> recorded = whole ? all : AnswerMatrix.sample(all, SAMPLE_ROWS, new Random(SEED));
 
@@ -105,8 +111,13 @@ class TenantAccessTest {
             assertThat(cluster.targets().stream().map(Target::id))
                     .containsExactlyInAnyOrderElementsOf(
                             real.targets().stream().map(Target::id).toList());
-            AnswerMatrix.record(client, AnswerMatrix.read(real.targets(), LINES));
+            AnswerMatrix.record(
+                    client, AnswerMatrix.read(real.targets(), LINES), TenantAccessTest::isChosen);
         }
+    }
+
+    private static boolean isChosen(Row row) {
+        return TARGETS.matcher(row.target().id()).find();
     }
 
     /// Counts the outcome for each caller, and describes the row unless all are as expected.

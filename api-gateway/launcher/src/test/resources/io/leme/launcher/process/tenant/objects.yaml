@@ -59,6 +59,8 @@ deviceclasses: {spec: {}}
 resourceclaims: {spec: {devices: {}}}
 resourceclaimtemplates: {spec: {spec: {devices: {}}}}
 resourceslices: {spec: {driver: example.com, nodeName: own, pool: {name: a, generation: 1, resourceSliceCount: 1}}}
+devicetaintrules: {spec: {taint: {key: a, effect: None}}}
+storageversionmigrations: {spec: {resource: {resource: secrets}}}
 runtimeclasses: {handler: a}
 priorityclasses: {value: 1}
 
@@ -77,6 +79,13 @@ certificatesigningrequests:
     signerName: example.com/a
     usages: [client auth]
     request: LS0tLS1CRUdJTiBDRVJUSUZJQ0FURSBSRVFVRVNULS0tLS0KTUlHUk1FVUNBUUF3RWpFUU1BNEdBMVVFQXd3SGMyOXRaVzl1WlRBcU1BVUdBeXRsY0FNaEFLeTZ3cldYVDJsWgovVmVxRWhyM2RjWXN3czJ2K204OXBsbUNtMWdrQTd1Y29BQXdCUVlESzJWd0EwRUFqZHZMUVYxL2NyTkU2c2ZFCjJ3Q0ptQnkyb0ZrODN5YkNiYmwvOEFTY2ttQ2RSUW11N1Bob1BRaG9LK2dvRmFEZlBubS9VUWUwV2N6ZGZnWkIKcnN0VEF3PT0KLS0tLS1FTkQgQ0VSVElGSUNBVEUgUkVRVUVTVC0tLS0tCg==
+clustertrustbundles:
+  spec:
+    trustBundle: "-----BEGIN CERTIFICATE-----\nMIIBMDCB46ADAgECAhQnsDZnQBxgnL1U/QH2Y9ix25a8YjAFBgMrZXAwDTELMAkG\nA1UEAwwCY2EwIBcNMjYxMjI3MDkzNzUwWhgPMjEyNjEyMDMwOTM3NTBaMA0xCzAJ\nBgNVBAMMAmNhMCowBQYDK2VwAyEAP+oOaz0NuDJyUzh2Z14Z2HtuitxguhvyZhVL\nycR/NfejUzBRMB0GA1UdDgQWBBQ4M/MW1O80Oi07oV3WiosvOAj+FjAfBgNVHSME\nGDAWgBQ4M/MW1O80Oi07oV3WiosvOAj+FjAPBgNVHRMBAf8EBTADAQH/MAUGAytl\ncANBAFfJnHZF/svRRHlW6VqQzPFSKCXNd5Oqyf1WNBuoJBfmsu7szJ1shKQB/2Hw\ncBorM44F/PRFr/BOMBR8fmLZtwA=\n-----END CERTIFICATE-----\n"
+podcertificaterequests:
+  spec:
+    {signerName: example.com/a, podName: own, podUID: a, serviceAccountName: own, serviceAccountUID: b, nodeName: NAMESPACE, nodeUID: c,
+     stubPKCS10Request: MIGLMD8CAQAwDDEKMAgGA1UEAwwBcDAqMAUGAytlcAMhAHF5b9rzwe3pfSghPFwkgyks7vIhabqlWgJMxhKHrq5/oAAwBQYDK2VwA0EA/GNwWjljI7JTRDKX0De0GYom2nCYjlLwoQGU6Epcso9+PrYfdAIZmzoT0LIG8mnCblcWT8M14R50lmfGIGOXAQ==}
 
 mutatingwebhookconfigurations: {}
 validatingwebhookconfigurations: {}

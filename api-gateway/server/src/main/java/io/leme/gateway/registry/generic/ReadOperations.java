@@ -102,7 +102,7 @@ final class ReadOperations {
         boolean known =
                 label.equals("metadata.name")
                         || (label.equals("metadata.namespace")
-                                && (byDefaultRule || resource.definition().namespaced()))
+                                && (byDefaultRule || resource.strategy().selectsByNamespace()))
                         || resource.definition().selectableFields().stream()
                                 .anyMatch(field -> field.label().equals(label));
         if (known) {
