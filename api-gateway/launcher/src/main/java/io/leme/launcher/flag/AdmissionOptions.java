@@ -2,6 +2,7 @@ package io.leme.launcher.flag;
 
 import io.leme.gateway.config.AdmissionSettings;
 import io.leme.gateway.config.BuiltInPlugin;
+import io.leme.launcher.flag.option.FlagChecks;
 import io.leme.launcher.flag.option.Option;
 import io.leme.launcher.flag.option.OptionValues;
 import java.util.List;

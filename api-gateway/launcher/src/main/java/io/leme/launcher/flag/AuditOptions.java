@@ -1,6 +1,7 @@
 package io.leme.launcher.flag;
 
 import io.leme.gateway.config.AuditSettings;
+import io.leme.launcher.flag.option.FlagChecks;
 import io.leme.launcher.flag.option.Option;
 import io.leme.launcher.flag.option.OptionValues;
 import java.nio.file.Path;

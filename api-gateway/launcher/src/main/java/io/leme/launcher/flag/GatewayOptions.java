@@ -1,6 +1,12 @@
 package io.leme.launcher.flag;
 
 import io.leme.gateway.config.ApiSettings;
+import io.leme.launcher.flag.access.AccessOptions;
+import io.leme.launcher.flag.access.FrontProxyOptions;
+import io.leme.launcher.flag.access.KubeletOptions;
+import io.leme.launcher.flag.access.OpenIdOptions;
+import io.leme.launcher.flag.access.TokenOptions;
+import io.leme.launcher.flag.option.FlagChecks;
 import io.leme.launcher.flag.option.Option;
 import io.leme.launcher.flag.option.OptionHelpText;
 import io.leme.launcher.flag.option.OptionValues;

@@ -10,6 +10,7 @@ import io.leme.gateway.config.StorageSettings;
 import io.leme.gateway.config.StoreAccess;
 import io.leme.gateway.config.TokenKeyFiles;
 import io.leme.gateway.config.access.KubeletSettings;
+import io.leme.launcher.flag.option.FlagChecks;
 import io.leme.launcher.flag.option.OptionValues;
 import java.nio.file.Path;
 import java.util.ArrayList;

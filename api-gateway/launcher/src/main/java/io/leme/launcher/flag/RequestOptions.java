@@ -4,6 +4,7 @@ import io.leme.gateway.config.ServingSettings;
 import io.leme.gateway.config.serving.ConnectionSettings;
 import io.leme.gateway.config.serving.RequestLimits;
 import io.leme.gateway.config.serving.SniCertificate;
+import io.leme.launcher.flag.option.FlagChecks;
 import io.leme.launcher.flag.option.Option;
 import io.leme.launcher.flag.option.OptionValues;
 import io.leme.launcher.flag.serving.BrowserOptions;

@@ -2,6 +2,7 @@ package io.leme.launcher.flag;
 
 import io.leme.gateway.config.ServiceSettings;
 import io.leme.gateway.kind.network.allocation.AddressRange;
+import io.leme.launcher.flag.option.FlagChecks;
 import io.leme.launcher.flag.option.Option;
 import io.leme.launcher.flag.option.OptionValues;
 import io.leme.machinery.meta.format.IpNetwork;

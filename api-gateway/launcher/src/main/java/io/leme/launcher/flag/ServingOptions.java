@@ -2,6 +2,7 @@ package io.leme.launcher.flag;
 
 import io.leme.gateway.config.Activity;
 import io.leme.gateway.config.BuiltInController;
+import io.leme.launcher.flag.option.FlagChecks;
 import io.leme.launcher.flag.option.Option;
 import io.leme.launcher.flag.option.OptionValues;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package io.leme.launcher.flag;
 
 import io.leme.gateway.config.StorageSettings;
 import io.leme.gateway.config.StoreAccess;
+import io.leme.launcher.flag.option.FlagChecks;
 import io.leme.launcher.flag.option.Option;
 import io.leme.launcher.flag.option.OptionValues;
 import io.leme.machinery.meta.GroupResource;

@@ -3,6 +3,7 @@ package io.leme.launcher.flag;
 import io.leme.gateway.config.Activity;
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.EncryptionSettings;
+import io.leme.launcher.flag.option.FlagChecks;
 import io.leme.launcher.flag.option.Option;
 import io.leme.launcher.flag.option.OptionHelpText;
 import io.leme.launcher.flag.option.OptionValues;

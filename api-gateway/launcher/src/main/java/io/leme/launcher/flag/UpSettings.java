@@ -4,6 +4,7 @@ import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.AuditSettings;
 import io.leme.gateway.config.BuiltInController;
 import io.leme.gateway.config.EncryptionSettings;
+import io.leme.launcher.flag.option.FlagChecks;
 import io.leme.launcher.flag.option.OptionValues;
 import io.leme.simulation.config.SimulationSettings;
 import java.nio.file.Path;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.gateway.config.AdmissionSettings;
 import io.leme.gateway.config.BuiltInPlugin;
+import io.leme.launcher.flag.option.FlagChecks;
 import io.leme.launcher.flag.option.OptionValues;
 import java.io.IOException;
 import java.nio.file.Files;

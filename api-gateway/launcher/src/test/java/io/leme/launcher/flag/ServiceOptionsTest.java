@@ -3,6 +3,7 @@ package io.leme.launcher.flag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.gateway.config.ServiceSettings;
+import io.leme.launcher.flag.option.FlagChecks;
 import io.leme.launcher.flag.option.OptionValues;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,10 @@
-package io.leme.launcher.flag;
+package io.leme.launcher.flag.access;
 
 import io.leme.gateway.config.access.AuthorizationMode;
 import io.leme.gateway.config.access.AuthorizationSettings;
 import io.leme.gateway.config.access.IdentityProviders;
 import io.leme.gateway.config.access.WebhookSettings;
+import io.leme.launcher.flag.option.FlagChecks;
 import io.leme.launcher.flag.option.Option;
 import io.leme.launcher.flag.option.OptionValues;
 import java.nio.file.Path;
@@ -14,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// The options of `leme gateway` about authorizers and identity providers.
-final class AccessOptions {
+public final class AccessOptions {
     private static final Option MODES =
             new Option(
                     "--authorization-mode",
@@ -72,7 +73,7 @@ final class AccessOptions {
                     "2m",
                     "How long its answers are cached.");
 
-    static final List<Option> ALL =
+    public static final List<Option> ALL =
             List.of(
                     MODES,
                     WEBHOOK,
@@ -87,7 +88,7 @@ final class AccessOptions {
 
     private AccessOptions() {}
 
-    static AuthorizationSettings authorization(OptionValues values, FlagChecks checks) {
+    public static AuthorizationSettings authorization(OptionValues values, FlagChecks checks) {
         Optional<Path> file =
                 file(
                         values,
@@ -109,7 +110,7 @@ final class AccessOptions {
     }
 
     /// @param ownIssuers issuers of service account tokens, which can't be users' too
-    static IdentityProviders providers(
+    public static IdentityProviders providers(
             OptionValues values, FlagChecks checks, List<String> ownIssuers) {
         return new IdentityProviders(
                 OpenIdOptions.settings(values, checks, ownIssuers),

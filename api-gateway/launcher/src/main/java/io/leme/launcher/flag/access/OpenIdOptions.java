@@ -1,8 +1,9 @@
-package io.leme.launcher.flag;
+package io.leme.launcher.flag.access;
 
 import io.leme.common.jwt.SigningAlgorithm;
 import io.leme.gateway.config.access.OpenIdSettings;
 import io.leme.gateway.config.access.OpenIdSettings.ClaimMapping;
+import io.leme.launcher.flag.option.FlagChecks;
 import io.leme.launcher.flag.option.Option;
 import io.leme.launcher.flag.option.OptionValues;
 import java.net.URI;
@@ -12,7 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /// The options of `leme gateway` about users of OpenID Connect.
-final class OpenIdOptions {
+public final class OpenIdOptions {
     private static final List<String> ALGORITHMS = SigningAlgorithm.RSA_AND_ECDSA;
     private static final Option ISSUER =
             new Option(
@@ -50,7 +51,7 @@ final class OpenIdOptions {
                     "RS256",
                     "Algorithms with which ID tokens may be signed.");
 
-    static final List<Option> ALL =
+    public static final List<Option> ALL =
             List.of(
                     ISSUER,
                     CLIENT,

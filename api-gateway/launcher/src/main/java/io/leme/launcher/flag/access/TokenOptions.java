@@ -1,7 +1,8 @@
-package io.leme.launcher.flag;
+package io.leme.launcher.flag.access;
 
 import io.leme.gateway.config.ApiSettings.TokenNames;
 import io.leme.gateway.config.TokenKeyFiles;
+import io.leme.launcher.flag.option.FlagChecks;
 import io.leme.launcher.flag.option.Option;
 import io.leme.launcher.flag.option.OptionValues;
 import java.nio.file.Path;
@@ -10,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// The options of `leme gateway` about service account tokens.
-final class TokenOptions {
+public final class TokenOptions {
     private static final Option ISSUER =
             new Option(
                     "--service-account-issuer",
@@ -62,7 +63,7 @@ final class TokenOptions {
                     "false",
                     "Whether nodes may join by bootstrap tokens in secrets of kube-system.");
 
-    static final List<Option> ALL =
+    public static final List<Option> ALL =
             List.of(
                     ISSUER,
                     KEYS_URI,
@@ -76,7 +77,8 @@ final class TokenOptions {
 
     private TokenOptions() {}
 
-    static TokenNames names(OptionValues values, List<String> problems, List<String> notices) {
+    public static TokenNames names(
+            OptionValues values, List<String> problems, List<String> notices) {
         String keysUri = values.text(KEYS_URI);
         if (!keysUri.isEmpty() && !keysUri.startsWith("https://")) {
             problems.add(KEYS_URI.name() + ": " + keysUri + " is not an https URL");
@@ -110,11 +112,11 @@ final class TokenOptions {
         return Optional.of(limit);
     }
 
-    static boolean bootstrap(OptionValues values) {
+    public static boolean bootstrap(OptionValues values) {
         return values.isOn(BOOTSTRAP);
     }
 
-    static Optional<TokenKeyFiles> keys(OptionValues values, FlagChecks checks) {
+    public static Optional<TokenKeyFiles> keys(OptionValues values, FlagChecks checks) {
         Optional<Path> signing = checks.file(SIGNING_KEY.name(), values.path(SIGNING_KEY));
         List<Path> verifying =
                 values.list(KEYS).stream()

@@ -1,8 +1,9 @@
-package io.leme.launcher.flag;
+package io.leme.launcher.flag.access;
 
 import io.leme.gateway.config.FrontProxySettings;
 import io.leme.gateway.config.KeyPairFiles;
 import io.leme.gateway.config.serving.ProxyHeaders;
+import io.leme.launcher.flag.option.FlagChecks;
 import io.leme.launcher.flag.option.Option;
 import io.leme.launcher.flag.option.OptionValues;
 import java.nio.file.Path;
@@ -12,7 +13,7 @@ import java.util.stream.Stream;
 
 /// The options of `leme gateway` about proxies in front of it, and aggregated API servers behind
 /// it.
-final class FrontProxyOptions {
+public final class FrontProxyOptions {
     private static final Option CERTIFICATE =
             new Option(
                     "--proxy-client-cert-file",
@@ -54,12 +55,12 @@ final class FrontProxyOptions {
                     "PREFIX[,PREFIX...]",
                     "Of headers with more about the user, such as X-Remote-Extra-.");
 
-    static final List<Option> ALL =
+    public static final List<Option> ALL =
             List.of(CERTIFICATE, KEY, AUTHORITY, NAMES, USER, UID, GROUPS, EXTRA);
 
     private FrontProxyOptions() {}
 
-    static Optional<FrontProxySettings> settings(
+    public static Optional<FrontProxySettings> settings(
             OptionValues values, FlagChecks checks, List<String> notices) {
         Optional<KeyPairFiles> identity = checks.keyPair(values, CERTIFICATE, KEY);
         Optional<Path> authority = checks.file(AUTHORITY.name(), values.path(AUTHORITY));

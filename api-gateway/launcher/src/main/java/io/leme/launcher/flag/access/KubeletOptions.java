@@ -1,13 +1,14 @@
-package io.leme.launcher.flag;
+package io.leme.launcher.flag.access;
 
 import io.leme.gateway.config.access.KubeletSettings;
+import io.leme.launcher.flag.option.FlagChecks;
 import io.leme.launcher.flag.option.Option;
 import io.leme.launcher.flag.option.OptionValues;
 import java.util.List;
 import java.util.Optional;
 
 /// The options of `leme gateway` about its connections to kubelets.
-final class KubeletOptions {
+public final class KubeletOptions {
     private static final Option CERTIFICATE =
             new Option("--kubelet-client-certificate", "FILE", "Client certificate for kubelets.");
     private static final Option KEY =
@@ -30,11 +31,12 @@ final class KubeletOptions {
                     KubeletSettings.STANDARD.timeout().toSeconds() + "s",
                     "Time limit for opening a connection to a kubelet.");
 
-    static final List<Option> ALL = List.of(CERTIFICATE, KEY, AUTHORITY, ADDRESS_TYPES, TIMEOUT);
+    public static final List<Option> ALL =
+            List.of(CERTIFICATE, KEY, AUTHORITY, ADDRESS_TYPES, TIMEOUT);
 
     private KubeletOptions() {}
 
-    static KubeletSettings settings(OptionValues values, FlagChecks checks) {
+    public static KubeletSettings settings(OptionValues values, FlagChecks checks) {
         return new KubeletSettings(
                 checks.keyPair(values, CERTIFICATE, KEY).map(files -> () -> files),
                 checks.file(AUTHORITY.name(), values.path(AUTHORITY)),

@@ -1,8 +1,6 @@
-package io.leme.launcher.flag;
+package io.leme.launcher.flag.option;
 
 import io.leme.gateway.config.KeyPairFiles;
-import io.leme.launcher.flag.option.Option;
-import io.leme.launcher.flag.option.OptionValues;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -13,11 +11,11 @@ import java.util.Optional;
 /// Validates single values of a command line; each problem names its flag.
 ///
 /// @param problems receives the problems found
-record FlagChecks(List<String> problems) {
+public record FlagChecks(List<String> problems) {
     private static final int MAX_PORT = 65_535;
 
     /// Requires that a configured file is readable.
-    Optional<Path> file(String flag, Optional<Path> path) {
+    public Optional<Path> file(String flag, Optional<Path> path) {
         path.filter(file -> !Files.isReadable(file) || Files.isDirectory(file))
                 .ifPresent(file ->
                         problems.add(flag + ": " + file + " is not a file that can be read"));
@@ -25,7 +23,7 @@ record FlagChecks(List<String> problems) {
     }
 
     /// Requires a valid port; 0 means any free port.
-    int port(String flag, int port) {
+    public int port(String flag, int port) {
         if (port < 0 || port > MAX_PORT) {
             problems.add(flag + ": " + port + " is not a port");
         }
@@ -33,7 +31,7 @@ record FlagChecks(List<String> problems) {
     }
 
     /// Requires that two flags are given requireTogether or not at all.
-    void requireTogether(String one, boolean oneGiven, String other, boolean otherGiven) {
+    public void requireTogether(String one, boolean oneGiven, String other, boolean otherGiven) {
         if (oneGiven != otherGiven) {
             problems.add(
                     (oneGiven ? one : other) + " needs " + (oneGiven ? other : one) + " with it");
@@ -41,7 +39,7 @@ record FlagChecks(List<String> problems) {
     }
 
     /// Requires that a certificate and its key are given together, or neither.
-    Optional<KeyPairFiles> keyPair(OptionValues values, Option certificate, Option key) {
+    public Optional<KeyPairFiles> keyPair(OptionValues values, Option certificate, Option key) {
         String certificateFlag = values.nameOf(certificate);
         String keyFlag = values.nameOf(key);
         Optional<Path> certificatePath = values.path(certificate);
@@ -53,7 +51,7 @@ record FlagChecks(List<String> problems) {
     }
 
     /// Requires that store endpoints have the form `http://HOST:PORT` or `https://HOST:PORT`.
-    void endpoints(String flag, List<String> endpoints) {
+    public void endpoints(String flag, List<String> endpoints) {
         for (String endpoint : endpoints) {
             if (!isEndpoint(endpoint)) {
                 problems.add(flag + ": " + endpoint + " is not of the form http[s]://HOST:PORT");
