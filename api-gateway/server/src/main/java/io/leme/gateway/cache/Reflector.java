@@ -123,6 +123,10 @@ final class Reflector implements AutoCloseable {
             }
         } catch (ApiException failure) {
             logFailure(failure.status().reason(), failure.status().message());
+        } catch (RuntimeException broken) {
+            if (!closed) {
+                LOG.error("The cache of {} has failed and starts over.", type.resource(), broken);
+            }
         }
     }
 

@@ -42,6 +42,9 @@ public final class LocalApiServices implements AutoCloseable {
     private final WorkQueue<String> queue;
     private volatile ResourceCatalog wanted;
 
+    /// Until the custom kinds are known, their objects must not be taken for leftovers.
+    private volatile boolean knowsCustomKinds;
+
     private LocalApiServices(ResourceCatalog served) {
         this.ensuring = new IdempotentCreator(served);
         this.builtIn = List.copyOf(served.groupVersions());
@@ -81,13 +84,14 @@ public final class LocalApiServices implements AutoCloseable {
     /// @param served the built-in kinds, which all gateways serve
     public static LocalApiServices start(ResourceCatalog served) {
         var services = new LocalApiServices(served);
-        services.follow(served);
+        services.wake();
         return services;
     }
 
     /// Adapts the objects to what is served from now on.
     public void follow(ResourceCatalog served) {
         wanted = served;
+        knowsCustomKinds = true;
         wake();
     }
 
@@ -102,13 +106,14 @@ public final class LocalApiServices implements AutoCloseable {
     }
 
     private boolean reconcile() {
+        boolean deletes = knowsCustomKinds;
         ResourceCatalog served = wanted;
         Resource apis = ensuring.resource(RESOURCE);
         Set<String> present = new HashSet<>();
         Set<String> left = new HashSet<>();
         for (ApiObject each : apis.listReadable("", ListOptions.ALL).items()) {
             present.add(each.meta().name());
-            if (each.meta().labels().getOrDefault(MANAGED, "").equals(WHILE_SERVED)) {
+            if (deletes && each.meta().labels().getOrDefault(MANAGED, "").equals(WHILE_SERVED)) {
                 left.add(each.meta().name());
             }
         }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.gateway.storage.ReadErrors;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
@@ -104,7 +105,14 @@ public final class BootstrapRoles implements AutoCloseable {
 
     private boolean createAndAwait() throws InterruptedException {
         createAll(catalog, features);
-        nodes.reconcile(catalog);
+        try {
+            nodes.reconcile(catalog);
+        } catch (ApiException failure) {
+            // An unreadable binding grants nothing, and must not hold up the start.
+            if (!ReadErrors.isCauseOf(failure)) {
+                throw failure;
+            }
+        }
         if (aggregation.isPresent()) {
             aggregation.get().awaitCurrent();
         }
@@ -186,7 +194,7 @@ public final class BootstrapRoles implements AutoCloseable {
                     resource.create(
                             RequestContext.GATEWAY, namespace, expected, WriteOptions.DEFAULT);
         } catch (ApiException failure) {
-            if (failure.status().message().contains("StorageError: corrupt object")) {
+            if (ReadErrors.isCauseOf(failure)) {
                 // It grants nothing, and must not keep the other roles from being made.
                 LOG.warn(
                         "A standard role or binding stays unreadable: {}",

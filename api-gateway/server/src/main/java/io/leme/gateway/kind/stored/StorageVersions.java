@@ -22,20 +22,26 @@ import java.util.function.UnaryOperator;
 
 /// Collects the stored forms of one kind.
 public final class StorageVersions {
+    /// The older versions that kube-apiserver 1.34 or later writes.
+    private static final Set<String> STILL_WRITTEN =
+            Set.of(
+                    "v1beta1/CustomResourceDefinition",
+                    "v1beta1/MutatingAdmissionPolicy",
+                    "v1beta1/MutatingAdmissionPolicyBinding",
+                    "v1beta1/VolumeAttributesClass",
+                    "v1beta1/ClusterTrustBundle",
+                    "v1alpha1/PodCertificateRequest",
+                    "v1beta1/PodCertificateRequest",
+                    "v1beta1/StorageVersionMigration",
+                    "v1alpha3/DeviceTaintRule",
+                    "v1beta2/DeviceTaintRule",
+                    "v1beta2/DeviceClass",
+                    "v1beta2/ResourceClaim",
+                    "v1beta2/ResourceClaimTemplate",
+                    "v1beta2/ResourceSlice");
+
     private final GroupVersionKind kind;
     private final Map<String, StoredForms.OtherVersion> versions = new HashMap<>();
-
-    /// The versions that kube-apiserver 1.34 or later writes, where a kind has several.
-    private static final Map<String, Set<String>> STILL_WRITTEN =
-            Map.of(
-                    "CustomResourceDefinition", Set.of("v1beta1"),
-                    "MutatingAdmissionPolicy", Set.of("v1beta1"),
-                    "MutatingAdmissionPolicyBinding", Set.of("v1beta1"),
-                    "VolumeAttributesClass", Set.of("v1beta1"),
-                    "ClusterTrustBundle", Set.of("v1beta1"),
-                    "PodCertificateRequest", Set.of("v1beta1"),
-                    "StorageVersionMigration", Set.of("v1beta1"),
-                    "DeviceTaintRule", Set.of("v1beta2"));
 
     private StorageVersions(GroupVersionKind kind) {
         this.kind = kind;
@@ -86,7 +92,13 @@ public final class StorageVersions {
                             "ValidatingAdmissionPolicyBinding",
                             "VolumeAttributesClass" ->
                             List.of("v1alpha1", "v1beta1");
-                    case "DeviceClass" -> List.of("v1beta1", "v1beta2");
+                    case "ControllerRevision",
+                            "DaemonSet",
+                            "Deployment",
+                            "DeviceClass",
+                            "ReplicaSet",
+                            "StatefulSet" ->
+                            List.of("v1beta1", "v1beta2");
                     case "DeviceTaintRule" -> List.of("v1alpha3", "v1beta2");
                     case "ResourceClaim", "ResourceClaimTemplate", "ResourceSlice" ->
                             List.of("v1beta2");
@@ -168,7 +180,7 @@ public final class StorageVersions {
 
     /// @param message the version whose protobuf message is read
     private void add(String name, String message, UnaryOperator<ObjectNode> conversion) {
-        boolean current = STILL_WRITTEN.getOrDefault(kind.kind(), Set.of()).contains(name);
+        boolean current = STILL_WRITTEN.contains(name + "/" + kind.kind());
         versions.put(
                 version(name).toString(),
                 new StoredForms.OtherVersion(version(message), conversion, !current));

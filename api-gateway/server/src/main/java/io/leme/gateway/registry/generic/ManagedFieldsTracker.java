@@ -57,9 +57,14 @@ public record ManagedFieldsTracker(
     @Override
     public Optional<ObjectSchema> schema(String apiVersion) {
         GroupVersion version = GroupVersion.parse(apiVersion);
-        return conversions.containsKey(apiVersion) && version.group().equals(kind.group())
-                ? schemas.find(version.kind(kind.kind()))
-                : Optional.empty();
+        if (!version.group().equals(kind.group())) {
+            return Optional.empty();
+        }
+        if (conversions.containsKey(apiVersion)) {
+            return schemas.find(version.kind(kind.kind()));
+        }
+        // kube-apiserver may have served a beta version, whose managers keep their fields.
+        return schemas.builtIn().find(version.kind(kind.kind())).flatMap(_ -> schemas.find(kind));
     }
 
     @Override
