@@ -67,6 +67,22 @@ class NamespacesTest extends EngineFixture {
     }
 
     @Test
+    void anUnreadableValueHoldsUpItsNamespaceButNoOtherObject() {
+        createIn(namespaces, "", "{'metadata':{'name':'team'}}");
+        createIn(configMaps, "team", "{'metadata':{'name':'a'}}");
+        keys.put("/registry/configmaps/team/damaged", new byte[] {1}, 0);
+
+        delete("team");
+        try (NamespaceController _ = cleaner(catalog, Duration.ZERO, NOW)) {
+            eventually(() -> told("NamespaceDeletionContentFailure").contains("team/damaged"));
+            assertThat(configMaps.listReadable("team", ListOptions.ALL).items()).isEmpty();
+
+            configMaps.deleteUnreadable(name("team", "damaged"), false);
+            eventually(() -> !isThere("team"));
+        }
+    }
+
+    @Test
     void nothingElseIsDeletedUntilThePodsAreGone() {
         Resource pods = resource("", "pods");
         Resource policies = resource("networking.k8s.io", "networkpolicies");
