@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,6 +19,11 @@ final class StoreOptions {
     private static final String JSON = "application/json";
     private static final String PROTOBUF = "application/vnd.kubernetes.protobuf";
     private static final Pattern OVERRIDE = Pattern.compile("([^/#]*)/([^/#]+)#([^#]+)");
+
+    private static final GroupResource MASTER_LEASES = new GroupResource("", "apiserveripinfo");
+    private static final GroupResource SERVICES = new GroupResource("", "services");
+    private static final GroupResource ADDRESSES =
+            new GroupResource("networking.k8s.io", "ipaddresses");
 
     private static final Option SERVERS =
             new Option(
@@ -111,13 +117,37 @@ final class StoreOptions {
                             "%s: %s is neither %s nor %s"
                                     .formatted(MEDIA_TYPE.name(), mediaType, JSON, PROTOBUF));
         }
-        return new StorageSettings(
-                EncryptionOptions.settings(values, checks, notices),
-                mediaType.equals(PROTOBUF),
-                overrides(values, checks),
-                notNegative(EVENT_TTL, values.duration(EVENT_TTL), checks),
-                notNegative(LEASE_REUSE, Duration.ofSeconds(values.number(LEASE_REUSE)), checks),
-                notNegative(COMPACTION, values.duration(COMPACTION), checks));
+        var settings =
+                new StorageSettings(
+                        EncryptionOptions.settings(values, checks, notices),
+                        mediaType.equals(PROTOBUF),
+                        overrides(values, checks),
+                        notNegative(EVENT_TTL, values.duration(EVENT_TTL), checks),
+                        notNegative(
+                                LEASE_REUSE,
+                                Duration.ofSeconds(values.number(LEASE_REUSE)),
+                                checks),
+                        notNegative(COMPACTION, values.duration(COMPACTION), checks));
+        checkPlacement(settings, values.list(SERVERS), checks.problems());
+        return settings;
+    }
+
+    private static void checkPlacement(
+            StorageSettings settings, List<String> main, List<String> problems) {
+        Function<GroupResource, List<String>> store =
+                each -> settings.overrideOf(each).orElse(main);
+        if (!store.apply(MASTER_LEASES).equals(main)) {
+            problems.add(
+                    OVERRIDES.name()
+                            + ": the leases of API servers must stay in the store of "
+                            + SERVERS.name()
+                            + "; name single resources instead of /*");
+        } else if (!store.apply(SERVICES).equals(store.apply(ADDRESSES))) {
+            problems.add(
+                    OVERRIDES.name()
+                            + ": /services and networking.k8s.io/ipaddresses must have"
+                            + " the same URLs, or two services could get one address");
+        }
     }
 
     private static Duration notNegative(Option option, Duration value, FlagChecks checks) {

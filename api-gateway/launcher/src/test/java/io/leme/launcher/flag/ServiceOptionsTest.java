@@ -7,6 +7,7 @@ import io.leme.launcher.flag.option.FlagChecks;
 import io.leme.launcher.flag.option.OptionValues;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,6 +60,40 @@ class ServiceOptionsTest {
                 .asString()
                 .startsWith(flag.substring(0, flag.indexOf('=')))
                 .contains(problem);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "/services#http://b:1 | must have the same URLs",
+                "networking.k8s.io/*#http://b:1 | must have the same URLs",
+                "/*#http://b:1,networking.k8s.io/*#http://b:1 | instead of /*"
+            })
+    void anOverrideThatPartsTheRecordsOfServicesIsRefused(String overrides, String problem) {
+        override(overrides);
+
+        assertThat(problems).singleElement().asString().contains(problem);
+    }
+
+    @Test
+    void servicesCanMoveWithTheirAddresses() {
+        override("/services#http://b:1,networking.k8s.io/*#http://b:1");
+        override("/services#http://a:1");
+
+        assertThat(problems).isEmpty();
+    }
+
+    private void override(String overrides) {
+        var values =
+                OptionValues.parse(
+                        Stream.concat(StoreOptions.ALL.stream(), EncryptionOptions.ALL.stream())
+                                .toList(),
+                        List.of(
+                                "--etcd-servers=http://a:1",
+                                "--etcd-servers-overrides=" + overrides),
+                        problems);
+        var _ = StoreOptions.storage(values, new FlagChecks(problems), notices);
     }
 
     private ServiceSettings settings(String... flags) {

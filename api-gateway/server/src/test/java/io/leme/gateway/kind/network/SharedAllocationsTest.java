@@ -104,18 +104,6 @@ class SharedAllocationsTest extends ServiceFixture {
         assertThat(addresses()).isEmpty();
     }
 
-    /// In a store of its own, the later allocation can have the lower revision.
-    @Test
-    void aDeletionKeepsTheAddressThatAnotherServiceIsAboutToGet() {
-        writeAsOther("b", "10.0.0.7", FIRST, "own");
-        remove(SERVICES + "default/b");
-        put(SERVICES + "default/a", service("a", "'clusterIP':'10.0.0.7'"));
-
-        gateway.delete("a");
-
-        assertThat(addresses()).containsExactly("10.0.0.7");
-    }
-
     @Test
     void aPortThatKubeApiserverHasReleasedIsFreeAtOnce() {
         gateway.create("a", nodePort(FIRST));

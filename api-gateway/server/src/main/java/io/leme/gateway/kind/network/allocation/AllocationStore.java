@@ -139,16 +139,7 @@ final class AllocationStore {
     /// @return whether an allocation was deleted
     boolean release(Claim claim, long heldUntil) {
         return delete(
-                claim.value(),
-                each -> claim.hasUidOf(each) || isFromBefore(each, claim, heldUntil));
-    }
-
-    /// Addresses may be in another store than services, where revisions prove nothing. So the
-    /// allocation of an address must also name the service.
-    private boolean isFromBefore(ApiObject allocation, Claim claim, long heldUntil) {
-        boolean besideServices = form.kind().equals(PortBitmap.KIND);
-        return allocation.resourceVersion() <= heldUntil
-                && (besideServices || Claim.ownerOf(allocation).equals(claim.service()));
+                claim.value(), each -> claim.hasUidOf(each) || each.resourceVersion() <= heldUntil);
     }
 
     /// Deletes an allocation if it is old and its service lacks the value.
