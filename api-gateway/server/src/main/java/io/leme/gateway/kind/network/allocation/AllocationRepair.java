@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -100,13 +101,11 @@ public final class AllocationRepair {
                 bitmap.change(state -> {
                     found.clear();
                     BitSet next = services.ports();
-                    boolean allKnown = services.areAllReadable();
-                    Set<String> allocated = ports.all().keySet();
-                    for (int port :
-                            state.ports().stream().filter(each -> !next.get(each)).toArray()) {
-                        if (allKnown && !allocated.contains(Integer.toString(port))) {
-                            found.put(port, suspects.getOrDefault(port, 0) + 1);
-                        }
+                    int[] surplus =
+                            state.ports().stream().filter(each -> !next.get(each)).toArray();
+                    leaked(surplus)
+                            .forEach(port -> found.put(port, suspects.getOrDefault(port, 0) + 1));
+                    for (int port : surplus) {
                         next.set(port, found.getOrDefault(port, 0) <= RUNS_BEFORE_CLEARING);
                     }
                     return new PortBitmap.Change(new PortBitmap.State(next, state.shared()));
@@ -118,5 +117,15 @@ public final class AllocationRepair {
         });
         found.values().removeIf(runs -> runs > RUNS_BEFORE_CLEARING);
         suspects = found;
+    }
+
+    /// Those of some ports that neither an unreadable service nor a write under way may have. Reads
+    /// nothing if there are none, because allocations wait meanwhile.
+    private IntStream leaked(int[] surplus) {
+        if (surplus.length == 0 || !services.areAllReadable()) {
+            return IntStream.empty();
+        }
+        Set<String> allocated = ports.all().keySet();
+        return IntStream.of(surplus).filter(port -> !allocated.contains(Integer.toString(port)));
     }
 }
