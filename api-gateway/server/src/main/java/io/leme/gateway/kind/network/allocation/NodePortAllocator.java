@@ -71,7 +71,7 @@ public final class NodePortAllocator {
         if (guard.isEmpty()) {
             return sharing.detect() ? allocateByBit(port, claim, isNew) : guard;
         }
-        PortBitmap.State before = setBit(port);
+        PortBitmap.State before = bitmap.set(port);
         boolean taken =
                 before.ports().get(port)
                         && (before.shared() || sharing.detect() || services.ports().get(port));
@@ -83,14 +83,10 @@ public final class NodePortAllocator {
     }
 
     private Optional<WriteGuard> allocateByBit(int port, Claim claim, boolean isNew) {
-        if (!setBit(port).ports().get(port)) {
+        if (!bitmap.set(port).ports().get(port)) {
             return allocations.takeOver(claim);
         }
         return isNew ? allocations.confirm(claim) : Optional.empty();
-    }
-
-    private PortBitmap.State setBit(int port) {
-        return bitmap.change(state -> new PortBitmap.Change(state.with(port, true)));
     }
 
     /// Call it once for each port: a bit does not say whose it is.

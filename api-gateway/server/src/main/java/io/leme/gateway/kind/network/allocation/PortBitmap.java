@@ -16,10 +16,14 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// kube-apiserver's record of the node ports in use: one `RangeAllocation`, whose data are a
 /// big-endian number with a bit for each port of the range.
@@ -37,14 +41,35 @@ final class PortBitmap {
     private final PortRange range;
     private final StoredServices services;
 
-    /// Writes of one process would only make each other start again.
-    private final ReentrantLock writing = new ReentrantLock();
+    /// Writes of one process would only make each other start again. It is fair, so that a thread
+    /// whose bit is set does not wait for the next write.
+    private final ReentrantLock writing = new ReentrantLock(true);
+
+    /// One for each thread in [#set].
+    private final Queue<PendingBit> pending = new ConcurrentLinkedQueue<>();
+
+    private static final class PendingBit {
+        private final int port;
+
+        /// Null until the bit is set. Guarded by the lock.
+        private @Nullable State before;
+
+        PendingBit(int port) {
+            this.port = port;
+        }
+    }
 
     /// @param ports by their numbers
     record State(BitSet ports, boolean shared) {
         State with(int port, boolean used) {
             var changed = (BitSet) ports.clone();
             changed.set(port, used);
+            return new State(changed, shared);
+        }
+
+        State withAll(BitSet used) {
+            var changed = (BitSet) ports.clone();
+            changed.or(used);
             return new State(changed, shared);
         }
     }
@@ -73,6 +98,36 @@ final class PortBitmap {
 
     State read() {
         return state(store.get(KEY, new ReadVersion.MostRecent()));
+    }
+
+    /// Sets the bit of a port. The threads that wait for a write share the next one.
+    ///
+    /// @return the state before
+    State set(int port) {
+        var own = new PendingBit(port);
+        pending.add(own);
+        writing.lock();
+        try {
+            if (own.before == null) {
+                setAll(List.copyOf(pending));
+            }
+            return Objects.requireNonNull(own.before);
+        } finally {
+            pending.remove(own);
+            writing.unlock();
+        }
+    }
+
+    /// Of two that want one port, the second finds its bit set.
+    private void setAll(List<PendingBit> bits) {
+        var ports = new BitSet();
+        bits.forEach(each -> ports.set(each.port));
+        State before = change(state -> new Change(state.withAll(ports)));
+        for (PendingBit each : bits) {
+            each.before = before;
+            pending.remove(each);
+            before = before.with(each.port, true);
+        }
     }
 
     /// Changes the bitmap. One that is absent or has another range is written in any case.
