@@ -87,6 +87,12 @@ class EncryptionAtRestTest {
 
     /// Shares the gateway of the test above, because a start takes seconds.
     private static void requireMetrics(ConfiguredGateway gateway) throws Exception {
+        gateway.get(NAMESPACE + "/pods/a/status");
+        gateway.get(NAMESPACE + "/pods/a/madeup");
+        assertThat(gateway.get("/metrics").body())
+                .contains("subresource=\"status\"")
+                .doesNotContain("madeup");
+
         assertThat(gateway.get("/readyz").body()).isEqualTo("ok");
         var samples = new Samples(gateway.get("/metrics").body());
         for (String name :

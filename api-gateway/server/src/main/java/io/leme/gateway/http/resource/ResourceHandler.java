@@ -66,7 +66,10 @@ public final class ResourceHandler implements Handler {
         if (!builtIn && !ResourceRoutes.isInScope(info, definition)) {
             return NotFoundPage.reply();
         }
-        exchange.markServed();
+        if (info.subresource().isEmpty()
+                || definition.subresource(info.subresource()).isPresent()) {
+            exchange.markServed();
+        }
         if (!definition.deprecation().isEmpty()) {
             exchange.warn(definition.deprecation());
         }
