@@ -1,9 +1,9 @@
 package io.leme.launcher.cli;
 
 import io.leme.common.lifecycle.Closer;
-import io.leme.gateway.config.KeyPairFiles;
 import io.leme.gateway.config.TokenKeyFiles;
 import io.leme.gateway.config.TrustSettings;
+import io.leme.gateway.config.serving.KeyPairFiles;
 import io.leme.gateway.kind.network.ServiceNetwork;
 import io.leme.launcher.flag.GatewaySettings;
 import io.leme.machinery.pki.AtomicFiles;

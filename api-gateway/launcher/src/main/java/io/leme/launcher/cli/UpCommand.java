@@ -2,7 +2,6 @@ package io.leme.launcher.cli;
 
 import io.leme.common.lifecycle.Closer;
 import io.leme.gateway.config.EncryptionSettings;
-import io.leme.gateway.config.KeyPairFiles;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.ServingSettings;
 import io.leme.gateway.config.StorageSettings;
@@ -10,6 +9,7 @@ import io.leme.gateway.config.StoreAccess;
 import io.leme.gateway.config.TokenKeyFiles;
 import io.leme.gateway.config.TrustSettings;
 import io.leme.gateway.config.access.KubeletSettings;
+import io.leme.gateway.config.serving.KeyPairFiles;
 import io.leme.gateway.encryption.GeneratedKeyFile;
 import io.leme.gateway.server.AdvertisedAddress;
 import io.leme.gateway.server.GatewayServer;

@@ -1,6 +1,6 @@
 package io.leme.launcher.flag;
 
-import io.leme.gateway.config.KeyPairFiles;
+import io.leme.gateway.config.serving.KeyPairFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

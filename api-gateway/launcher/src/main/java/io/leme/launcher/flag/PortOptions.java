@@ -1,6 +1,6 @@
 package io.leme.launcher.flag;
 
-import io.leme.gateway.config.KeyPairFiles;
+import io.leme.gateway.config.serving.KeyPairFiles;
 import io.leme.launcher.flag.option.FlagChecks;
 import io.leme.launcher.flag.option.Option;
 import io.leme.launcher.flag.option.OptionValues;

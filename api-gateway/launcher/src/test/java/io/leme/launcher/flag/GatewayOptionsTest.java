@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.BuiltInPlugin;
-import io.leme.gateway.config.KeyPairFiles;
 import io.leme.gateway.config.StoreAccess;
 import io.leme.gateway.config.TokenKeyFiles;
 import io.leme.gateway.config.access.AnonymousAccess;
@@ -13,6 +12,7 @@ import io.leme.gateway.config.access.AuthorizationMode;
 import io.leme.gateway.config.access.AuthorizationSettings;
 import io.leme.gateway.config.access.KubeletSettings;
 import io.leme.gateway.config.access.OpenIdSettings;
+import io.leme.gateway.config.serving.KeyPairFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

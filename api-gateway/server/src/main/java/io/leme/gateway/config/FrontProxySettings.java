@@ -1,5 +1,6 @@
 package io.leme.gateway.config;
 
+import io.leme.gateway.config.serving.KeyPairFiles;
 import io.leme.gateway.config.serving.ProxyHeaders;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.leme.gateway.config;
 
 import io.leme.gateway.config.access.KubeletSettings;
+import io.leme.gateway.config.serving.KeyPairFiles;
 import java.net.InetSocketAddress;
 import java.util.Set;
 

@@ -1,5 +1,6 @@
 package io.leme.gateway.config;
 
+import io.leme.gateway.config.serving.KeyPairFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

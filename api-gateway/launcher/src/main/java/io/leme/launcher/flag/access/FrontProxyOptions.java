@@ -1,7 +1,7 @@
 package io.leme.launcher.flag.access;
 
 import io.leme.gateway.config.FrontProxySettings;
-import io.leme.gateway.config.KeyPairFiles;
+import io.leme.gateway.config.serving.KeyPairFiles;
 import io.leme.gateway.config.serving.ProxyHeaders;
 import io.leme.launcher.flag.option.FlagChecks;
 import io.leme.launcher.flag.option.Option;

@@ -1,6 +1,6 @@
 package io.leme.launcher.flag.option;
 
-import io.leme.gateway.config.KeyPairFiles;
+import io.leme.gateway.config.serving.KeyPairFiles;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;

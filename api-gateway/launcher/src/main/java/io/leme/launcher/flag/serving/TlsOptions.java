@@ -1,8 +1,8 @@
 package io.leme.launcher.flag.serving;
 
-import io.leme.gateway.config.KeyPairFiles;
 import io.leme.gateway.config.serving.CipherSuite;
 import io.leme.gateway.config.serving.KeyExchange;
+import io.leme.gateway.config.serving.KeyPairFiles;
 import io.leme.gateway.config.serving.SniCertificate;
 import io.leme.gateway.config.serving.TlsPolicy;
 import io.leme.launcher.flag.option.Option;

@@ -3,11 +3,11 @@ package io.leme.launcher.flag.serving;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.leme.gateway.config.KeyPairFiles;
 import io.leme.gateway.config.ServingSettings;
 import io.leme.gateway.config.serving.CipherSuite;
 import io.leme.gateway.config.serving.ConnectionSettings;
 import io.leme.gateway.config.serving.KeyExchange;
+import io.leme.gateway.config.serving.KeyPairFiles;
 import io.leme.gateway.config.serving.RequestLimits;
 import io.leme.gateway.config.serving.SniCertificate;
 import io.leme.gateway.config.serving.TlsPolicy;

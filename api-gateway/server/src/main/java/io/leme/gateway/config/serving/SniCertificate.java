@@ -1,6 +1,5 @@
 package io.leme.gateway.config.serving;
 
-import io.leme.gateway.config.KeyPairFiles;
 import java.util.List;
 
 /// A certificate for the clients that ask for certain names.

@@ -1,6 +1,6 @@
 package io.leme.gateway.server.serving;
 
-import io.leme.gateway.config.KeyPairFiles;
+import io.leme.gateway.config.serving.KeyPairFiles;
 import io.leme.machinery.pki.Identity;
 import io.leme.machinery.pki.PemFiles;
 import io.leme.machinery.pki.PkiException;

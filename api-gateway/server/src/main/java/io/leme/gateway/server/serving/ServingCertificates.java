@@ -1,9 +1,9 @@
 package io.leme.gateway.server.serving;
 
 import io.leme.gateway.config.FrontProxySettings;
-import io.leme.gateway.config.KeyPairFiles;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.TrustSettings;
+import io.leme.gateway.config.serving.KeyPairFiles;
 import io.leme.gateway.config.serving.SniCertificate;
 import io.leme.gateway.http.engine.TlsSettings;
 import io.leme.machinery.meta.format.NameRules;

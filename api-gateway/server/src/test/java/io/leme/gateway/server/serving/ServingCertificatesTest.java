@@ -2,7 +2,7 @@ package io.leme.gateway.server.serving;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.gateway.config.KeyPairFiles;
+import io.leme.gateway.config.serving.KeyPairFiles;
 import io.leme.gateway.config.serving.SniCertificate;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.IdentityFiles;

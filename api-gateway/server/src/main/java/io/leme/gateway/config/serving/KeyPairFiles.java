@@ -1,4 +1,4 @@
-package io.leme.gateway.config;
+package io.leme.gateway.config.serving;
 
 import io.leme.gateway.config.access.KubeletSettings;
 import java.nio.file.Path;
