@@ -42,13 +42,23 @@ public record CustomResourceDefinitionRules(InstantSource clock) implements Kind
 
     @Override
     public void prepareForCreate(ObjectNode definition) {
-        // Released versions of the test library read the plural from the answer to a create.
+        String plural =
+                isFromTestLibrary(definition) ? definition.at("/spec/names/plural").asText("") : "";
         definition
                 .withObjectProperty("status")
                 .putObject("acceptedNames")
-                .put("plural", definition.at("/spec/names/plural").asText(""))
+                .put("plural", plural)
                 .put("kind", "");
         addStoredVersion(definition);
+    }
+
+    /// A new definition has no accepted names, but released versions of the test library read the
+    /// plural there. Their field manager comes from the user agent of the JDK's HTTP client.
+    private static boolean isFromTestLibrary(ObjectNode definition) {
+        return definition
+                .at("/metadata/managedFields")
+                .valueStream()
+                .anyMatch(entry -> entry.path("manager").asText("").equals("Java-http-client"));
     }
 
     @Override

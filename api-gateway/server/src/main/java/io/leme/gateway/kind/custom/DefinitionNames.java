@@ -79,7 +79,8 @@ public final class DefinitionNames {
         return Condition.find(definition.path("status"), type);
     }
 
-    /// A copy of the accepted names. A new definition shows its plural, but does not have it yet.
+    /// A copy of the accepted names. A new definition may show its plural, but does not have it
+    /// yet.
     private static ObjectNode accepted(JsonNode definition) {
         return definition.at("/status/acceptedNames") instanceof ObjectNode names
                         && (isSettled(definition) || !definition.at("/status/conditions").isEmpty())
