@@ -1,5 +1,9 @@
 package io.leme.gateway.kind.workload;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.machinery.meta.format.NameRules;
 import io.leme.machinery.view.ApiEnum;
@@ -38,7 +42,7 @@ final class JobPolicyValidation {
             return;
         }
         if (!spec.at("completionMode").is(CompletionMode.INDEXED)) {
-            success.invalid("requires indexed completion mode");
+            success.invalid(shown(success.value()), "requires indexed completion mode");
             return;
         }
         ValidatedField rules = success.at("rules");
@@ -148,5 +152,17 @@ final class JobPolicyValidation {
                             + named
                             + " (the number of indexes in the specified succeededIndexes field)");
         }
+    }
+
+    /// A success policy as Kubernetes shows it in errors, with the names of its Go fields.
+    private static ObjectNode shown(JsonNode policy) {
+        ObjectNode shown = JsonNodeFactory.instance.objectNode();
+        ArrayNode rules = shown.putArray("Rules");
+        for (JsonNode rule : policy.path("rules")) {
+            ObjectNode each = rules.addObject();
+            each.set("SucceededIndexes", rule.get("succeededIndexes"));
+            each.set("SucceededCount", rule.get("succeededCount"));
+        }
+        return shown;
     }
 }
