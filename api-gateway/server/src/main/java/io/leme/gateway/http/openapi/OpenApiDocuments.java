@@ -50,23 +50,41 @@ public final class OpenApiDocuments {
             if (resources.getFirst() instanceof RemoteResource) {
                 continue;
             }
-            boolean builtIn =
-                    schemas.builtIn().find(resources.getFirst().definition().kind()).isPresent();
+            boolean builtIn = isBuiltIn(resources);
             List<NonResourcePath> discovery =
                     builtIn ? List.of(NonResourcePath.ofVersion(each)) : List.of();
             parts.add(
                     new Part(
                             ResourcePaths.root(each),
                             resources,
-                            () -> document(discovery, resources)));
+                            () ->
+                                    document(
+                                            discovery,
+                                            resources,
+                                            builtIn ? List.of() : builtInVersions(catalog))));
             if (builtIn && !each.group().isEmpty() && groups.add(each.group())) {
                 others.add(NonResourcePath.ofGroup(each.group()));
             }
         }
         for (NonResourcePath each : others) {
-            parts.add(new Part(each.path(), List.of(), () -> document(List.of(each), List.of())));
+            parts.add(
+                    new Part(
+                            each.path(),
+                            List.of(),
+                            () -> document(List.of(each), List.of(), List.of())));
         }
         return parts;
+    }
+
+    private boolean isBuiltIn(List<Resource> resources) {
+        return !resources.isEmpty()
+                && schemas.builtIn().find(resources.getFirst().definition().kind()).isPresent();
+    }
+
+    private List<GroupVersion> builtInVersions(ResourceCatalog catalog) {
+        return catalog.groupVersions().stream()
+                .filter(each -> isBuiltIn(catalog.of(each)))
+                .toList();
     }
 
     /// One resource of each group and version that an aggregated API server serves, by their path.
@@ -100,7 +118,11 @@ public final class OpenApiDocuments {
         return schemes;
     }
 
-    private ObjectNode document(List<NonResourcePath> others, List<Resource> resources) {
+    /// @param optionVersions further versions that `DeleteOptions` may name
+    private ObjectNode document(
+            List<NonResourcePath> others,
+            List<Resource> resources,
+            List<GroupVersion> optionVersions) {
         ObjectNode document = head("openapi", "3.0.0");
         ObjectNode paths = document.putObject("paths");
         SchemaComponents components = newComponents();
@@ -110,6 +132,7 @@ public final class OpenApiDocuments {
                     .ifPresent(schema ->
                             paths.setAll(new ResourcePaths(resource, schema, components).toJson()));
         }
+        optionVersions.forEach(each -> components.addSharedKind("DeleteOptions", each));
         ObjectNode shared = document.putObject("components");
         shared.set("schemas", components.toJson());
         shared.set("securitySchemes", securitySchemes());
