@@ -46,7 +46,17 @@ record StrategicMergePatch(ObjectNode patch, ObjectSchema schema) implements Obj
                 change.remove(field);
             }
         }
-        return mergeObject(current.deepCopy(), change, schema);
+        try {
+            return mergeObject(current.deepCopy(), change, schema);
+        } catch (DirectiveAsEntryException _) {
+            throw ApiErrors.invalidPatch(GoText.map(patch), "unrecognized type: string");
+        }
+    }
+
+    /// Kubernetes takes `$retainKeys` in a map that the object does not have for one of its
+    /// entries.
+    private static final class DirectiveAsEntryException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
     }
 
     /// The patch as Go prints a map.
@@ -101,9 +111,17 @@ record StrategicMergePatch(ObjectNode patch, ObjectSchema schema) implements Obj
             target.set(name, mergeObject(object, change, structure(field)));
         } else if (value instanceof ArrayNode change && present instanceof ArrayNode list) {
             target.set(name, mergeList(list, change, field));
+        } else if (value.path(RETAIN_KEYS).isArray() && isMapOfStrings(field)) {
+            throw new DirectiveAsEntryException();
         } else {
             target.set(name, cleaned(value));
         }
+    }
+
+    private static boolean isMapOfStrings(@Nullable FieldSchema field) {
+        return field != null
+                && field.type() instanceof FieldType.MapOf(FieldType values)
+                && values == FieldType.Scalar.STRING;
     }
 
     private static JsonNode mergeList(
@@ -146,6 +164,14 @@ record StrategicMergePatch(ObjectNode patch, ObjectSchema schema) implements Obj
 
         Set<String> kept = new LinkedHashSet<>();
         directive.forEach(name -> kept.add(name.asText()));
+        for (Map.Entry<String, JsonNode> entry : change.properties()) {
+            String name = entry.getKey();
+            boolean isDirective =
+                    name.startsWith(DELETE_FROM_LIST) || name.startsWith(ELEMENT_ORDER);
+            if (!isDirective && !entry.getValue().isNull() && !kept.contains(name)) {
+                throw ApiErrors.badRequest("invalid patch format of retainKeys directive");
+            }
+        }
         target.retain(kept);
     }
 

@@ -127,6 +127,28 @@ class PatchTest {
     }
 
     @Test
+    void strategicMergeRefusesKeysToRetainInANewMap() {
+        ObjectPatch patch =
+                read(
+                        PatchType.STRATEGIC_MERGE_PATCH,
+                        "{'metadata':{'labels':{'$retainKeys':['a']}}}");
+
+        assertThatThrownBy(() -> patch.apply(tree("{'metadata':{}}")))
+                .hasMessageEndingWith("unrecognized type: string");
+    }
+
+    @Test
+    void strategicMergeRefusesToSetAKeyThatItDoesNotRetain() {
+        ObjectPatch patch =
+                read(
+                        PatchType.STRATEGIC_MERGE_PATCH,
+                        "{'metadata':{'labels':{'$retainKeys':['a'],'b':'2'}}}");
+
+        assertThatThrownBy(() -> patch.apply(tree("{'metadata':{'labels':{'a':'1'}}}")))
+                .hasMessage("invalid patch format of retainKeys directive");
+    }
+
+    @Test
     void strategicMergeReachesDeepIntoOtherKinds() throws IOException {
         ObjectNode patched =
                 reader.read(
