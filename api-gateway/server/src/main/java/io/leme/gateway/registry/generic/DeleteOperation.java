@@ -1,5 +1,6 @@
 package io.leme.gateway.registry.generic;
 
+import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.registry.DeleteResult;
@@ -103,6 +104,9 @@ final class DeleteOperation {
         boolean atOnce = !hasFinalizers && seconds == 0;
         if (again) {
             shortenGracePeriod(meta, seconds);
+            if (resource.strategy().holdsObjects()) {
+                completeDeletionMark(object);
+            }
         } else if (!atOnce || resource.strategy().deletesGracefully()) {
             markDeleted(meta, seconds);
         }
@@ -148,6 +152,16 @@ final class DeleteOperation {
         meta.writable().put("deletionGracePeriodSeconds", graceSeconds);
         if (meta.generation() > 0) {
             meta.setGeneration(meta.generation() + 1);
+        }
+    }
+
+    /// A definition or a namespace gets its grace period only from a repeated delete, and a
+    /// namespace only once it is empty.
+    private static void completeDeletionMark(ObjectNode object) {
+        if (object.at("/spec/finalizers").isEmpty()) {
+            ObjectMeta.of(object)
+                    .writable()
+                    .putIfAbsent("deletionGracePeriodSeconds", IntNode.valueOf(0));
         }
     }
 

@@ -92,6 +92,16 @@ class CustomResourceDefinitionFinalizerTest extends CustomResourceDefinitionFixt
         eventually(() ->
                 terminating().equals("False InstanceDeletionCompleted: removed all instances"));
         assertThat(definitions.get(DEFINITION, "").meta().finalizers()).containsExactly("x.y/keep");
+
+        var _ = deleteDefinition();
+        assertThat(
+                        definitions
+                                .get(DEFINITION, "")
+                                .meta()
+                                .metadata()
+                                .path("deletionGracePeriodSeconds")
+                                .asText())
+                .isEqualTo("0");
     }
 
     @Test
