@@ -14,9 +14,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
 import io.leme.machinery.codec.syntax.JsonParsers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /// Writes and reads the JSON text of trees, in UTF-8.
@@ -35,13 +37,27 @@ public final class JsonText {
 
     private JsonText() {}
 
-    /// Without white space.
+    /// Without white space. The data of a ControllerRevision gets the escapes of [GoJson].
     public static byte[] compact(JsonNode tree) {
         try {
-            return MAPPER.writeValueAsBytes(tree);
+            return MAPPER.writeValueAsBytes(isRevision(tree) ? withGoEscapes(tree) : tree);
         } catch (JsonProcessingException impossible) {
             throw new UncheckedIOException(impossible);
         }
+    }
+
+    private static boolean isRevision(JsonNode tree) {
+        return "ControllerRevision".equals(tree.path("kind").textValue())
+                && tree.hasNonNull("data");
+    }
+
+    /// Controllers compare the data byte by byte with what Go's encoder writes, and would replace
+    /// all pods if it differed.
+    private static ObjectNode withGoEscapes(JsonNode revision) {
+        ObjectNode copy = MAPPER.createObjectNode();
+        revision.forEachEntry(copy::set);
+        String data = new String(GoJson.of(revision.get("data")), StandardCharsets.UTF_8);
+        return copy.putRawValue("data", new RawValue(data));
     }
 
     /// A compact text as the body of a response, which ends in a line feed in Kubernetes.

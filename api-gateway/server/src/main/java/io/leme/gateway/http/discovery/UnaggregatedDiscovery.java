@@ -83,7 +83,7 @@ final class UnaggregatedDiscovery {
                             entry.put(
                                     "storageVersionHash",
                                     storageVersionHash(
-                                            StorageVersions.writtenAs(form.storedKind()))));
+                                            StorageVersions.announcedAs(form.storedKind()))));
             list.add(entry);
             for (var subresource : resource.definition().subresources()) {
                 list.add(subresource(resource.definition(), subresource));

@@ -2,16 +2,13 @@ package io.leme.gateway.kind.stored;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.util.RawValue;
 import io.leme.gateway.kind.workload.AutoscalingV1Conversion;
 import io.leme.gateway.registry.ResourceStrategy;
 import io.leme.gateway.storage.StoredForms;
-import io.leme.machinery.codec.GoJson;
 import io.leme.machinery.codec.ObjectDecoder;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.meta.GroupVersion;
 import io.leme.machinery.meta.GroupVersionKind;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -141,7 +138,7 @@ public final class StorageVersions {
 
     /// The kind as which objects are written. One that is stable since 1.37 is written as that
     /// release does it, in the version that 1.36 can read too.
-    public static GroupVersionKind writtenAs(GroupVersionKind served) {
+    private static GroupVersionKind writtenAs(GroupVersionKind served) {
         String version =
                 switch (served.group() + "/" + served.kind()) {
                     case "certificates.k8s.io/ClusterTrustBundle",
@@ -154,24 +151,20 @@ public final class StorageVersions {
         return new GroupVersionKind(served.group(), version, served.kind());
     }
 
+    /// The kind from which discovery derives `storageVersionHash`. For definitions it is the one
+    /// that kube-apiserver stores, although they are written as `v1`: a hash that differed between
+    /// the servers of a cluster would start one migration after another.
+    public static GroupVersionKind announcedAs(GroupVersionKind served) {
+        return served.group().equals("apiextensions.k8s.io")
+                ? new GroupVersionKind(served.group(), "v1beta1", served.kind())
+                : writtenAs(served);
+    }
+
     private Optional<UnaryOperator<ObjectNode>> written() {
-        if (kind.kind().equals("ControllerRevision")) {
-            return Optional.of(StorageVersions::withGoEscapes);
-        }
         String apiVersion = writtenAs(kind).apiVersion();
         return apiVersion.equals(kind.apiVersion())
                 ? Optional.empty()
                 : Optional.of(object -> shallowCopy(object).put("apiVersion", apiVersion));
-    }
-
-    /// kube-apiserver passes the data of a revision on as it is stored, and controllers compare it
-    /// byte by byte with what Go's encoder writes. They would replace all pods if it differed.
-    private static ObjectNode withGoEscapes(ObjectNode revision) {
-        if (!revision.hasNonNull("data")) {
-            return revision;
-        }
-        String data = new String(GoJson.of(revision.get("data")), StandardCharsets.UTF_8);
-        return shallowCopy(revision).putRawValue("data", new RawValue(data));
     }
 
     private static ObjectNode shallowCopy(ObjectNode object) {

@@ -38,6 +38,7 @@ class DiscoveryHandlerTest extends EngineFixture {
 
     @ParameterizedTest
     @CsvSource({
+        "apiextensions.k8s.io/v1, jfWCUB31mvA=",
         "events.k8s.io/v1, r2yiGXH7wu8=",
         "autoscaling/v1, qwQve8ut294=",
         "autoscaling/v2, qwQve8ut294="
