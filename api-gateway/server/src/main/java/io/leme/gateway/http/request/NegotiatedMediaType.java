@@ -66,7 +66,9 @@ public record NegotiatedMediaType(Encoding encoding, Representation representati
                 }
             }
         }
-        throw ApiErrors.notAcceptable(offered);
+        // kube-apiserver names protobuf also for custom kinds.
+        throw ApiErrors.notAcceptable(
+                encodings(kind, true).stream().map(Encoding::mediaType).toList());
     }
 
     /// The router of built-in kinds in kube-apiserver knows no wildcard but `*/*`.

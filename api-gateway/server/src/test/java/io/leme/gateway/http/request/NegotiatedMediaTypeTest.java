@@ -99,7 +99,7 @@ class NegotiatedMediaTypeTest {
                 .isInstanceOfSatisfying(
                         ApiException.class,
                         e -> assertThat(e.is(StatusReason.NOT_ACCEPTABLE)).isTrue())
-                .hasMessageStartingWith(
-                        "only the following media types are accepted: application/");
+                .hasMessageStartingWith("only the following media types are accepted: application/")
+                .hasMessageEndingWith("protobuf");
     }
 }
