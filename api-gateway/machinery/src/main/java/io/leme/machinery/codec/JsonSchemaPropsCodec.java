@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /// Converts the OpenAPI schemas of custom resource definitions (`JSONSchemaProps`) between protobuf
 /// and JSON.
@@ -155,7 +156,10 @@ final class JsonSchemaPropsCodec {
     private static void set(DynamicMessage.Builder message, FieldDescriptor field, JsonNode json) {
         if (field.isMapField()) {
             List<FieldDescriptor> parts = field.getMessageType().getFields();
-            for (Map.Entry<String, JsonNode> each : json.properties()) {
+            // Sorted as in Kubernetes, so that equal schemas have equal bytes.
+            Map<String, JsonNode> entries = new TreeMap<>();
+            json.forEachEntry(entries::put);
+            for (Map.Entry<String, JsonNode> each : entries.entrySet()) {
                 message.addRepeatedField(
                         field,
                         DynamicMessage.newBuilder(field.getMessageType())

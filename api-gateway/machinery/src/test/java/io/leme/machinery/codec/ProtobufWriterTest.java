@@ -15,6 +15,7 @@ import io.leme.machinery.codec.schema.ProtobufSchemas;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.option.FieldValidation;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -130,5 +131,22 @@ class ProtobufWriterTest {
         assertThat(writer.supports(new GroupVersionKind("", "v1", "Statue"))).isFalse();
         assertThat(writer.write((ObjectNode) YAML.readTree("{kind: Status, apiVersion: v1}")))
                 .startsWith('k', '8', 's', 0);
+    }
+
+    @Test
+    void thePropertiesOfASchemaAreSorted() throws IOException {
+        var definition =
+                (ObjectNode)
+                        YAML.readTree(
+                                """
+                                kind: CustomResourceDefinition
+                                apiVersion: apiextensions.k8s.io/v1
+                                spec:
+                                  versions:
+                                  - schema: {openAPIV3Schema: {properties: {stern: {}, bow: {}}}}
+                                """);
+
+        assertThat(new String(writer.write(definition), StandardCharsets.ISO_8859_1))
+                .containsSubsequence("bow", "stern");
     }
 }
