@@ -10,22 +10,7 @@ final class ReadDefaults {
     private ReadDefaults() {}
 
     static void apply(GroupVersionKind kind, ObjectNode object) {
-        if (!kind.group().isEmpty() || !(object.path("spec") instanceof ObjectNode spec)) {
-            return;
-        }
-        if (kind.kind().equals("Service")) {
-            service(spec);
-        } else if (kind.kind().equals("PersistentVolumeClaim")) {
-            claim(spec);
-        }
-    }
-
-    /// One release stored this field in services that have no endpoints.
-    private static void service(ObjectNode spec) {
-        if (spec.path("type").asText("").equals("ExternalName")) {
-            spec.remove("internalTrafficPolicy");
-        }
-    }
+        if (kind.group().isEmpty() && kind.kind().equals("PersistentVolumeClaim") && object.path("spec") instanceof ObjectNode spec) { claim(spec); } }
 
     /// The two fields of the source mirror each other.
     private static void claim(ObjectNode spec) {

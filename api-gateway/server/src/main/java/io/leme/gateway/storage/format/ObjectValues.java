@@ -83,9 +83,7 @@ public final class ObjectValues {
                     && refusal.is(StatusReason.TOO_MANY_REQUESTS)) {
                 throw failure;
             }
-            // Conversions and defaults expect the shapes of valid objects, and a cache has to
-            // outlive
-            // any value.
+            // Conversions and defaults expect valid objects, and a cache has to outlive any value.
             return unreadable(
                     key,
                     revision,

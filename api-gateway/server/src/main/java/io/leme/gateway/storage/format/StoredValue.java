@@ -1,6 +1,7 @@
 package io.leme.gateway.storage.format;
 
 import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.codec.ProtobufReader;
 import org.jspecify.annotations.Nullable;
 
 /// A value of the store that has been read.
@@ -26,6 +27,10 @@ public final class StoredValue {
     /// or an outdated version.
     public boolean isStale() {
         return stale;
+    }
+
+    public boolean isProtobuf() {
+        return ProtobufReader.recognizes(plain);
     }
 
     byte[] plain() {

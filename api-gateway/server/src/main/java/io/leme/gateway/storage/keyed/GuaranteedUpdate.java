@@ -46,6 +46,10 @@ final class GuaranteedUpdate {
             return stored != null && stored.isStale();
         }
 
+        boolean isProtobuf() {
+            return stored != null && stored.isProtobuf();
+        }
+
         long revision() {
             return object.map(ApiObject::resourceVersion).orElse(0L);
         }
@@ -135,6 +139,7 @@ final class GuaranteedUpdate {
                         values,
                         key(),
                         value,
+                        () -> confirmed(state).isProtobuf(),
                         bytes ->
                                 updates
                                         ? errors.call(

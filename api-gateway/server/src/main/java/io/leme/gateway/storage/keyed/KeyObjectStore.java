@@ -12,6 +12,7 @@ import io.leme.gateway.storage.ReadVersion;
 import io.leme.gateway.storage.StoredType;
 import io.leme.gateway.storage.UpdateOutcome;
 import io.leme.gateway.storage.WatchQuery;
+import io.leme.gateway.storage.format.NewValue;
 import io.leme.gateway.storage.format.ObjectValues;
 import io.leme.gateway.storage.format.StorageFormat;
 import io.leme.machinery.codec.ApiObject;
@@ -29,11 +30,6 @@ import org.jspecify.annotations.Nullable;
 public final class KeyObjectStore implements ObjectStore {
     private static final String RESERVATION_LOST =
             "what was reserved for the object has been released; please try again";
-    private static final String READABLE =
-            ("StorageError: invalid object, Code: 4, Key: %s, ResourceVersion: 0,"
-                            + " AdditionalErrorMsg:")
-                    + " unsafe deletion is not allowed because the object is decodable"
-                    + " from storage";
 
     private final KeySpace keys;
     private final StoredType type;
@@ -85,14 +81,9 @@ public final class KeyObjectStore implements ObjectStore {
 
     @Override
     public ApiObject create(NamespacedName name, ObjectNode object, List<WriteGuard> guards) {
-        ValueWrite write =
-                ValueWrite.of(
-                        values,
-                        key(name),
-                        values.prepare(object, null),
-                        bytes -> creation.put("create", name, bytes, guards));
-        return switch (write.attempt()) {
-            case KeySpace.Attempt.Done(long revision) -> write.value().at(revision);
+        NewValue value = values.prepare(object, null);
+        return switch (creation.put("create", name, values.toStorage(key(name), value), guards)) {
+            case KeySpace.Attempt.Done(long revision) -> value.at(revision);
             case KeySpace.Attempt.Lost(Optional<KeySpace.Entry> current) ->
                     throw current.isPresent()
                             ? ApiErrors.alreadyExists(type.resource(), name.name())
@@ -131,7 +122,13 @@ public final class KeyObjectStore implements ObjectStore {
                         .findFirst()
                         .orElseThrow(() -> missing(name));
         if (decode(entry).readError() == null) {
-            throw ApiErrors.conflict(type.resource(), name.name(), READABLE.formatted(entry.key()));
+            throw ApiErrors.conflict(
+                    type.resource(),
+                    name.name(),
+                    "StorageError: invalid object, Code: 4, Key: "
+                            + entry.key()
+                            + ", ResourceVersion: 0, AdditionalErrorMsg: unsafe deletion is not"
+                            + " allowed because the object is decodable from storage");
         }
         if (!dryRun
                 && errors.call(

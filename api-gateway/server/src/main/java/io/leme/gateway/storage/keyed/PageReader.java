@@ -15,7 +15,6 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /// Reads the pages of a list from a key space, all at the same revision.
 final class PageReader {
-
     /// Assumed until a value of the type has been seen.
     private static final long UNKNOWN_VALUE_BYTES = 128 * 1024;
 

@@ -40,16 +40,22 @@ class ValueWriteTest {
 
     @Test
     void protobufIsWrittenOnlyIfJsonIsTooLarge() {
-        write(2000);
-        ValueWrite large = write(3000);
+        write(2000, true);
+        ValueWrite large = write(3000, true);
 
         assertThat(stored).map(ProtobufReader::recognizes).containsExactly(false, true);
         assertThat(values.read(KEY, stored.getLast(), 2).object().tree())
                 .isEqualTo(large.value().at(2).tree());
-        assertThatThrownBy(() -> write(4000)).hasMessageContaining("too large");
+        assertThatThrownBy(() -> write(4000, true)).hasMessageContaining("too large");
     }
 
-    private ValueWrite write(int dataBytes) {
+    @Test
+    void jsonNeverTurnsIntoProtobuf() {
+        assertThatThrownBy(() -> write(3000, false)).hasMessageContaining("too large");
+        assertThat(stored).isEmpty();
+    }
+
+    private ValueWrite write(int dataBytes, boolean replacesProtobuf) {
         ObjectNode secret =
                 JsonNodeFactory.instance.objectNode().put("kind", "Secret").put("apiVersion", "v1");
         secret.putObject("metadata").put("name", "a");
@@ -58,6 +64,7 @@ class ValueWriteTest {
                 values,
                 KEY,
                 values.prepare(secret, null),
+                () -> replacesProtobuf,
                 bytes -> {
                     if (bytes.length > STORE_LIMIT_BYTES) {
                         throw ApiErrors.tooLarge("request is too large");
