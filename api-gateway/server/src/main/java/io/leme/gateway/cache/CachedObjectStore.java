@@ -95,6 +95,10 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
         return state.unreadable().first();
     }
 
+    boolean hasUnreadable(String namespace) {
+        return state.hasUnreadable(namespace);
+    }
+
     /// -1 while the cache is not filled.
     long objectCount() {
         return isReady() ? state.size() : -1;

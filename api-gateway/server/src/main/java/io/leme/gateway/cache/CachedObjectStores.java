@@ -91,6 +91,13 @@ public final class CachedObjectStores implements ObjectStores, AutoCloseable {
         return Optional.empty();
     }
 
+    /// Whether a value of any type can't be read.
+    ///
+    /// @param namespace empty for all objects
+    public boolean hasUnreadable(String namespace) {
+        return opened.stream().anyMatch(each -> each.hasUnreadable(namespace));
+    }
+
     /// Drops old changes from the histories. To be called every few seconds.
     public void sweep() {
         memory.sweep();

@@ -51,6 +51,12 @@ final class UnreadableObjects {
         return first == null;
     }
 
+    /// @param namespace empty for all
+    boolean hasAnyIn(String namespace) {
+        return placeholders.values().stream()
+                .anyMatch(each -> namespace.isEmpty() || namespace.equals(each.name().namespace()));
+    }
+
     Optional<ApiObject.ReadError> first() {
         return Optional.ofNullable(first);
     }

@@ -132,6 +132,15 @@ final class WatchCache {
                 : last.at(object.resourceVersion()).unreadable(error);
     }
 
+    boolean hasUnreadable(String namespace) {
+        lock.lock();
+        try {
+            return unreadable.hasAnyIn(namespace);
+        } finally {
+            lock.unlock();
+        }
+    }
+
     UnreadableObjects unreadable() {
         return unreadable;
     }

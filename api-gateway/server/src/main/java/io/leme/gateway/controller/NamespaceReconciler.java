@@ -6,6 +6,7 @@ import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceDefinition;
+import io.leme.gateway.registry.generic.UnservedKinds;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersionResource;
@@ -139,11 +140,17 @@ final class NamespaceReconciler {
     /// @return the objects that are left, because they wait for their finalizers
     private NamespaceConditionUpdater deleteContent(String namespace) {
         NamespaceConditionUpdater remains = new NamespaceConditionUpdater();
-        catalogs.get().find(PODS).ifPresent(pods -> deleteContent(namespace, pods, remains));
+        ResourceCatalog catalog = catalogs.get();
+        catalog.find(PODS).ifPresent(pods -> deleteContent(namespace, pods, remains));
         if (!remains.isEmpty()) {
             return remains;
         }
-        for (Resource resource : catalogs.get().all()) {
+        try {
+            new UnservedKinds(catalog).requireNone();
+        } catch (ApiException failure) {
+            remains.addFailure(failure.status().message());
+        }
+        for (Resource resource : catalog.all()) {
             ResourceDefinition definition = resource.definition();
             if (definition.namespaced()
                     && definition.verbs().containsAll(List.of("list", "delete"))) {

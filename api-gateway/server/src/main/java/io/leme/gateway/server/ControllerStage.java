@@ -168,7 +168,9 @@ record ControllerStage(
                 published = published.andThen(_ -> local.follow(catalog.local()));
             }
             if (enabled.contains(BuiltInController.GARBAGE)) {
-                GarbageCollector collector = closer.add(GarbageCollector.start(builtIn()));
+                GarbageCollector collector =
+                        closer.add(
+                                GarbageCollector.start(builtIn(), storage.caches()::hasUnreadable));
                 published = published.andThen(collector::follow);
             }
             ResourceDependencies shared = registry.builtIn().dependencies();

@@ -2,6 +2,7 @@ package io.leme.gateway.kind;
 
 import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,6 +11,7 @@ import io.leme.gateway.kind.custom.CustomResourceDefinitionController;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.gateway.registry.generic.UnservedKinds;
 import io.leme.gateway.webhook.NoServices;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.patch.ObjectPatch;
@@ -72,8 +74,30 @@ class CustomKindsTest extends EngineFixture {
     }
 
     @Test
+    void aKindIsNotAbsentWhileItsDefinitionIsUnreadableOrNotServedYet() {
+        var boats = new GroupVersionResource("a.example", "v1", "boats");
+        var builtIn = new UnservedKinds(catalog);
+        builtIn.requireAbsent(boats);
+        try (CustomResourceDefinitionController _ =
+                CustomResourceDefinitionController.start(
+                        catalog, served.dependencies(), stores, new NoServices(), current::set)) {
+            define("v1");
+            eventually(() ->
+                    definitions.get(DEFINITION, "").tree().toString().contains("Established"));
+        }
+        new UnservedKinds(current.get())
+                .requireAbsent(new GroupVersionResource("a.example", "v2", "boats"));
+        assertRefused(503, "boats.a.example is not served yet", () -> builtIn.requireAbsent(boats));
+
+        String key = "/registry/apiextensions.k8s.io/customresourcedefinitions/boats.a.example";
+        keys.put(key, new byte[] {1}, definitions.get(DEFINITION, "").resourceVersion());
+
+        assertThatThrownBy(() -> builtIn.requireAbsent(boats)).hasMessageContaining(key);
+    }
+
+    @Test
     void whatWaitsForItsDependentsIsLetGoInANewStoredVersionToo() {
-        try (GarbageCollector collector = GarbageCollector.start(catalog);
+        try (GarbageCollector collector = GarbageCollector.start(catalog, _ -> false);
                 CustomResourceDefinitionController _ =
                         CustomResourceDefinitionController.start(
                                 catalog,

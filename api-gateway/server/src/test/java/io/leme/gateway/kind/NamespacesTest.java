@@ -83,6 +83,24 @@ class NamespacesTest extends EngineFixture {
     }
 
     @Test
+    void anUnreadableDefinitionHoldsUpEveryNamespace() {
+        createIn(namespaces, "", "{'metadata':{'name':'team'}}");
+        Resource definitions = resource("apiextensions.k8s.io", "customresourcedefinitions");
+        keys.put(
+                "/registry/apiextensions.k8s.io/customresourcedefinitions/boats.a.example",
+                new byte[] {1},
+                0);
+
+        delete("team");
+        try (NamespaceController _ = cleaner(catalog, Duration.ZERO, NOW)) {
+            eventually(() -> told("NamespaceDeletionContentFailure").contains("boats.a.example"));
+
+            definitions.deleteUnreadable(name("", "boats.a.example"), false);
+            eventually(() -> !isThere("team"));
+        }
+    }
+
+    @Test
     void nothingElseIsDeletedUntilThePodsAreGone() {
         Resource pods = resource("", "pods");
         Resource policies = resource("networking.k8s.io", "networkpolicies");

@@ -17,6 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Follows the metadata of all objects and deletes dependents whose owners are gone.
 ///
@@ -24,6 +28,7 @@ import java.util.Set;
 /// One worker deletes or releases them. The collector's lock guards the graph, and is never held
 /// during a request.
 public final class GarbageCollector implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(GarbageCollector.class);
     private static final Backoff BACKOFF = Backoff.upTo(Duration.ofSeconds(1));
 
     private final GarbageCollectorClient client = new GarbageCollectorClient();
@@ -37,11 +42,21 @@ public final class GarbageCollector implements AutoCloseable {
     private final WorkQueue<String> queue =
             new WorkQueue<>(QueueThreads.platform("garbage-collector"), 1, BACKOFF, this::collect);
 
-    private GarbageCollector() {}
+    private final Predicate<String> hasUnreadable;
+
+    /// The uids of owners whose dependents were not all known when they were to be orphaned.
+    private final Set<String> delayed = ConcurrentHashMap.newKeySet();
+
+    private GarbageCollector(Predicate<String> hasUnreadable) {
+        this.hasUnreadable = hasUnreadable;
+    }
 
     /// Starts to follow the objects; returns at once.
-    public static GarbageCollector start(ResourceCatalog catalog) {
-        GarbageCollector collector = new GarbageCollector();
+    ///
+    /// @param hasUnreadable whether a namespace, or the cluster for an empty one, has a value that
+    ///   can't be read
+    public static GarbageCollector start(ResourceCatalog catalog, Predicate<String> hasUnreadable) {
+        GarbageCollector collector = new GarbageCollector(hasUnreadable);
         collector.follow(catalog);
         return collector;
     }
@@ -115,6 +130,7 @@ public final class GarbageCollector implements AutoCloseable {
 
     private void remove(String uid) {
         queue.remove(uid);
+        delayed.remove(uid);
         graph.remove(uid).ifPresent(node -> node.owners().forEach(owner -> enqueue(owner.uid())));
         graph.dependentsOf(uid).forEach(each -> enqueue(each.uid()));
     }
@@ -132,25 +148,43 @@ public final class GarbageCollector implements AutoCloseable {
 
     /// Deletes or releases one object if necessary.
     private boolean collect(String uid) {
-        familyOf(uid)
-                .ifPresent(family -> {
-                    if (!family.node().collectorFinalizers().isEmpty()) {
-                        processHeldOwner(family.node(), family.dependents());
-                    } else if (!family.node().owners().isEmpty()) {
-                        deleteUnlessOwned(family);
-                    }
-                });
+        return familyOf(uid).map(this::collect).orElse(true);
+    }
+
+    private boolean collect(OwnerGraph.Family family) {
+        OwnerGraphNode node = family.node();
+        if (node.collectorFinalizers().contains(OwnerGraphNode.ORPHAN)) {
+            return orphan(node, family.dependents());
+        }
+        if (!node.collectorFinalizers().isEmpty()) {
+            awaitDependents(node, family.dependents());
+        } else if (!node.owners().isEmpty()) {
+            deleteUnlessOwned(family);
+        }
         return true;
     }
 
-    /// Handles an object that the collector's finalizers hold. With `orphan`, its dependents lose
-    /// their reference to it; with `foregroundDeletion`, those that block it are deleted first.
-    private void processHeldOwner(OwnerGraphNode node, List<OwnerGraphNode> dependents) {
-        if (node.collectorFinalizers().contains(OwnerGraphNode.ORPHAN)) {
-            dependents.forEach(each -> client.removeOwnerReference(each, node.uid()));
-            client.removeFinalizer(node, OwnerGraphNode.ORPHAN);
-            return;
+    /// Removes the references to an owner, and then lets it go. It waits while a possible dependent
+    /// can't be read, which would be deleted as soon as it is readable. After that the dependents
+    /// are listed, because the graph learns of them later than the caches.
+    private boolean orphan(OwnerGraphNode owner, List<OwnerGraphNode> known) {
+        if (hasUnreadable.test(owner.name().namespace()) || !client.knowsAllKinds()) {
+            if (delayed.add(owner.uid())) {
+                LOG.warn(
+                        "The deletion of {} waits until all its possible dependents can be read.",
+                        owner.name());
+            }
+            return false;
         }
+        List<OwnerGraphNode> dependents =
+                delayed.contains(owner.uid()) ? client.listDependents(owner) : known;
+        dependents.forEach(each -> client.removeOwnerReference(each, owner.uid()));
+        client.removeFinalizer(owner, OwnerGraphNode.ORPHAN);
+        return true;
+    }
+
+    /// Handles an object that is deleted in the foreground: the dependents that block it go first.
+    private void awaitDependents(OwnerGraphNode node, List<OwnerGraphNode> dependents) {
         if (dependents.stream().noneMatch(each -> each.blocks(node.uid()))) {
             client.removeFinalizer(node, OwnerGraphNode.FOREGROUND);
         }

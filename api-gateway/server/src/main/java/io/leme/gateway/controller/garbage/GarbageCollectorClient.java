@@ -7,12 +7,14 @@ import io.leme.gateway.controller.ControllerWrites;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.gateway.registry.generic.UnservedKinds;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
+import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.PropagationPolicy;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
@@ -31,6 +33,7 @@ final class GarbageCollectorClient {
 
     private volatile Map<String, Resource> byKind = Map.of();
     private volatile Map<GroupResource, Resource> byName = Map.of();
+    private volatile UnservedKinds unserved = new UnservedKinds(new ResourceCatalog(List.of()));
 
     /// @param catalog the current catalog
     void setCatalog(ResourceCatalog catalog) {
@@ -43,6 +46,34 @@ final class GarbageCollectorClient {
         }
         byKind = kinds;
         byName = names;
+        unserved = new UnservedKinds(catalog);
+    }
+
+    boolean knowsAllKinds() {
+        try {
+            unserved.requireNone();
+            return true;
+        } catch (ApiException notAll) {
+            return false;
+        }
+    }
+
+    /// Reads the dependents of an owner from all resources that may have some.
+    List<OwnerGraphNode> listDependents(OwnerGraphNode owner) {
+        String namespace = owner.name().namespace();
+        List<OwnerGraphNode> dependents = new ArrayList<>();
+        for (Resource resource : byName.values()) {
+            if (resource.definition().verbs().contains("watch")
+                    && (namespace.isEmpty() || resource.definition().namespaced())) {
+                resource.list(namespace, ListOptions.ALL).items().stream()
+                        .map(each -> OwnerGraphNode.of(resource, each))
+                        .filter(each ->
+                                each.owners().stream()
+                                        .anyMatch(one -> one.uid().equals(owner.uid())))
+                        .forEach(dependents::add);
+            }
+        }
+        return dependents;
     }
 
     /// The current resource of a node: the stored version of a custom kind may have changed since

@@ -9,10 +9,12 @@ import io.leme.gateway.http.request.RequestInfo;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceDefinition;
+import io.leme.gateway.registry.generic.UnservedKinds;
 import io.leme.machinery.codec.ObjectDecoder;
 import io.leme.machinery.codec.ProtobufWriter;
 import io.leme.machinery.codec.patch.PatchReader;
 import io.leme.machinery.meta.GroupVersion;
+import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.status.RouteErrors;
 import java.time.InstantSource;
 import java.util.Map;
@@ -57,9 +59,10 @@ public final class ResourceHandler implements Handler {
         if (!(exchange.info() instanceof RequestInfo.OfResource info)) {
             return NotFoundPage.reply();
         }
-        Optional<Resource> resource = ResourceRoutes.find(catalogs.get(), info);
+        ResourceCatalog catalog = catalogs.get();
+        Optional<Resource> resource = ResourceRoutes.find(catalog, info);
         if (resource.isEmpty()) {
-            return notFound(info);
+            return notFound(catalog, info);
         }
         ResourceDefinition definition = resource.get().definition();
         boolean builtIn = writer.supports(definition.kind());
@@ -87,11 +90,14 @@ public final class ResourceHandler implements Handler {
         return verb.apply(call);
     }
 
-    private Reply notFound(RequestInfo.OfResource info) {
-        if (catalogs.get().of(new GroupVersion(info.group(), info.version())).stream()
+    private Reply notFound(ResourceCatalog catalog, RequestInfo.OfResource info) {
+        if (catalog.of(new GroupVersion(info.group(), info.version())).stream()
                 .anyMatch(each -> writer.supports(each.definition().kind()))) {
             throw RouteErrors.notFound();
         }
+        new UnservedKinds(catalog)
+                .requireAbsent(
+                        new GroupVersionResource(info.group(), info.version(), info.resource()));
         return NotFoundPage.reply();
     }
 }

@@ -10,7 +10,12 @@ final class ReadDefaults {
     private ReadDefaults() {}
 
     static void apply(GroupVersionKind kind, ObjectNode object) {
-        if (kind.group().isEmpty() && kind.kind().equals("PersistentVolumeClaim") && object.path("spec") instanceof ObjectNode spec) { claim(spec); } }
+        if (kind.group().isEmpty()
+                && kind.kind().equals("PersistentVolumeClaim")
+                && object.path("spec") instanceof ObjectNode spec) {
+            claim(spec);
+        }
+    }
 
     /// The two fields of the source mirror each other.
     private static void claim(ObjectNode spec) {

@@ -19,6 +19,7 @@ import io.leme.gateway.registry.generic.StoredResource;
 import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.keyed.HeapKeySpace;
 import io.leme.gateway.storage.keyed.KeyObjectStore;
+import io.leme.gateway.storage.keyed.KeySpace;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.codec.schema.ProtobufSchemas;
@@ -36,6 +37,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,7 +67,7 @@ class GarbageCollectorTest {
         create(CONFIG_MAPS, "ConfigMap", "kept", "");
         create(CONFIG_MAPS, "ConfigMap", "garbage", GONE);
 
-        try (GarbageCollector _ = GarbageCollector.start(withDeadWebhook())) {
+        try (GarbageCollector _ = GarbageCollector.start(withDeadWebhook(), _ -> false)) {
             eventually(() -> !names(CONFIG_MAPS).contains("garbage"));
         }
 
@@ -88,6 +90,37 @@ class GarbageCollectorTest {
     }
 
     @Test
+    void aDependentThatWasUnreadableIsOrphanedToo() {
+        new SystemObjectsBootstrap(catalog).run();
+        create(SECRETS, "Secret", "kept", create(CONFIG_MAPS, "ConfigMap", "owner", ""));
+        KeySpace.Entry readable = keys.read("/registry/secrets/default/kept").entries().getFirst();
+        keys.put(readable.key(), new byte[] {1}, readable.modRevision());
+        long damaged = keys.revision();
+        var orphaning =
+                new ApiDeleteOptions(
+                        false, "", "", Optional.empty(), Optional.of(PropagationPolicy.ORPHAN));
+        catalog.find(CONFIG_MAPS)
+                .orElseThrow()
+                .delete(RequestContext.GATEWAY, new NamespacedName("default", "owner"), orphaning);
+        var asked = new AtomicInteger();
+        Predicate<String> healsAtSecondLook =
+                _ -> {
+                    if (asked.incrementAndGet() == 2) {
+                        keys.put(readable.key(), readable.value(), damaged);
+                    }
+                    return asked.get() < 2;
+                };
+
+        try (GarbageCollector _ = GarbageCollector.start(catalog, healsAtSecondLook)) {
+            eventually(() -> !names(CONFIG_MAPS).contains("owner"));
+        }
+
+        ApiObject kept =
+                catalog.find(SECRETS).orElseThrow().get(new NamespacedName("default", "kept"), "");
+        assertThat(kept.meta().metadata().has("ownerReferences")).isFalse();
+    }
+
+    @Test
     void nobodyIsOwnedFromAnotherNamespace() {
         new SystemObjectsBootstrap(catalog).run();
         String owner = create(CONFIG_MAPS, "ConfigMap", "owner", "");
@@ -95,7 +128,7 @@ class GarbageCollectorTest {
         createIn("kube-public", CONFIG_MAPS, "ConfigMap", "abroad", owner);
         createIn("", VOLUMES, "PersistentVolume", "unknown", GONE);
 
-        try (GarbageCollector _ = GarbageCollector.start(catalog)) {
+        try (GarbageCollector _ = GarbageCollector.start(catalog, _ -> false)) {
             eventually(() -> !names(CONFIG_MAPS).contains("abroad"));
         }
 
@@ -110,7 +143,7 @@ class GarbageCollectorTest {
         IntStream.range(0, length).forEach(i -> create(CONFIG_MAPS, "ConfigMap", "m" + i, ""));
         IntStream.range(0, length).forEach(i -> addBlockedOwner("m" + i, "m" + (i + 1) % length));
 
-        try (GarbageCollector _ = GarbageCollector.start(catalog)) {
+        try (GarbageCollector _ = GarbageCollector.start(catalog, _ -> false)) {
             deleteInTheForeground("m0");
             eventually(() -> names(CONFIG_MAPS).isEmpty());
         }
@@ -124,7 +157,7 @@ class GarbageCollectorTest {
         addBlockedOwner("shared", "goes");
         addBlockedOwner("shared", "stays");
 
-        try (GarbageCollector _ = GarbageCollector.start(catalog)) {
+        try (GarbageCollector _ = GarbageCollector.start(catalog, _ -> false)) {
             deleteInTheForeground("goes");
             eventually(() -> names(CONFIG_MAPS).equals(List.of("shared", "stays")));
         }
@@ -169,7 +202,7 @@ class GarbageCollectorTest {
                     worker.complete(Thread.currentThread());
                 };
 
-        collector.complete(GarbageCollector.start(catalog));
+        collector.complete(GarbageCollector.start(catalog, _ -> false));
         worker.get().join();
 
         assertThat(attempts).hasValue(1);
