@@ -17,6 +17,10 @@ final class AutoscalerStatus {
     AutoscalerStatus(KubeObject autoscaler, Instant now) {
         this.status = autoscaler.copyOfStatus();
         this.now = now;
+        // Autoscalers have a generation from Kubernetes 1.37 on.
+        if (autoscaler.generation() > 0) {
+            status.put("observedGeneration", autoscaler.generation());
+        }
     }
 
     ObjectNode toJson() {

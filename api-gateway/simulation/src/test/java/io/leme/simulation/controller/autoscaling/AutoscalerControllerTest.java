@@ -62,6 +62,7 @@ class AutoscalerControllerTest extends ClusterFixture {
                                 + " (percentage of request) above target");
         assertThat(reasons()).isEqualTo("ReadyForNewScale ValidMetricFound DesiredWithinRange");
         assertThat(status().path("currentReplicas").asInt()).isEqualTo(4);
+        assertThat(status().path("observedGeneration").asInt()).isOne();
         assertThat(status().path("lastScaleTime").asText()).isEqualTo(START.toString());
     }
 
