@@ -1,13 +1,7 @@
 package io.leme.gateway.storage.format;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import io.leme.machinery.codec.JsonText;
-import io.leme.machinery.codec.schema.FieldSchema;
-import io.leme.machinery.codec.schema.FieldType;
 import io.leme.machinery.codec.schema.ObjectSchema;
 import io.leme.machinery.codec.text.JsonCursor;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -67,58 +61,11 @@ final class OwnJson {
 
     /// Whether the text is one object with known fields only, and without a resourceVersion.
     private boolean fits(byte[] text) {
-        try (JsonParser in = JsonText.parser(text)) {
-            in.nextToken();
-            return structure(in, schema) && in.nextToken() == null && hasOwnMetadata(text);
-        } catch (IOException notJson) {
-            return false;
-        }
+        return CompactText.fits(text, schema) && hasOwnMetadata(text);
     }
 
     private static boolean hasOwnMetadata(byte[] text) {
         var cursor = new JsonCursor(text, 0);
         return cursor.find("metadata") && cursor.peek() == '{' && !cursor.find("resourceVersion");
-    }
-
-    private static boolean structure(JsonParser in, ObjectSchema of) throws IOException {
-        for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
-            FieldSchema field = of.field(name);
-            in.nextToken();
-            if (field != null) {
-                if (!value(in, field.type())) {
-                    return false;
-                }
-            } else if (UnknownFields.isUnknown(name, of)) {
-                return false;
-            } else {
-                in.skipChildren();
-            }
-        }
-        return true;
-    }
-
-    private static boolean value(JsonParser in, FieldType type) throws IOException {
-        JsonToken token = in.currentToken();
-        return token == JsonToken.VALUE_NULL
-                || switch (type) {
-                    case FieldType.Scalar _ -> token.isScalarValue();
-                    case FieldType.Anything _ -> in.skipChildren().hasCurrentToken();
-                    case FieldType.Structure(ObjectSchema inner) ->
-                            token == JsonToken.START_OBJECT && structure(in, inner);
-                    case FieldType.ListOf(FieldType element) ->
-                            token == JsonToken.START_ARRAY && elements(in, element);
-                    case FieldType.MapOf(FieldType element) ->
-                            token == JsonToken.START_OBJECT && elements(in, element);
-                };
-    }
-
-    /// The values of a list or a map.
-    private static boolean elements(JsonParser in, FieldType type) throws IOException {
-        while (!in.nextValue().isStructEnd()) {
-            if (!value(in, type)) {
-                return false;
-            }
-        }
-        return true;
     }
 }
