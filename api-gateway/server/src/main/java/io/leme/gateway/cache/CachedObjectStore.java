@@ -118,8 +118,11 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
     public Optional<ApiObject> get(NamespacedName name, ReadVersion version) {
         return switch (version) {
             case ReadVersion.MostRecent _, ReadVersion.Exact _ -> {
-                charges.read(name);
-                yield below.get(name, version);
+                Optional<ApiObject> cached = state.find(name);
+                cached.ifPresent(charges::read);
+                yield cached.isPresent()
+                        ? below.get(name, version, cached.get())
+                        : below.get(name, version);
             }
             case ReadVersion.Any any -> {
                 requireReady();

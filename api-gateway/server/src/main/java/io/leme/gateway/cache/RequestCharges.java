@@ -9,7 +9,6 @@ import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.codec.TreeCost;
 import io.leme.machinery.memory.RequestMemory;
 import io.leme.machinery.memory.Reservation;
-import io.leme.machinery.meta.NamespacedName;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -28,11 +27,11 @@ record RequestCharges(StoredType type, WatchCache cache, CacheMemory memory) {
     private static final long REFERENCE_BYTES = 12;
 
     /// For the copies of an object on its way from the store.
-    void read(NamespacedName name) {
-        cache.find(name)
-                .map(ApiObject::json)
-                .filter(json -> json.length > SMALL_BYTES)
-                .ifPresent(json -> RequestMemory.requireWorkspace(4L * json.length));
+    void read(ApiObject cached) {
+        int bytes = cached.json().length;
+        if (bytes > SMALL_BYTES) {
+            RequestMemory.requireWorkspace(4L * bytes);
+        }
     }
 
     /// Runs an update or a deletion.

@@ -18,6 +18,12 @@ public interface ObjectStore {
     /// @return empty when there is no such object
     Optional<ApiObject> get(NamespacedName name, ReadVersion version);
 
+    /// A get that returns a cached state of the object if the store has that very version, and so
+    /// saves decrypting and decoding it.
+    default Optional<ApiObject> get(NamespacedName name, ReadVersion version, ApiObject cached) {
+        return get(name, version);
+    }
+
     /// Reads a page of objects in key order, all at one revision.
     ObjectPage list(ListQuery query);
 

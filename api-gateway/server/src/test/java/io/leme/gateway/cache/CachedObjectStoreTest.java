@@ -52,6 +52,21 @@ class CachedObjectStoreTest extends ObjectStoreContract {
     }
 
     @Test
+    void aGetReturnsACachedStateOnlyWhileTheStoreHasIt() {
+        var below = new KeyObjectStore(keys, TYPE);
+        var recent = new ReadVersion.MostRecent();
+        ApiObject red = create("default", "a", "red");
+        assertThat(below.get(red.name(), recent, red)).containsSame(red);
+
+        paint("default", "a", "blue");
+        assertThat(below.get(red.name(), recent, red).orElseThrow().resourceVersion())
+                .isGreaterThan(red.resourceVersion());
+
+        store.delete(red.name(), _ -> {});
+        assertThat(below.get(red.name(), recent, red)).isEmpty();
+    }
+
+    @Test
     void aListReachesRevisionsThatOtherTypesMade() {
         create("default", "a", "red");
         long others = keys.touch("/registry/secrets/default/x");

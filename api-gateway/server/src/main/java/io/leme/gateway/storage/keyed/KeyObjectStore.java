@@ -66,12 +66,27 @@ public final class KeyObjectStore implements ObjectStore {
 
     @Override
     public Optional<ApiObject> get(NamespacedName name, ReadVersion version) {
+        return read(name, version).map(this::readable);
+    }
+
+    @Override
+    public Optional<ApiObject> get(NamespacedName name, ReadVersion version, ApiObject cached) {
+        return read(name, version)
+                .map(entry ->
+                        entry.modRevision() == cached.resourceVersion()
+                                        && cached.readError() == null
+                                ? cached
+                                : readable(entry));
+    }
+
+    private Optional<KeySpace.Entry> read(NamespacedName name, ReadVersion version) {
         KeySpace.Found found = errors.call("get", () -> keys.read(key(name)));
         pages.requireReached(version, found.revision());
-        return found.entries().stream()
-                .findFirst()
-                .map(this::decode)
-                .map(ReadErrors::requireReadable);
+        return found.entries().stream().findFirst();
+    }
+
+    private ApiObject readable(KeySpace.Entry entry) {
+        return ReadErrors.requireReadable(decode(entry));
     }
 
     @Override
