@@ -29,7 +29,7 @@ public final class AuditedWrites implements Resource {
         this.trail = trail;
     }
 
-    /// The audit of direct writes, which costs nothing if the trail is not enabled.
+    /// Audits the writes of the gateway's controllers. Costs nothing if audit is off.
     public static WriteAudit to(AuditTrail trail) {
         return trail.isEnabled() ? resource -> new AuditedWrites(resource, trail) : WriteAudit.NONE;
     }

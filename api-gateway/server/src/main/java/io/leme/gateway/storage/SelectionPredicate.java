@@ -26,7 +26,7 @@ public record SelectionPredicate(
             new SelectionPredicate(
                     "", Optional.empty(), LabelSelector.EVERYTHING, FieldSelector.EVERYTHING);
 
-    /// The criteria of a client, who must not miss an object.
+    /// Selects for a client. An unreadable value fails its list, so that it misses no object.
     public SelectionPredicate(
             String namespace, Optional<String> name, LabelSelector labels, FieldSelector fields) {
         this(namespace, name, labels, fields, OnUnreadable.FAIL);

@@ -62,7 +62,7 @@ public final class PatchReader {
         return failure.status().message().equals(MALFORMED);
     }
 
-    /// The JSON of a patch of any type but server-side apply, as it is applied.
+    /// Parses the body of a JSON patch, a merge patch or a strategic merge patch.
     public static JsonNode document(byte[] body) throws IOException {
         try (JsonParser parser = PARSERS.of(WellFormedJson.of(body))) {
             return TreeReader.read(parser, Set.of()).tree();

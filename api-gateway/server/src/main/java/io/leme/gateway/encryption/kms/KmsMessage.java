@@ -68,7 +68,7 @@ record KmsMessage(UnknownFieldSet fields) {
         return fields.toByteArray();
     }
 
-    /// Without the fields, because one may be a seed.
+    /// Leaves out the fields, because one of them may be a secret seed.
     @Override
     public String toString() {
         return "a message of the KMS protocol";

@@ -175,7 +175,7 @@ public final class ValidatedField {
         errors.add(new FieldError(FieldError.Type.INVALID, path(), ": " + why));
     }
 
-    /// Adds an error if the text has more bytes in UTF-8.
+    /// Adds an error if the text is longer than `most` bytes in UTF-8.
     ///
     /// @return whether it fits
     public boolean requireAtMostBytes(int most) {

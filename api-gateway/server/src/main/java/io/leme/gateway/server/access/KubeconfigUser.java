@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reads the credentials of a user of a kubeconfig. Those in other files may be rotated.
+/// Reads the credentials of a kubeconfig's user. The files that they name may be rotated.
 ///
 /// @param file the kubeconfig, to which paths are relative
 /// @param user receives the errors
