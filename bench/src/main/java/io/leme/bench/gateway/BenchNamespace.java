@@ -2,6 +2,7 @@ package io.leme.bench.gateway;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.bench.gateway.body.ReplicaSetPods;
 import io.leme.bench.gateway.http.BlockingResponse;
 import io.leme.bench.gateway.http.HttpConnections;
 import io.leme.bench.gateway.http.OutgoingRequest;
@@ -40,6 +41,22 @@ public final class BenchNamespace {
         return created;
     }
 
+    /// Creates the ReplicaSet of a Deployment, and returns the bodies of its pods.
+    ///
+    /// @param deployment a number that no other one in this namespace has
+    /// @param podBytes about the size of a stored pod
+    public ReplicaSetPods createReplicaSet(int deployment, int podBytes)
+            throws IOException, InterruptedException {
+        var request = OutgoingRequest.post(replicaSets(), ReplicaSetPods.replicaSet(deployment));
+        String uid =
+                JSON.readTree(connections.call(request).await(201)).at("/metadata/uid").asText();
+        return new ReplicaSetPods(deployment, podBytes, uid);
+    }
+
+    private String replicaSets() {
+        return "/apis/apps/v1/namespaces/" + name + "/replicasets";
+    }
+
     public String name() {
         return name;
     }
@@ -52,7 +69,7 @@ public final class BenchNamespace {
         return path() + "/configmaps";
     }
 
-    String leases() {
+    public String leases() {
         return "/apis/coordination.k8s.io/v1/namespaces/" + name + "/leases";
     }
 
@@ -66,9 +83,9 @@ public final class BenchNamespace {
 
     /// Deletes the namespace, whose pods must have been deleted, because there are too many for one
     /// request.
-    void delete() throws IOException, InterruptedException {
+    public void delete() throws IOException, InterruptedException {
         send(HttpMethod.DELETE, path()).await(200, 202);
-        for (String objects : List.of(configMaps(), leases(), serviceAccounts())) {
+        for (String objects : List.of(configMaps(), leases(), replicaSets(), serviceAccounts())) {
             send(HttpMethod.DELETE, objects).await(200, 404);
         }
         long deadline = System.nanoTime() + FINALIZED_WITHIN.toNanos();

@@ -11,7 +11,7 @@ import org.HdrHistogram.ConcurrentHistogram;
 
 /// Sends a fixed number of requests, one at a time on each connection, and measures them from the
 /// first to the last.
-final class FixedCountRun {
+public final class FixedCountRun {
     private static final long MAX_NANOS = 600_000_000_000L;
     private static final int TIMEOUT_SECONDS = 600;
 
@@ -24,12 +24,12 @@ final class FixedCountRun {
     private final ConcurrentHistogram latencies = new ConcurrentHistogram(MAX_NANOS, 3);
     private final Semaphore ended = new Semaphore(0);
 
-    FixedCountRun(Load load, long count) {
+    public FixedCountRun(Load load, long count) {
         this.load = load;
         this.count = count;
     }
 
-    Measurement run() throws InterruptedException {
+    public Measurement run() throws InterruptedException {
         long start = System.nanoTime();
         for (int connection = 0; connection < load.connectionCount(); connection++) {
             startNext(connection);

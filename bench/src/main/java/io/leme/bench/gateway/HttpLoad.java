@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongFunction;
 
 /// Load of HTTP requests. A request fails unless its status code is 200 or 201.
-final class HttpLoad implements Load {
+public final class HttpLoad implements Load {
     private static final int TEXT_BYTES = 300;
 
     private final HttpConnections connections;
@@ -23,7 +23,7 @@ final class HttpLoad implements Load {
     private final LongAdder bytes = new LongAdder();
 
     /// Creates and sends the requests.
-    interface RequestSource {
+    public interface RequestSource {
         /// Sends the request with this number in a slot.
         void send(HttpConnections connections, int slot, long number, ResponseHandler handler);
 
@@ -37,7 +37,7 @@ final class HttpLoad implements Load {
         }
     }
 
-    HttpLoad(HttpConnections connections, RequestSource source) {
+    public HttpLoad(HttpConnections connections, RequestSource source) {
         this.connections = connections;
         this.source = source;
     }
@@ -51,7 +51,7 @@ final class HttpLoad implements Load {
     }
 
     /// Sends one request after the other in every slot, and measures them.
-    Measurement drive(Phases phases, Runnable onMeasureStart, Runnable onMeasureEnd)
+    public Measurement drive(Phases phases, Runnable onMeasureStart, Runnable onMeasureEnd)
             throws InterruptedException {
         return new LoadDriver(this, new Pace.ClosedLoop(connectionCount()), phases)
                 .run(onMeasureStart, onMeasureEnd);

@@ -20,6 +20,8 @@ public record OutgoingRequest(
         String accept,
         boolean complete) {
     static final String CONTENT_TYPE = "application/json";
+    private static final String PROTOBUF = "application/vnd.kubernetes.protobuf";
+    private static final String PROTOBUF_OR_JSON = PROTOBUF + "," + CONTENT_TYPE;
     static final String USER_AGENT = "leme-bench";
     private static final byte[] NO_BODY = {};
 
@@ -46,6 +48,23 @@ public record OutgoingRequest(
     public static OutgoingRequest patch(String path, String mediaType, String patch) {
         return new OutgoingRequest(
                 HttpMethod.PATCH, path, patch.getBytes(UTF_8), mediaType, CONTENT_TYPE, true);
+    }
+
+    /// A request of client-go for a built-in kind: the response is in protobuf.
+    ///
+    /// @param body in protobuf; empty for none
+    public static OutgoingRequest protobuf(HttpMethod method, String path, byte[] body) {
+        return new OutgoingRequest(method, path, body, PROTOBUF, PROTOBUF_OR_JSON, true);
+    }
+
+    /// A patch whose response is in protobuf, if the kind has such a form.
+    public static OutgoingRequest protobufPatch(String path, String mediaType, byte[] patch) {
+        return new OutgoingRequest(
+                HttpMethod.PATCH, path, patch, mediaType, PROTOBUF_OR_JSON, true);
+    }
+
+    public static OutgoingRequest protobufGet(String path) {
+        return protobuf(HttpMethod.GET, path, NO_BODY);
     }
 
     public OutgoingRequest accepting(String mediaType) {
