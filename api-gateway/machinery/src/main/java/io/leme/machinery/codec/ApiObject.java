@@ -336,6 +336,16 @@ public final class ApiObject {
         return value;
     }
 
+    /// The length of [#json].
+    public int jsonLength() {
+        return json().length;
+    }
+
+    /// The memory of the text that is freed with this object.
+    public int heldBytes() {
+        return json().length;
+    }
+
     /// Compact JSON text, UTF-8; shared, not to be changed.
     public byte[] json() {
         byte[] known = json;

@@ -5,28 +5,23 @@ import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.gateway.storage.StoredType;
 import io.leme.gateway.storage.WatchQuery;
 import io.leme.gateway.storage.WatchSignal;
-import io.leme.gateway.storage.WatchSignal.ChangeType;
 import io.leme.gateway.storage.watch.BufferedWatch;
 import io.leme.gateway.storage.watch.ObjectChange;
 import io.leme.machinery.codec.ApiObject;
-import io.leme.machinery.memory.TimeSlice;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiStatus;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// The cached state of one type: the objects, their revision, the latest changes and the open
 /// watches.
@@ -34,21 +29,15 @@ import org.jspecify.annotations.Nullable;
 /// Threads: one lock guards everything. Watches have their own locks, which are acquired while this
 /// one is held. Only the reflector changes objects and revision.
 final class WatchCache {
-    /// The memory of an object beside its text: its name, labels, and entries in maps and in the
-    /// owner graph.
-    private static final long OBJECT_BYTES = 600;
-
     private final StoredType type;
     private final int historyLimit;
     private final CacheMemory memory;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition advanced = lock.newCondition();
-    private final TreeMap<String, ApiObject> objects = new TreeMap<>(NamespacedName::comparePaths);
-    private final UnreadableObjects unreadable;
+    private final CachedObjects objects;
     private final ChangeHistory history;
     private final OpenSnapshots snapshots = new OpenSnapshots();
-    private final AtomicLong objectBytes = new AtomicLong();
 
     /// The open watches. A watch removes itself when it ends, possibly while a change is delivered
     /// to it, and without the lock, because an event loop may end it.
@@ -60,7 +49,7 @@ final class WatchCache {
     WatchCache(StoredType type, CacheSettings settings, ChangeHistory history, CacheMemory memory) {
         this.type = type;
         this.historyLimit = settings.historyLimit();
-        this.unreadable = new UnreadableObjects(type.resource());
+        this.objects = new CachedObjects(type, memory.budget());
         this.history = history;
         this.memory = memory;
     }
@@ -79,11 +68,8 @@ final class WatchCache {
                     ApiErrors.tooOldResourceVersion(revision, page.resourceVersion()).status();
             watches.forEach(watch -> watch.fail(expired));
             watches.clear();
-            objects.clear();
-            history.reset(page.resourceVersion(), objectBytes.get());
-            count(page.items().stream().mapToLong(WatchCache::bytes).sum() - objectBytes.get());
-            page.items().forEach(object -> objects.put(object.name().path(), object));
-            unreadable.replaceBy(page.items());
+            history.reset(page.resourceVersion(), objects.bytes());
+            objects.replaceBy(page.items());
             revision = page.resourceVersion();
             advanced.signalAll();
         } finally {
@@ -105,44 +91,31 @@ final class WatchCache {
     }
 
     private void applyChange(WatchSignal.Changed signal) {
-        ApiObject object = withLastReadableState(signal.object());
-        NamespacedName name = object.name();
-        boolean deleted = signal.type() == ChangeType.DELETED;
-        ApiObject before = deleted ? objects.remove(name.path()) : objects.put(name.path(), object);
-        if (before == null && deleted) {
+        ObjectChange change = objects.apply(signal);
+        if (change == null) {
             return;
         }
-
-        ObjectChange change =
-                new ObjectChange(name, before, deleted ? null : object, object.resourceVersion());
-        unreadable.update(name, change.after());
-        count(bytes(change.after()) - bytes(before));
         history.add(change, memory.nanoTime(), historyLimit);
         watches.forEach(watch -> watch.offer(change));
         revision = Math.max(revision, change.revision());
     }
 
-    /// Watches keep the last readable state of an object, and their next event has to follow from
-    /// it.
-    private ApiObject withLastReadableState(ApiObject object) {
-        ApiObject.ReadError error = object.readError();
-        ApiObject last = error == null ? null : objects.get(object.name().path());
-        return error == null || last == null
-                ? object
-                : last.at(object.resourceVersion()).unreadable(error);
-    }
-
     boolean hasUnreadable(String namespace) {
         lock.lock();
         try {
-            return unreadable.hasAnyIn(namespace);
+            return objects.unreadable().hasAnyIn(namespace);
         } finally {
             lock.unlock();
         }
     }
 
+    /// For its methods that need no lock.
+    CachedObjects objects() {
+        return objects;
+    }
+
     UnreadableObjects unreadable() {
-        return unreadable;
+        return objects.unreadable();
     }
 
     /// Records that every change up to this revision has been applied.
@@ -198,40 +171,25 @@ final class WatchCache {
     Optional<ApiObject> find(NamespacedName name) {
         lock.lock();
         try {
-            return Optional.ofNullable(objects.get(name.path()));
+            return objects.find(name);
         } finally {
             lock.unlock();
         }
     }
 
     Snapshot snapshot(SelectionPredicate selection) {
-        Snapshot scope;
-        boolean allReadable;
+        Supplier<List<ApiObject>> selected;
+        long at;
+        long position;
         lock.lock();
         try {
-            unreadable.requireNoneIn(selection);
-            allReadable = unreadable.isEmpty();
-            scope = new Snapshot(revision, history.position(), scope(selection));
+            selected = objects.select(selection);
+            at = revision;
+            position = history.position();
         } finally {
             lock.unlock();
         }
-        if (selection.isWholeScope() && allReadable) {
-            return scope;
-        }
-        return new Snapshot(
-                scope.revision(), scope.position(), selected(scope.objects(), selection));
-    }
-
-    private List<ApiObject> selected(List<ApiObject> all, SelectionPredicate selection) {
-        var slice = new TimeSlice();
-        List<ApiObject> selected = new ArrayList<>();
-        for (ApiObject object : all) {
-            slice.check();
-            if (selection.matches(object, type.fields())) {
-                selected.add(object);
-            }
-        }
-        return selected;
+        return new Snapshot(at, position, selected.get());
     }
 
     /// Opens a watch for changes after a revision; it fails with 410 when the history does not
@@ -287,11 +245,7 @@ final class WatchCache {
         }
         lock.lock();
         try {
-            unreadable.requireNoneIn(selection);
-            List<ApiObject> state =
-                    scope(selection).stream()
-                            .filter(object -> selection.matches(object, type.fields()))
-                            .toList();
+            List<ApiObject> state = objects.select(selection).get();
             BufferedWatch watch = BufferedWatch.open(query, type.fields(), state, revision);
             snapshots.add(state, history.position(), watch::hasState, watch::evict);
             register(watch);
@@ -312,7 +266,7 @@ final class WatchCache {
 
     /// The memory of the current objects.
     long objectBytes() {
-        return objectBytes.get();
+        return objects.bytes();
     }
 
     long historyBytes() {
@@ -368,26 +322,5 @@ final class WatchCache {
             watches.remove(watch);
             memory.countWatches(-1);
         });
-    }
-
-    private void count(long added) {
-        objectBytes.addAndGet(added);
-        memory.budget().addResident(added);
-    }
-
-    private static long bytes(@Nullable ApiObject object) {
-        return object == null ? 0 : object.json().length + OBJECT_BYTES;
-    }
-
-    private List<ApiObject> scope(SelectionPredicate selection) {
-        String namespace = selection.namespace();
-        if (namespace.isEmpty()) {
-            return new ArrayList<>(objects.values());
-        }
-        if (selection.name().isPresent()) {
-            ApiObject only = objects.get(namespace + "/" + selection.name().get());
-            return only == null ? List.of() : List.of(only);
-        }
-        return new ArrayList<>(objects.subMap(namespace + "/", namespace + "0").values());
     }
 }
