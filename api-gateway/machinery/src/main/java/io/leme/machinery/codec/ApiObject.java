@@ -3,6 +3,7 @@ package io.leme.machinery.codec;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.codec.text.JsonCursor;
 import io.leme.machinery.codec.text.LazyTree;
+import io.leme.machinery.codec.text.TextTree;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.status.ApiErrors;
@@ -171,6 +172,17 @@ public final class ApiObject {
     /// The same object without a tree, for those that hold many.
     public ApiObject textOnly() {
         return tree == null ? this : withText(json());
+    }
+
+    /// The same object for a writer, whose tree is parsed and copied only where it is used.
+    public ApiObject withTextTree() {
+        if (tree != null) {
+            return this;
+        }
+        byte[] text = json();
+        ApiObject object = withText(text);
+        object.tree = TextTree.of(text);
+        return object;
     }
 
     public String apiVersion() {

@@ -16,6 +16,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.util.RawValue;
 import io.leme.machinery.codec.syntax.JsonParsers;
+import io.leme.machinery.codec.text.SplicedText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -37,11 +38,14 @@ public final class JsonText {
 
     private JsonText() {}
 
-    /// Without white space. The data of a ControllerRevision gets the escapes of [GoJson].
+    /// Without white space; the unchanged parts of a [TextTree] are copied from its text. The data
+    /// of a ControllerRevision gets the escapes of [GoJson].
     public static byte[] compact(JsonNode tree) {
         try {
-            return MAPPER.writeValueAsBytes(isRevision(tree) ? withGoEscapes(tree) : tree);
-        } catch (JsonProcessingException impossible) {
+            var text = new SplicedText();
+            MAPPER.writeValue(text, isRevision(tree) ? withGoEscapes(tree) : tree);
+            return text.toByteArray();
+        } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
     }

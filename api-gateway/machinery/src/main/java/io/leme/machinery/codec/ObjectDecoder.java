@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.codec.schema.ObjectSchema;
 import io.leme.machinery.codec.schema.ProtobufSchemas;
-import io.leme.machinery.codec.schema.ZeroFields;
 import io.leme.machinery.codec.schema.ZeroValues;
 import io.leme.machinery.codec.syntax.TreeReader;
 import io.leme.machinery.codec.syntax.YamlErrors;
@@ -134,7 +133,8 @@ public final class ObjectDecoder {
             convertBetaEviction(object, expected);
             requireKind(GroupVersionKind.of(object), expected);
         }
-        List<String> unknown = prune(object, expected, SchemaPruning.ofObject(NOT_STORED));
+        List<String> unknown =
+                prune(object, expected, SchemaPruning.ofObject(NOT_STORED, schemas.settled()));
         boolean inOrder = !unknown.isEmpty() && format == BodyFormat.JSON && !isCustom(expected);
         return reported(
                 object,
@@ -171,7 +171,8 @@ public final class ObjectDecoder {
     }
 
     private DecodedObject withoutZeros(DecodedObject decoded, GroupVersionKind kind) {
-        schemas.find(kind).ifPresent(schema -> ZeroFields.remove(decoded.object(), schema));
+        schemas.find(kind)
+                .ifPresent(schema -> schemas.zeroFields().removeFrom(decoded.object(), schema));
         return decoded;
     }
 
@@ -203,7 +204,8 @@ public final class ObjectDecoder {
             JsonNode stored,
             GroupVersionKind expected,
             FieldValidation validation) {
-        List<String> unknown = prune(object, expected, SchemaPruning.ofObject(stored));
+        List<String> unknown =
+                prune(object, expected, SchemaPruning.ofObject(stored, schemas.settled()));
         return reported(
                 object, FieldProblems.sorted(BodyFormat.JSON, List.of(), unknown), validation);
     }

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.leme.machinery.codec.schema.FieldSchema;
 import io.leme.machinery.codec.schema.FieldType;
 import io.leme.machinery.codec.schema.ObjectSchema;
+import io.leme.machinery.codec.text.SettledParts;
 import io.leme.machinery.meta.format.Quantity;
 import io.leme.machinery.meta.status.ErrorLimits;
 import java.util.ArrayList;
@@ -92,20 +93,26 @@ final class SchemaPruning {
     private final List<String> unknown = new ArrayList<>();
     private final boolean keepsQuantities;
     private final JsonNode stored;
+    private final @Nullable SettledParts settled;
 
-    private SchemaPruning(boolean keepsQuantities, JsonNode stored) {
+    /// How many values were accepted only because they are stored.
+    private int tolerated;
+
+    private SchemaPruning(
+            boolean keepsQuantities, JsonNode stored, @Nullable SettledParts settled) {
+        this.settled = settled;
         this.keepsQuantities = keepsQuantities;
         this.stored = stored;
     }
 
     /// @param stored object whose scalar values are accepted at their places, whatever they are
-    static SchemaPruning ofObject(JsonNode stored) {
-        return new SchemaPruning(false, stored);
+    static SchemaPruning ofObject(JsonNode stored, SettledParts settled) {
+        return new SchemaPruning(false, stored, settled);
     }
 
     /// Only checks quantities, and does not make them canonical.
     static SchemaPruning ofConfiguration() {
-        return new SchemaPruning(true, MissingNode.getInstance());
+        return new SchemaPruning(true, MissingNode.getInstance(), null);
     }
 
     /// Paths of the first dropped fields.
@@ -175,6 +182,23 @@ final class SchemaPruning {
         if (isCustom(type, place) && !hasShape(value, type)) {
             return value;
         }
+        if (settled == null
+                || type instanceof FieldType.Scalar
+                || type instanceof FieldType.Anything) {
+            return fitted(value, type, place);
+        }
+        if (!settled.contains(value, SchemaPruning.class, type)) {
+            int before = tolerated;
+            fitted(value, type, place);
+            if (tolerated == before) {
+                settled.add(value, SchemaPruning.class, type);
+            }
+        }
+        return value;
+    }
+
+    /// Containers are changed in place.
+    private JsonNode fitted(JsonNode value, FieldType type, Place place) {
         return switch (type) {
             case FieldType.Scalar scalar -> scalar(value, scalar, place);
             case FieldType.Anything anything -> value;
@@ -196,14 +220,22 @@ final class SchemaPruning {
             boolean kept =
                     canonical.equals(value)
                             || (keepsQuantities && type == FieldType.Scalar.QUANTITY)
-                            || place.in(stored).equals(value);
+                            || isStored(value, place);
             return kept ? value : canonical;
         } catch (MistypedException mistyped) {
-            if (place.in(stored).equals(value)) {
+            if (isStored(value, place)) {
                 return value;
             }
             throw mistyped;
         }
+    }
+
+    private boolean isStored(JsonNode value, Place place) {
+        boolean same = place.in(stored).equals(value);
+        if (same) {
+            tolerated++;
+        }
+        return same;
     }
 
     private static boolean isCustom(FieldType type, Place place) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.codec.schema.FieldType;
 import io.leme.machinery.codec.schema.ObjectSchema;
 import io.leme.machinery.codec.schema.StructureVisitor;
+import io.leme.machinery.codec.text.SettledParts;
 import io.leme.machinery.meta.BundledText;
 import io.leme.machinery.meta.release.Features;
 import java.util.ArrayList;
@@ -35,6 +36,9 @@ final class GatedFields {
     /// Whether objects can have a disabled field, by the name of their message.
     private final Map<String, Boolean> affected = new ConcurrentHashMap<>();
 
+    private final StructureVisitor anyUse =
+            StructureVisitor.finding(this::hasUse, new SettledParts());
+
     private GatedFields() {}
 
     static GatedFields load(Features features) {
@@ -61,7 +65,8 @@ final class GatedFields {
     /// @param object changed in place
     /// @param current the stored object; null for a new one
     void drop(ObjectNode object, @Nullable ObjectNode current, ObjectSchema schema) {
-        if (!affected.computeIfAbsent(schema.name(), _ -> reaches(schema, new HashSet<>()))) {
+        if (!affected.computeIfAbsent(schema.name(), _ -> reaches(schema, new HashSet<>()))
+                || !anyUse.visit(object, schema)) {
             return;
         }
         List<Use> uses = uses(object, schema);
@@ -71,6 +76,15 @@ final class GatedFields {
             }
         }
         uses.forEach(each -> each.structure().remove(each.field().name()));
+    }
+
+    private boolean hasUse(ObjectNode structure, ObjectSchema type) {
+        for (Field field : disabled.getOrDefault(type.name(), List.of())) {
+            if (structure.hasNonNull(field.name())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private List<Use> uses(ObjectNode object, ObjectSchema schema) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.codec.schema.ObjectSchema;
 import io.leme.machinery.codec.schema.StructureVisitor;
 import io.leme.machinery.codec.schema.ZeroValues;
+import io.leme.machinery.codec.text.SettledParts;
 import io.leme.machinery.meta.BundledText;
 import io.leme.machinery.meta.release.Features;
 import java.util.ArrayList;
@@ -20,6 +21,9 @@ public final class Defaulting {
     private static final String TABLE = "defaults.txt";
 
     private final Map<String, List<DefaultRule>> rules = new HashMap<>();
+
+    private final StructureVisitor visitor =
+            StructureVisitor.changing(this::applyOwn, new SettledParts());
 
     private Defaulting() {}
 
@@ -47,14 +51,13 @@ public final class Defaulting {
     /// @param object changed in place
     /// @param schema of the object
     public void apply(ObjectNode object, ObjectSchema schema) {
-        StructureVisitor.forEach(
-                object,
-                schema,
-                (structure, type) -> {
-                    for (DefaultRule rule : rules.getOrDefault(type.name(), List.of())) {
-                        rule.apply(structure);
-                    }
-                    ZeroValues.fillOwn(structure, type);
-                });
+        visitor.visit(object, schema);
+    }
+
+    private void applyOwn(ObjectNode structure, ObjectSchema type) {
+        for (DefaultRule rule : rules.getOrDefault(type.name(), List.of())) {
+            rule.apply(structure);
+        }
+        ZeroValues.fillOwn(structure, type);
     }
 }

@@ -1,5 +1,6 @@
 package io.leme.machinery.codec.schema;
 
+import io.leme.machinery.codec.text.SettledParts;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.release.Features;
 import java.util.Map;
@@ -11,6 +12,8 @@ import java.util.Optional;
 public final class KindSchemas implements SchemaCatalog {
     private final ProtobufSchemas builtIn;
     private final Features features;
+    private final SettledParts settled = new SettledParts();
+    private final ZeroFields zeroFields = new ZeroFields(settled);
     private volatile Map<GroupVersionKind, ObjectSchema> custom = Map.of();
 
     /// For the newest release with its defaults.
@@ -26,6 +29,15 @@ public final class KindSchemas implements SchemaCatalog {
     /// The release and the gates that decide which of the kinds and fields are in use.
     public Features features() {
         return features;
+    }
+
+    /// The parts of objects that steps on these schemas can skip.
+    public SettledParts settled() {
+        return settled;
+    }
+
+    public ZeroFields zeroFields() {
+        return zeroFields;
     }
 
     public ProtobufSchemas builtIn() {

@@ -2,42 +2,102 @@ package io.leme.machinery.codec.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.machinery.codec.text.SettledParts;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
 
-/// Visits the structures of an object: the object itself and all nested structures in its schema,
-/// including those in lists and maps.
+/// Visits the structures of an object, outer ones first: the object itself and all nested
+/// structures in its schema, including those in lists and maps.
+///
+/// Threads: any.
 public final class StructureVisitor {
-    private StructureVisitor() {}
+    private final BiPredicate<ObjectNode, ObjectSchema> step;
+    private final @Nullable SettledParts settled;
 
-    /// Calls `change` for each structure with its schema, outer structures first. `change` may
-    /// modify the structure.
-    public static void forEach(
-            ObjectNode object, ObjectSchema schema, BiConsumer<ObjectNode, ObjectSchema> change) {
-        change.accept(object, schema);
-        for (Map.Entry<String, JsonNode> entry : object.properties()) {
-            FieldSchema field = schema.field(entry.getKey());
-            if (field != null) {
-                visit(entry.getValue(), field.type(), change);
-            }
-        }
+    private StructureVisitor(
+            BiPredicate<ObjectNode, ObjectSchema> step, @Nullable SettledParts settled) {
+        this.step = step;
+        this.settled = settled;
     }
 
-    private static void visit(
-            JsonNode value, FieldType type, BiConsumer<ObjectNode, ObjectSchema> change) {
-        switch (type) {
-            case FieldType.Structure(ObjectSchema inner) -> {
-                if (value instanceof ObjectNode object) {
-                    forEach(object, inner, change);
+    /// A visitor that skips the parts that it is known to leave as they are.
+    ///
+    /// @param change depends on nothing but its arguments, and may modify the structure
+    public static StructureVisitor changing(
+            BiConsumer<ObjectNode, ObjectSchema> change, @Nullable SettledParts settled) {
+        return new StructureVisitor(
+                (structure, schema) -> {
+                    change.accept(structure, schema);
+                    return false;
+                },
+                settled);
+    }
+
+    /// A visitor that stops at the first match, and skips the parts that are known to have none.
+    ///
+    /// @param test depends on nothing but its arguments
+    public static StructureVisitor finding(
+            BiPredicate<ObjectNode, ObjectSchema> test, SettledParts settled) {
+        return new StructureVisitor(test, settled);
+    }
+
+    /// Calls `change` for every structure with its schema. It may modify the structure.
+    public static void forEach(
+            ObjectNode object, ObjectSchema schema, BiConsumer<ObjectNode, ObjectSchema> change) {
+        changing(change, null).visit(object, schema);
+    }
+
+    /// @return whether a structure has matched
+    public boolean visit(ObjectNode object, ObjectSchema schema) {
+        if (step.test(object, schema)) {
+            return true;
+        }
+        for (Map.Entry<String, JsonNode> entry : object.properties()) {
+            if (entry.getValue().isContainerNode()) {
+                FieldSchema field = schema.field(entry.getKey());
+                if (field != null && visit(entry.getValue(), field.type())) {
+                    return true;
                 }
             }
-            case FieldType.ListOf(FieldType element) ->
-                    value.forEach(each -> visit(each, element, change));
-            case FieldType.MapOf(FieldType element) ->
-                    value.forEach(each -> visit(each, element, change));
-            case FieldType.Scalar _, FieldType.Anything _ -> {
-                // These types contain no structures.
+        }
+        return false;
+    }
+
+    private boolean visit(JsonNode value, FieldType type) {
+        if (!hasStructures(type) || (settled != null && settled.contains(value, this, type))) {
+            return false;
+        }
+        boolean found =
+                switch (type) {
+                    case FieldType.Structure(ObjectSchema inner) ->
+                            value instanceof ObjectNode object && visit(object, inner);
+                    case FieldType.ListOf(FieldType element) -> visitEach(value, element);
+                    case FieldType.MapOf(FieldType element) -> visitEach(value, element);
+                    case FieldType.Scalar _, FieldType.Anything _ -> false;
+                };
+        if (!found && settled != null) {
+            settled.add(value, this, type);
+        }
+        return found;
+    }
+
+    private boolean visitEach(JsonNode values, FieldType type) {
+        for (JsonNode each : values) {
+            if (visit(each, type)) {
+                return true;
             }
         }
+        return false;
+    }
+
+    private static boolean hasStructures(FieldType type) {
+        if (type instanceof FieldType.MapOf(FieldType element)) {
+            return hasStructures(element);
+        }
+        return type instanceof FieldType.ListOf(FieldType element)
+                ? hasStructures(element)
+                : type instanceof FieldType.Structure;
     }
 }

@@ -2,12 +2,23 @@ package io.leme.machinery.codec.schema;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.machinery.codec.text.SettledParts;
 
 /// Removes zeros, empty texts, empty lists and empty maps where Kubernetes treats them like absent
 /// fields (`omitempty`). Typed clients never send such fields, so they must not be stored either:
 /// an object that a typed client reads and writes back has to stay the same.
 public final class ZeroFields {
-    private ZeroFields() {}
+    private final StructureVisitor visitor;
+
+    /// For many objects, whose parts without such fields are remembered.
+    public ZeroFields(SettledParts settled) {
+        this.visitor = StructureVisitor.changing(ZeroFields::removeOwn, settled);
+    }
+
+    /// Like [#remove].
+    public void removeFrom(ObjectNode object, ObjectSchema schema) {
+        visitor.visit(object, schema);
+    }
 
     /// Removes the fields; elements of lists and maps are always kept.
     ///

@@ -251,7 +251,8 @@ public final class JsonCursor {
         throw broken();
     }
 
-    private int stringEnd(int from) {
+    /// The position behind the string whose content begins here.
+    int stringEnd(int from) {
         int i = quoteOrEscape(from);
         while (text[i] != '"') {
             i = quoteOrEscape(i + 2);
@@ -282,7 +283,7 @@ public final class JsonCursor {
         return (word - ONES) & ~word & (ONES << 7);
     }
 
-    private ApiException broken() {
+    ApiException broken() {
         return ApiErrors.internal("a stored value is not an object: invalid JSON at byte " + at);
     }
 }

@@ -92,7 +92,13 @@ final class UpdateOperation {
     private UpdateOutcome write(UpdateRequest request, ObjectUpdate update) {
         var reservations = new UpdateReservations(resource.strategy(), update);
         try {
-            UpdateOutcome outcome = resource.store().guaranteedUpdate(request.name(), reservations);
+            UpdateOutcome outcome =
+                    resource.store()
+                            .guaranteedUpdate(
+                                    request.name(),
+                                    current ->
+                                            reservations.decide(
+                                                    current.map(ApiObject::withTextTree)));
             reservations.releaseAfter(outcome);
             return outcome;
         } catch (ApiException failure) {
@@ -341,7 +347,7 @@ final class UpdateOperation {
     private UpdateOutcome dryRun(NamespacedName name, ObjectUpdate update) {
         Optional<ApiObject> current = resource.store().get(name, new ReadVersion.MostRecent());
         long revision = current.map(ApiObject::resourceVersion).orElse(0L);
-        return switch (update.decide(current)) {
+        return switch (update.decide(current.map(ApiObject::withTextTree))) {
             case Decision.Write(ObjectNode object, _) ->
                     new UpdateOutcome(
                             current.isPresent()

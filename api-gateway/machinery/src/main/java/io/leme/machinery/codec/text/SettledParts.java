@@ -1,0 +1,90 @@
+package io.leme.machinery.codec.text;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/// Remembers the parts of [TextTree]s in which a step of a write has neither changed nor found
+/// anything, so that the step can skip all parts with the same text: in the next version of the
+/// object, and in the other objects of its owner.
+///
+/// That a part is stored proves nothing, because it may come from a release with other rules. So a
+/// step has to have seen it, and its result must depend on nothing but the part and its type.
+///
+/// Threads: any.
+public final class SettledParts {
+    /// A step on a shorter part costs less than its digest and its entry.
+    private static final int SHORTEST_BYTES = 768;
+
+    /// Of each of the two generations. An entry takes about 100 bytes.
+    private static final int MAX_ENTRIES = 24 * 1024;
+
+    private volatile Set<Key> young = ConcurrentHashMap.newKeySet();
+    private volatile Set<Key> old = Set.of();
+
+    /// Steps and types are compared by identity, because schemas can be recursive.
+    private record Key(TextDigest text, Object step, Object type) {
+        @Override
+        @SuppressWarnings("ReferenceEquality")
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Key that
+                    && step == that.step
+                    && type == that.type
+                    && text.equals(that.text);
+        }
+
+        @Override
+        public int hashCode() {
+            return Long.hashCode(text.first()) + System.identityHashCode(step);
+        }
+    }
+
+    /// Whether a step can skip a node.
+    ///
+    /// @param step the same object in all calls of one step
+    /// @param type the same object for all nodes that the step treats alike
+    public boolean contains(JsonNode node, Object step, Object type) {
+        Key key = key(node, step, type);
+        if (key == null) {
+            return false;
+        }
+        if (young.contains(key)) {
+            return true;
+        }
+        boolean known = old.contains(key);
+        if (known) {
+            add(key);
+        }
+        return known;
+    }
+
+    /// Records that a step has found nothing in a node. Has no effect if the node was changed.
+    public void add(JsonNode node, Object step, Object type) {
+        Key key = key(node, step, type);
+        if (key != null) {
+            add(key);
+        }
+    }
+
+    private void add(Key key) {
+        Set<Key> current = young;
+        if (current.add(key) && current.size() >= MAX_ENTRIES) {
+            age();
+        }
+    }
+
+    private synchronized void age() {
+        if (young.size() >= MAX_ENTRIES) {
+            old = young;
+            young = ConcurrentHashMap.newKeySet();
+        }
+    }
+
+    private static @Nullable Key key(JsonNode node, Object step, Object type) {
+        SourceText text = SourceText.of(node);
+        return text == null || text.length() < SHORTEST_BYTES
+                ? null
+                : new Key(text.digest(), step, type);
+    }
+}
