@@ -10,6 +10,7 @@ import io.leme.machinery.codec.schema.MessageSchema;
 import io.leme.machinery.codec.schema.ObjectSchema;
 import io.leme.machinery.codec.text.JsonCursor;
 import io.leme.machinery.codec.wire.FieldTable;
+import io.leme.machinery.codec.wire.FragmentCache;
 import io.leme.machinery.codec.wire.WireBuffer;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.meta.status.ApiErrors;
@@ -21,6 +22,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// Converts JSON text into protobuf without a tree, the reverse of [ProtobufToJson].
 ///
@@ -29,8 +31,13 @@ import java.util.TreeMap;
 /// @param tables filled on demand, and shared by all conversions
 /// @param stored whether to write for the store: then absent fields get the zeros that Go writes,
 ///   and the unknown fields of a stored message are written back
+/// @param fragments null if every part is to be converted
 record JsonToProtobuf(
-        JsonCursor in, WireBuffer out, Map<MessageSchema, FieldTable> tables, boolean stored) {
+        JsonCursor in,
+        WireBuffer out,
+        Map<MessageSchema, FieldTable> tables,
+        boolean stored,
+        FragmentCache.@Nullable Conversion fragments) {
     private static final String SCHEMA = "JSONSchemaProps";
 
     /// Writes the next value as a field that holds a message.
@@ -107,13 +114,25 @@ record JsonToProtobuf(
             out.header(field.getNumber(), 0);
         } else {
             var text = new JsonCursor(zero.getBytes(StandardCharsets.US_ASCII), 0);
-            new JsonToProtobuf(text, out, tables, true).value(field, type);
+            new JsonToProtobuf(text, out, tables, true, null).value(field, type);
         }
     }
 
     private void field(MessageSchema.WireField wire) {
+        out.markField(wire.descriptor().getNumber());
+        if (fragments == null || (in.peek() != '{' && in.peek() != '[')) {
+            convert(wire);
+        } else if (!fragments.reuse(wire)) {
+            int from = in.position();
+            int start = out.size();
+            int reused = fragments.reusedBytes();
+            convert(wire);
+            fragments.converted(wire, from, start, reused);
+        }
+    }
+
+    private void convert(MessageSchema.WireField wire) {
         FieldDescriptor field = wire.descriptor();
-        out.markField(field.getNumber());
         if (wire.schema().type() instanceof FieldType.ListOf(FieldType type)
                 && field.isRepeated()) {
             elements(field, type);
@@ -125,8 +144,20 @@ record JsonToProtobuf(
     private void elements(FieldDescriptor field, FieldType type) {
         if (in.enter('[')) {
             while (in.nextElement()) {
-                value(field, type);
+                element(field, type);
             }
+        }
+    }
+
+    private void element(FieldDescriptor field, FieldType type) {
+        if (fragments == null || !(type instanceof FieldType.Structure) || in.peek() != '{') {
+            value(field, type);
+        } else if (!fragments.reuse(field)) {
+            int from = in.position();
+            int start = out.size();
+            int reused = fragments.reusedBytes();
+            value(field, type);
+            fragments.converted(field, from, start, reused);
         }
     }
 

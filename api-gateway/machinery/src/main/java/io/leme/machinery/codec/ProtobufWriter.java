@@ -2,12 +2,14 @@ package io.leme.machinery.codec;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.protobuf.CodedOutputStream;
 import io.leme.machinery.codec.schema.FieldType;
 import io.leme.machinery.codec.schema.MessageSchema;
 import io.leme.machinery.codec.schema.ProtobufSchemas;
 import io.leme.machinery.codec.text.JsonCursor;
 import io.leme.machinery.codec.text.LazyTree;
 import io.leme.machinery.codec.wire.FieldTable;
+import io.leme.machinery.codec.wire.FragmentCache;
 import io.leme.machinery.codec.wire.WireBuffer;
 import io.leme.machinery.meta.GroupVersionKind;
 import java.nio.ByteBuffer;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /// Writes the protobuf encoding of Kubernetes: four magic bytes, then a `runtime.Unknown` that
 /// names the kind and contains the message. Watch events have neither, but a length prefix; the
@@ -25,6 +28,7 @@ public final class ProtobufWriter {
     private static final byte[] MAGIC = {'k', '8', 's', 0};
     private static final String META_GROUP = "meta.k8s.io";
     private static final int ENVELOPE_BYTES = 128;
+    private static final int EVENT_HEAD_BYTES = 40;
 
     /// Field numbers: the parts of an envelope, and those of every list.
     private static final int RAW = 2;
@@ -38,8 +42,21 @@ public final class ProtobufWriter {
     private final ProtobufSchemas schemas;
     private final Map<MessageSchema, FieldTable> tables = new ConcurrentHashMap<>();
 
+    private final @Nullable FragmentCache fragments;
+
+    /// A writer that converts every object as a whole.
     public ProtobufWriter(ProtobufSchemas schemas) {
+        this(schemas, null);
+    }
+
+    private ProtobufWriter(ProtobufSchemas schemas, @Nullable FragmentCache fragments) {
         this.schemas = schemas;
+        this.fragments = fragments;
+    }
+
+    /// A writer of the same bytes, which takes the parts that recur from a cache.
+    public ProtobufWriter reusing(FragmentCache cache) {
+        return new ProtobufWriter(schemas, cache);
     }
 
     /// Whether a kind, or a list of it, has a protobuf form.
@@ -55,7 +72,9 @@ public final class ProtobufWriter {
     /// @param json of an object of a supported kind
     public byte[] write(byte[] json) {
         WireBuffer out = bufferFor(json);
-        object(json, out);
+        GroupVersionKind kind = GroupVersionKind.of(LazyTree.of(json));
+        envelope(kind, out);
+        conversion(json, out).message(RAW, require(kind));
         return out.toArray();
     }
 
@@ -67,7 +86,7 @@ public final class ProtobufWriter {
     public byte[] writeStored(byte[] json, MessageSchema schema) {
         WireBuffer out = bufferFor(json);
         envelope(GroupVersionKind.of(LazyTree.of(json)), out);
-        new JsonToProtobuf(new JsonCursor(json, 0), out, tables, true).message(RAW, schema);
+        new JsonToProtobuf(new JsonCursor(json, 0), out, tables, true, null).message(RAW, schema);
         out.header(CONTENT_ENCODING, 0);
         out.header(CONTENT_TYPE, 0);
         return out.toArray();
@@ -95,31 +114,28 @@ public final class ProtobufWriter {
         return field(LIST_ITEMS, json, require(kind));
     }
 
-    /// A watch event with its length prefix.
-    ///
-    /// @param json of an object of a supported kind
-    public byte[] writeEvent(String type, byte[] json) {
-        WireBuffer out = bufferFor(json);
+    /// The beginning of a watch event, with the length prefix, which a result of [#write] follows.
+    public static byte[] writeEventHead(String type, int objectBytes) {
+        var out = new WireBuffer(EVENT_HEAD_BYTES);
         out.raw(new byte[Integer.BYTES], 0, Integer.BYTES);
         out.string(1, type);
-        int extension = out.open(2);
-        int raw = out.open(1);
-        object(json, out);
-        out.close(raw);
-        out.close(extension);
-        return ByteBuffer.wrap(out.toArray()).putInt(out.size() - Integer.BYTES).array();
-    }
-
-    private void object(byte[] json, WireBuffer out) {
-        GroupVersionKind kind = GroupVersionKind.of(LazyTree.of(json));
-        envelope(kind, out);
-        new JsonToProtobuf(new JsonCursor(json, 0), out, tables, false).message(RAW, require(kind));
+        out.header(2, 1L + CodedOutputStream.computeUInt32SizeNoTag(objectBytes) + objectBytes);
+        out.header(1, objectBytes);
+        return ByteBuffer.wrap(out.toArray())
+                .putInt(out.size() - Integer.BYTES + objectBytes)
+                .array();
     }
 
     private byte[] field(int number, byte[] json, MessageSchema schema) {
         WireBuffer out = bufferFor(json);
-        new JsonToProtobuf(new JsonCursor(json, 0), out, tables, false).message(number, schema);
+        conversion(json, out).message(number, schema);
         return out.toArray();
+    }
+
+    private JsonToProtobuf conversion(byte[] json, WireBuffer out) {
+        var in = new JsonCursor(json, 0);
+        return new JsonToProtobuf(
+                in, out, tables, false, fragments == null ? null : fragments.begin(in, out));
     }
 
     private static WireBuffer bufferFor(byte[] json) {

@@ -118,11 +118,22 @@ class ProtobufWriterTest {
                 (ObjectNode) YAML.readTree("{kind: ConfigMap, apiVersion: v1, data: {a: b}}");
         byte[] object = writer.write(map);
 
-        byte[] frame = writer.writeEvent("ADDED", JsonText.compact(map));
+        byte[] head = ProtobufWriter.writeEventHead("ADDED", object.length);
 
-        assertThat(frame)
-                .startsWith(0, 0, 0, frame.length - 4, 0x0a, 5, 'A', 'D', 'D', 'E', 'D', 0x12)
-                .endsWith(object);
+        assertThat(head)
+                .startsWith(0, 0, 0, head.length + object.length - 4)
+                .endsWith(
+                        0x0a,
+                        5,
+                        'A',
+                        'D',
+                        'D',
+                        'E',
+                        'D',
+                        0x12,
+                        object.length + 2,
+                        0x0a,
+                        object.length);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.leme.gateway.http;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 
 /// A message of a stream, such as a watch event, in three parts: the body can be shared by many
@@ -18,10 +19,17 @@ public record Message(byte[] head, byte[] body, byte[] tail) {
         return new Message(NOTHING, text, NOTHING);
     }
 
-    /// Whether both messages consist of the same arrays.
+    /// A message without a tail.
+    public static Message of(byte[] head, byte[] body) {
+        return new Message(head, body, NOTHING);
+    }
+
+    /// Whether both messages have the same array as their body, and equal bytes around it.
     @SuppressWarnings("ReferenceEquality") // The same array is enough: texts are shared.
     public boolean sharesBytesWith(Message other) {
-        return body == other.body && head == other.head && tail == other.tail;
+        return body == other.body
+                && Arrays.equals(head, other.head)
+                && Arrays.equals(tail, other.tail);
     }
 
     /// Total bytes of the three parts.

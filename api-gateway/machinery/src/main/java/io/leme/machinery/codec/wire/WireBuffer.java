@@ -34,6 +34,11 @@ public final class WireBuffer {
         return Arrays.copyOf(bytes, size);
     }
 
+    /// The bytes from an earlier [#size] on.
+    public byte[] toArray(int start) {
+        return Arrays.copyOfRange(bytes, start, size);
+    }
+
     public void integer(int number, long value) {
         tag(number, WireFormat.WIRETYPE_VARINT);
         varint(value);

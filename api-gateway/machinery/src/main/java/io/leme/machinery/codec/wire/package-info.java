@@ -1,4 +1,5 @@
-/// The buffer and the tables of fields with which protobuf is written.
+/// The buffer and the tables of fields with which protobuf is written, and the cache of the parts
+/// that were written before.
 ///
 /// Called by the conversion of JSON text to protobuf.
 @NullMarked

@@ -1,7 +1,9 @@
 package io.leme.gateway.http.resource;
 
 import io.leme.gateway.http.Message;
+import io.leme.gateway.http.body.RecentEncodings;
 import io.leme.gateway.storage.WatchSignal;
+import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.meta.status.ApiStatus;
 import java.nio.charset.StandardCharsets;
@@ -19,7 +21,11 @@ final class JsonWatchEventEncoder implements WatchEventEncoder {
 
     private final WatchEventObject content;
 
-    JsonWatchEventEncoder(WatchEventObject content) {
+    private final RecentEncodings recent;
+
+    /// @param recent objects in the form of `content`
+    JsonWatchEventEncoder(WatchEventObject content, RecentEncodings recent) {
+        this.recent = recent;
         this.content = content;
     }
 
@@ -31,7 +37,9 @@ final class JsonWatchEventEncoder implements WatchEventEncoder {
                     case MODIFIED -> MODIFIED;
                     case DELETED -> DELETED;
                 };
-        return new Message(head, content.json(changed.object()), TAIL);
+        ApiObject object = changed.object();
+        return new Message(
+                head, isShared() ? recent.get(object, content::json) : content.json(object), TAIL);
     }
 
     @Override
@@ -46,7 +54,7 @@ final class JsonWatchEventEncoder implements WatchEventEncoder {
 
     @Override
     public boolean isShared() {
-        return content instanceof WatchEventObject.Objects;
+        return !(content instanceof WatchEventObject.Rows);
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.leme.gateway.registry.generic.UnservedKinds;
 import io.leme.machinery.codec.ObjectDecoder;
 import io.leme.machinery.codec.ProtobufWriter;
 import io.leme.machinery.codec.patch.PatchReader;
+import io.leme.machinery.codec.wire.FragmentCache;
 import io.leme.machinery.meta.GroupVersion;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.status.RouteErrors;
@@ -27,6 +28,9 @@ import java.util.function.Supplier;
 /// As in kube-apiserver, an unknown path gets a Status in a built-in group and version, and plain
 /// text in all others.
 public final class ResourceHandler implements Handler {
+    private static final long FRAGMENT_BYTES =
+            Math.min(32L << 20, Runtime.getRuntime().maxMemory() / 64);
+
     private final Supplier<ResourceCatalog> catalogs;
     private final Map<String, Function<ResourceCall, Reply>> verbs;
     private final ProtobufWriter writer;
@@ -39,14 +43,16 @@ public final class ResourceHandler implements Handler {
             InstantSource clock) {
         this.catalogs = catalogs;
         this.writer = writer;
-        var responses = new ResponseEncoder(writer, clock);
+        ProtobufWriter reusing = writer.reusing(new FragmentCache(FRAGMENT_BYTES));
+        var encodings = new SharedEncodings();
+        var responses = new ResponseEncoder(reusing, encodings, clock);
         var bodies = new RequestBodyDecoder(decoder);
         var simple = new VerbHandlers(bodies, responses);
         this.verbs =
                 Map.of(
                         "get", simple::get,
                         "list", simple::list,
-                        "watch", new WatchHandler(writer, responses, clock)::handle,
+                        "watch", new WatchHandler(reusing, responses, encodings, clock)::handle,
                         "create", simple::create,
                         "update", simple::update,
                         "patch", new PatchHandler(patches, bodies, responses)::handle,

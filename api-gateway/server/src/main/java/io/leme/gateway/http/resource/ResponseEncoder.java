@@ -36,11 +36,13 @@ final class ResponseEncoder {
     private static final int SMALL_BYTES = 16 * 1024;
 
     private final ProtobufWriter writer;
+    private final SharedEncodings encodings;
     private final InstantSource clock;
     private final MediaTypeCache mediaTypes = new MediaTypeCache();
     private final EncodingCache items = new EncodingCache(Runtime.getRuntime().maxMemory() / 32);
 
-    ResponseEncoder(ProtobufWriter writer, InstantSource clock) {
+    ResponseEncoder(ProtobufWriter writer, SharedEncodings encodings, InstantSource clock) {
+        this.encodings = encodings;
         this.writer = writer;
         this.clock = clock;
     }
@@ -60,6 +62,15 @@ final class ResponseEncoder {
     Reply object(ResourceCall call, NegotiatedMediaType negotiated, int code, ApiObject object) {
         requireWorkspace(call, negotiated, List.of(object));
         return switch (negotiated.representation()) {
+            case Representation.Plain _
+                    when negotiated.encoding() == NegotiatedMediaType.Encoding.PROTOBUF -> {
+                auditOfResponse(call).ifPresent(audit -> audit.setResponseObject(object.json()));
+                byte[] shared =
+                        encodings
+                                .objects(negotiated)
+                                .get(object, each -> writer.write(each.json()));
+                yield reply(code, negotiated, shared);
+            }
             case Representation.Plain _ -> text(call, negotiated, code, object.json());
             case Representation.Metadata(String version) ->
                     text(call, negotiated, code, PartialObjectMetadata.json(object, version));

@@ -6,11 +6,6 @@ import io.leme.machinery.meta.status.ApiStatus;
 
 /// Encodes watch events.
 interface WatchEventEncoder {
-    /// Called before the first event of a watch that has a thread of its own.
-    default void opened() {}
-
-    /// Ends [#opened].
-    default void closed() {}
 
     Message changed(WatchSignal.Changed changed);
 

@@ -2,7 +2,6 @@ package io.leme.gateway.http.resource;
 
 import io.leme.gateway.http.HttpField;
 import io.leme.gateway.http.Reply;
-import io.leme.gateway.http.body.EncodingCache;
 import io.leme.gateway.http.request.NegotiatedMediaType;
 import io.leme.gateway.http.request.NegotiatedMediaType.ResponseKind;
 import io.leme.gateway.http.request.Representation;
@@ -19,11 +18,15 @@ final class WatchHandler {
     private final ProtobufWriter writer;
     private final ResponseEncoder responses;
     private final InstantSource clock;
-    private final WatchWriteInterval pace = new WatchWriteInterval();
-    private final EncodingCache messages =
-            new EncodingCache(Runtime.getRuntime().maxMemory() / 256);
+    private final WatchWriteInterval pace = new WatchWriteInterval(System::nanoTime);
+    private final SharedEncodings encodings;
 
-    WatchHandler(ProtobufWriter writer, ResponseEncoder responses, InstantSource clock) {
+    WatchHandler(
+            ProtobufWriter writer,
+            ResponseEncoder responses,
+            SharedEncodings encodings,
+            InstantSource clock) {
+        this.encodings = encodings;
         this.writer = writer;
         this.responses = responses;
         this.clock = clock;
@@ -35,8 +38,8 @@ final class WatchHandler {
         WatchEventEncoder events =
                 negotiated.encoding() == NegotiatedMediaType.Encoding.PROTOBUF
                         ? new ProtobufWatchEventEncoder(
-                                content, negotiated.representation(), writer, messages)
-                        : new JsonWatchEventEncoder(content);
+                                content, writer, encodings.objects(negotiated))
+                        : new JsonWatchEventEncoder(content, encodings.objects(negotiated));
         ObjectWatch watch = call.resource().watch(call.namespace(), options(call));
         return new Reply.Stream(
                 ResponseEncoder.OK,

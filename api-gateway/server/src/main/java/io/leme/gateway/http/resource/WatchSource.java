@@ -31,7 +31,7 @@ final class WatchSource implements Reply.Source, Reply.NonBlockingSource {
     @Override
     public void writeTo(Reply.Sink sink) throws InterruptedException {
         pace.opened();
-        events.opened();
+
         try {
             var slice = new TimeSlice();
             boolean open = true;
@@ -39,7 +39,7 @@ final class WatchSource implements Reply.Source, Reply.NonBlockingSource {
                 open = writeNext(sink, slice);
             }
         } finally {
-            events.closed();
+
             pace.closed();
         }
     }
@@ -117,6 +117,7 @@ final class WatchSource implements Reply.Source, Reply.NonBlockingSource {
 
     /// @return false for the last signal
     private boolean add(WatchSignal signal, List<Message> messages) {
+        pace.count();
         return switch (signal) {
             case WatchSignal.Changed changed -> messages.add(events.changed(changed));
             case WatchSignal.Bookmark bookmark -> messages.add(events.bookmark(bookmark));

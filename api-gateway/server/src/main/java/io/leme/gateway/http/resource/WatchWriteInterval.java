@@ -1,20 +1,42 @@
 package io.leme.gateway.http.resource;
 
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
 
 /// The minimum interval between two writes of a watch.
 ///
 /// A write costs a thread wake-up, a TLS record and a system call, much more than another event in
 /// the same write. So the interval grows with the number of open watches: close to zero with a few,
-/// 32 ms with a thousand. The first event after an idle time is never delayed.
+/// 32 ms with a thousand. It also grows, to a few milliseconds, while all watches together send
+/// thousands of events a second. The first event after an idle time does not wait for it.
 ///
 /// Threads: any.
 final class WatchWriteInterval {
     private static final long NANOS_EACH = 32_000;
     private static final long LONGEST_NANOS = 32_000_000;
 
+    /// Each event a second beyond the quiet rate adds to the interval, up to the longest under
+    /// load.
+    private static final long QUIET_EVENTS_PER_SECOND = 2_000;
+
+    private static final long NANOS_EACH_EVENT = 2_000;
+    private static final long LONGEST_UNDER_LOAD_NANOS = 6_000_000;
+    private static final long SAMPLE_NANOS = 100_000_000;
+
+    private final LongSupplier nanoTime;
     private final AtomicInteger open = new AtomicInteger();
+    private final LongAdder events = new LongAdder();
+    private final AtomicLong sampledNanos;
+    private volatile long underLoadNanos;
+
+    WatchWriteInterval(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+        this.sampledNanos = new AtomicLong(nanoTime.getAsLong());
+    }
 
     void opened() {
         open.incrementAndGet();
@@ -24,16 +46,32 @@ final class WatchWriteInterval {
         open.decrementAndGet();
     }
 
+    /// Counts an event for one watch.
+    void count() {
+        events.increment();
+    }
+
     /// The current interval.
     long pauseNanos() {
-        return Math.min(open.get() * NANOS_EACH, LONGEST_NANOS);
+        sample();
+        return Math.clamp(open.get() * NANOS_EACH, underLoadNanos, LONGEST_NANOS);
+    }
+
+    private void sample() {
+        long now = nanoTime.getAsLong();
+        long last = sampledNanos.get();
+        if (now - last >= SAMPLE_NANOS && sampledNanos.compareAndSet(last, now)) {
+            long perSecond = events.sumThenReset() * TimeUnit.SECONDS.toNanos(1) / (now - last);
+            long beyond = perSecond - QUIET_EVENTS_PER_SECOND;
+            underLoadNanos = Math.clamp(beyond * NANOS_EACH_EVENT, 0, LONGEST_UNDER_LOAD_NANOS);
+        }
     }
 
     /// Sleeps until the next write is due.
     ///
     /// @param lastNanos time of the last write
     void await(long lastNanos) throws InterruptedException {
-        long left = pauseNanos() - (System.nanoTime() - lastNanos);
+        long left = pauseNanos() - (nanoTime.getAsLong() - lastNanos);
         if (left > NANOS_EACH) {
             Thread.sleep(Duration.ofNanos(left));
         }

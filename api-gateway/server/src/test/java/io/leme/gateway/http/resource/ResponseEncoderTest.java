@@ -43,7 +43,8 @@ class ResponseEncoderTest {
     private static final String META = ";g=meta.k8s.io;v=v1";
     private static final ProtobufWriter WRITER = new ProtobufWriter(ProtobufSchemas.load());
 
-    private final ResponseEncoder responses = new ResponseEncoder(WRITER, InstantSource.system());
+    private final ResponseEncoder responses =
+            new ResponseEncoder(WRITER, new SharedEncodings(), InstantSource.system());
 
     @ParameterizedTest
     @CsvSource({

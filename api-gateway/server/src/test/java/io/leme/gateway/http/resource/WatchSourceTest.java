@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.http.Message;
 import io.leme.gateway.http.Reply;
+import io.leme.gateway.http.body.RecentEncodings;
 import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.WatchSignal;
 import io.leme.machinery.codec.ApiObject;
@@ -83,8 +84,10 @@ class WatchSourceTest {
     }
 
     private Reply.Source source() {
-        var lines = new JsonWatchEventEncoder(new WatchEventObject.Metadata("v1"));
-        return new WatchSource(watch, lines, new WatchWriteInterval());
+        var lines =
+                new JsonWatchEventEncoder(
+                        new WatchEventObject.Metadata("v1"), new RecentEncodings());
+        return new WatchSource(watch, lines, new WatchWriteInterval(System::nanoTime));
     }
 
     private boolean take(List<Message> messages) {

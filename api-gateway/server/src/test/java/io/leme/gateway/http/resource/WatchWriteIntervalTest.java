@@ -1,0 +1,29 @@
+package io.leme.gateway.http.resource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+class WatchWriteIntervalTest {
+    private final AtomicLong nanos = new AtomicLong();
+    private final WatchWriteInterval interval = new WatchWriteInterval(nanos::get);
+
+    @Test
+    void writesArePacedOnlyWhileThereAreManyEvents() {
+        interval.opened();
+
+        assertThat(afterASecondOf(1_500)).isLessThan(Duration.ofNanos(100_000));
+        assertThat(afterASecondOf(100_000)).isEqualTo(Duration.ofMillis(6));
+        assertThat(afterASecondOf(10)).isLessThan(Duration.ofNanos(100_000));
+    }
+
+    private Duration afterASecondOf(int events) {
+        for (int i = 0; i < events; i++) {
+            interval.count();
+        }
+        nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+        return Duration.ofNanos(interval.pauseNanos());
+    }
+}
