@@ -1,7 +1,8 @@
 package io.leme.machinery.codec;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.machinery.codec.text.JsonCursor;
+import io.leme.machinery.codec.compact.IndirectText;
+import io.leme.machinery.codec.compact.ObjectText;
 import io.leme.machinery.codec.text.LazyTree;
 import io.leme.machinery.codec.text.TextTree;
 import io.leme.machinery.meta.NamespacedName;
@@ -24,19 +25,20 @@ import org.jspecify.annotations.Nullable;
 /// reads send the text. Readers of a few fields use [#view], [#meta], [#label] and [#field], which
 /// parse only those.
 ///
+/// A cache may replace the text by an [IndirectText].
+///
 /// The tree has `metadata.resourceVersion` set and is never changed.
 ///
 /// Threads: any. Fields are written without a lock, because two threads that compute the same field
 /// get equal values.
 public final class ApiObject {
     private static final String[] NO_FIELDS = {};
-    private static final int ABSENT = -1;
 
     private final long resourceVersion;
     private volatile @Nullable NamespacedName name;
     private volatile @Nullable ObjectNode tree;
     private volatile @Nullable WeakReference<ObjectNode> weakTree;
-    private volatile byte @Nullable [] json;
+    private volatile @Nullable ObjectText text;
     private volatile @Nullable Completed completed;
 
     /// Set before the object is shared, and not passed on to the objects that are made from it.
@@ -47,12 +49,9 @@ public final class ApiObject {
     /// Names and values of selectable fields, in turns; interned, because many objects agree.
     private volatile String[] fields = NO_FIELDS;
 
-    /// Offsets in the text, and lengths of encodings; 0 until they are needed.
-    private volatile int labelsFrom;
-
-    private volatile int metadataFrom;
-    private volatile int metadataTo;
+    /// Lengths of encodings; 0 until they are needed.
     private volatile int protobufBytes;
+
     private volatile int metadataProtobufBytes;
 
     /// Why a stored value can't be read.
@@ -101,7 +100,7 @@ public final class ApiObject {
                         ? own(JsonText.parseStored(stored), resourceVersion)
                         : new ApiObject(resourceVersion);
         object.name = name;
-        object.json = text;
+        object.text = textOf(text);
         return object;
     }
 
@@ -111,7 +110,7 @@ public final class ApiObject {
     /// @param stored its compact JSON without a version
     public static ApiObject written(ObjectNode tree, byte[] stored, long resourceVersion) {
         ApiObject object = own(tree, resourceVersion);
-        object.json = StoredJson.withVersion(stored, resourceVersion);
+        object.text = textOf(StoredJson.withVersion(stored, resourceVersion));
         return object;
     }
 
@@ -142,15 +141,49 @@ public final class ApiObject {
     /// The same object at another version: a deletion event carries the last state at the revision
     /// of the deletion.
     public ApiObject at(long otherVersion) {
-        byte[] known = json;
-        byte[] text =
+        ObjectText known = text;
+        byte[] other =
                 known == null
                         ? null
-                        : StoredJson.withOtherVersion(known, resourceVersion, otherVersion);
-        ApiObject object = text == null ? own(copy(), otherVersion) : new ApiObject(otherVersion);
+                        : StoredJson.withOtherVersion(known.bytes(), resourceVersion, otherVersion);
+        ApiObject object = other == null ? own(copy(), otherVersion) : new ApiObject(otherVersion);
         object.name = name();
-        object.json = text;
+        object.text = textOf(other);
+        IndirectText compact = known == null ? null : known.indirect();
+        if (other != null && compact != null && compact.isInMemory()) {
+            object.keepTextAs(
+                    new StoredJson.OtherVersion(
+                            compact, resourceVersion, otherVersion, other.length));
+        }
         return object;
+    }
+
+    private static @Nullable ObjectText textOf(byte @Nullable [] json) {
+        return json == null ? null : new ObjectText(json);
+    }
+
+    /// Lets go of the whole text of an object without a tree.
+    ///
+    /// @param compact the same text, in memory
+    public void keepTextAs(IndirectText compact) {
+        text().keepAs(compact);
+    }
+
+    /// The same object with a text that is elsewhere. It remembers the [#field]s read so far.
+    public ApiObject withText(IndirectText elsewhere) {
+        ApiObject object = new ApiObject(resourceVersion);
+        object.name = name();
+        object.text = new ObjectText(elsewhere);
+        object.fields = fields;
+        object.hidesFields = hidesFields;
+        object.protobufBytes = protobufBytes;
+        return object;
+    }
+
+    /// Whether the content can be read without waiting for a store.
+    public boolean hasText() {
+        ObjectText known = text;
+        return known == null || known.isInMemory();
     }
 
     /// This object with the defaults of `by`. The result is cached for the last `by`.
@@ -162,7 +195,7 @@ public final class ApiObject {
                 return result;
             }
         }
-        ObjectNode filled = copy();
+        ObjectNode filled = withTextTree().copy();
         boolean changed = by.complete(filled);
         ApiObject result = changed ? withText(JsonText.compact(filled)) : this;
         completed = new Completed(by, changed ? new WeakReference<>(result) : null);
@@ -200,18 +233,14 @@ public final class ApiObject {
     private ApiObject withText(byte[] text) {
         ApiObject object = new ApiObject(resourceVersion);
         object.name = name;
-        object.json = text;
+        object.text = textOf(text);
         return object;
     }
 
     /// A read-only tree for one thread, of which only the parts that are read get parsed.
     public ObjectNode view() {
         ObjectNode known = parsed();
-        if (known != null) {
-            return known;
-        }
-        locateMetadata();
-        return LazyTree.of(json(), metadataFrom, metadataTo);
+        return known == null ? text().view() : known;
     }
 
     /// Like [#view], for readers that don't go past the metadata.
@@ -227,20 +256,7 @@ public final class ApiObject {
 
     /// The part of [#json] that is the value of `metadata`, which every object has.
     public ByteBuffer metadataJson() {
-        locateMetadata();
-        return ByteBuffer.wrap(json(), metadataFrom, metadataTo - metadataFrom);
-    }
-
-    private void locateMetadata() {
-        if (metadataTo == 0) {
-            var cursor = new JsonCursor(json(), 0);
-            if (!cursor.find("metadata")) {
-                throw new IllegalStateException("an object without metadata");
-            }
-            metadataFrom = cursor.position();
-            cursor.skip();
-            metadataTo = cursor.position();
-        }
+        return text().metadata();
     }
 
     /// The length of this object in a protobuf list, which is measured once.
@@ -273,12 +289,8 @@ public final class ApiObject {
     }
 
     private ObjectNode read() {
-        byte[] text = json;
-        if (text == null) {
-            throw new IllegalStateException("an object without tree and text");
-        }
         try {
-            return JsonText.parseStored(text);
+            return JsonText.parseStored(json());
         } catch (IOException notAnObject) {
             throw ApiErrors.internal(
                     "the value of " + name() + " is not an object: " + notAnObject.getMessage());
@@ -311,19 +323,12 @@ public final class ApiObject {
 
     /// Null when the object does not have the label.
     public @Nullable String label(String key) {
-        if (tree != null) {
-            return meta().label(key);
-        }
-        var cursor = new JsonCursor(json(), 0);
-        if (labelsFrom == 0) {
-            labelsFrom =
-                    cursor.find("metadata") && cursor.find("labels") ? cursor.position() : ABSENT;
-        }
-        if (labelsFrom == ABSENT) {
-            return null;
-        }
-        cursor.moveTo(labelsFrom);
-        return cursor.find(key) ? cursor.scalar().asText("") : null;
+        return tree == null ? text().label(key) : meta().label(key);
+    }
+
+    /// The JSON of `metadata.labels`, as a copy.
+    public byte[] labelsJson() {
+        return text().labels();
     }
 
     /// The text of a selectable field, empty when it is absent.
@@ -350,20 +355,25 @@ public final class ApiObject {
 
     /// The length of [#json].
     public int jsonLength() {
-        return json().length;
+        return text().length();
     }
 
-    /// The memory of the text that is freed with this object.
+    /// The memory of the text, with its share of what it has in common with others. That share
+    /// changes.
     public int heldBytes() {
-        return json().length;
+        return text().heldBytes();
     }
 
-    /// Compact JSON text, UTF-8; shared, not to be changed.
+    /// Compact JSON text, UTF-8; shared, not to be changed. Blocks unless [#hasText].
     public byte[] json() {
-        byte[] known = json;
+        return text().bytes();
+    }
+
+    private ObjectText text() {
+        ObjectText known = text;
         if (known == null) {
-            known = JsonText.compact(tree());
-            json = known;
+            known = new ObjectText(JsonText.compact(tree()));
+            text = known;
         }
         return known;
     }

@@ -1,8 +1,10 @@
 package io.leme.machinery.codec;
 
+import io.leme.machinery.codec.compact.IndirectText;
 import io.leme.machinery.codec.text.JsonCursor;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Adds the resourceVersion to the JSON text of a stored object, which does not contain it. It is
@@ -44,6 +46,32 @@ final class StoredJson {
         System.arraycopy(text, 0, stored, 0, at);
         System.arraycopy(text, at + front.length, stored, at, stored.length - at);
         return withVersion(stored, version);
+    }
+
+    /// The text of an object at another version, which [#withOtherVersion] can make.
+    ///
+    /// @param length of the result
+    record OtherVersion(IndirectText original, long old, long version, int length)
+            implements IndirectText {
+        @Override
+        public byte[] read() {
+            return Objects.requireNonNull(withOtherVersion(original.read(), old, version));
+        }
+
+        @Override
+        public byte[] labels() {
+            return original.labels();
+        }
+
+        @Override
+        public int heldBytes() {
+            return original.heldBytes();
+        }
+
+        @Override
+        public boolean isInMemory() {
+            return original.isInMemory();
+        }
     }
 
     /// Replaces the `apiVersion`; null when the text has none.

@@ -107,6 +107,11 @@ final class CachedObjects {
         return new ArrayList<>(objects.subMap(namespace + "/", namespace + "0").values());
     }
 
+    /// Lets a state that the cache does not have share a base of the cache; needs no lock.
+    ApiObject compact(ApiObject object) {
+        return object.textOnly();
+    }
+
     UnreadableObjects unreadable() {
         return unreadable;
     }

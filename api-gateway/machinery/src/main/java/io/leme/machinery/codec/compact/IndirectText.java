@@ -1,0 +1,21 @@
+package io.leme.machinery.codec.compact;
+
+/// The JSON text of an object that is not kept as such, but made when it is needed.
+///
+/// Threads: any.
+public interface IndirectText {
+    /// The text; not to be changed. Blocks unless [#isInMemory].
+    ///
+    /// @throws io.leme.machinery.meta.status.ApiException if it has to be fetched, and can't be
+    byte[] read();
+
+    int length();
+
+    /// The JSON of `metadata.labels`, so that selectors need no text.
+    byte[] labels();
+
+    /// The memory that this text takes, with its share of what it has in common with others.
+    int heldBytes();
+
+    boolean isInMemory();
+}

@@ -1,0 +1,157 @@
+package io.leme.gateway.cache.objects;
+
+import io.leme.gateway.storage.ContinueToken;
+import io.leme.gateway.storage.ListQuery;
+import io.leme.gateway.storage.ObjectStore;
+import io.leme.gateway.storage.OnUnreadable;
+import io.leme.gateway.storage.ReadErrors;
+import io.leme.gateway.storage.ReadVersion;
+import io.leme.gateway.storage.SelectionPredicate;
+import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.StatusReason;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/// Reads the texts of stubs from the store.
+///
+/// It asks for the newest state first, because that is never compacted and is mostly the one in
+/// question.
+///
+/// Threads: any, but no event loop.
+public final class StoredTexts {
+    /// The texts that are read at once.
+    public static final int BATCH_BYTES = 2 << 20;
+
+    private static final int BATCH_OBJECTS = 500;
+    private static final int CONCURRENT_READS = 16;
+
+    /// A range is read if at least one in so many of its objects is needed.
+    private static final int DENSITY = 4;
+
+    private static final SelectionPredicate ALL =
+            SelectionPredicate.EVERYTHING.with(OnUnreadable.REPORT);
+
+    private final ObjectStore store;
+
+    /// @param store without a cache
+    public StoredTexts(ObjectStore store) {
+        this.store = store;
+    }
+
+    /// The first objects of a list, at least one, with their texts.
+    ///
+    /// @param revision at which the objects were current
+    /// @param contiguous whether they had no other keys between them
+    /// @throws ApiException Expired if one has changed, and the revision is compacted
+    public List<ApiObject> load(List<ApiObject> objects, long revision, boolean contiguous) {
+        List<ApiObject> batch = new ArrayList<>(objects.subList(0, batchSize(objects)));
+        if (contiguous && stubsOf(batch).size() > Math.max(1, batch.size() / DENSITY)) {
+            Map<NamespacedName, ApiObject> newest = new HashMap<>();
+            await(start(() -> range(batch.getFirst(), batch.size(), ContinueToken.NEWEST)))
+                    .forEach(each -> newest.put(each.name(), each));
+            batch.replaceAll(each -> {
+                ApiObject stored = newest.get(each.name());
+                return !each.hasText() && stored != null && isStateOf(each, stored) ? stored : each;
+            });
+        }
+        List<Integer> stubs = stubsOf(batch);
+        for (int from = 0; from < stubs.size(); from += CONCURRENT_READS) {
+            Map<Integer, Future<ApiObject>> reads = new HashMap<>();
+            for (int index : stubs.subList(from, Math.min(stubs.size(), from + CONCURRENT_READS))) {
+                ApiObject stub = batch.get(index);
+                reads.put(index, start(() -> load(stub, revision)));
+            }
+            reads.forEach((index, read) -> batch.set(index, await(read)));
+        }
+        return batch;
+    }
+
+    static int batchSize(List<ApiObject> objects) {
+        int size = 0;
+        long bytes = 0;
+        while (size < Math.min(objects.size(), BATCH_OBJECTS) && bytes < BATCH_BYTES) {
+            bytes += objects.get(size++).jsonLength();
+        }
+        return size;
+    }
+
+    private static List<Integer> stubsOf(List<ApiObject> objects) {
+        return IntStream.range(0, objects.size())
+                .filter(index -> !objects.get(index).hasText())
+                .boxed()
+                .toList();
+    }
+
+    ApiObject load(ApiObject stub, long revision) {
+        return store.get(stub.name(), new ReadVersion.MostRecent())
+                .filter(newest -> isStateOf(stub, newest))
+                .orElseGet(() -> loadReplaced(stub, revision));
+    }
+
+    /// The object of a stub that is not the newest state any more.
+    ///
+    /// @param revision at which it was
+    /// @throws ApiException Expired if the revision is compacted
+    public ApiObject loadReplaced(ApiObject stub, long revision) {
+        List<ApiObject> found = List.of();
+        try {
+            found = range(stub, 1, revision);
+        } catch (ApiException failure) {
+            // Its text is about a continue token, which the client has not sent.
+            failure.throwUnless(StatusReason.EXPIRED);
+        }
+        return found.stream()
+                .map(ReadErrors::requireReadable)
+                .filter(each -> isStateOf(stub, each))
+                .findFirst()
+                .orElseThrow(() ->
+                        ApiErrors.expired(
+                                "the store no longer has %s at resource version %d"
+                                        .formatted(stub.name(), revision)));
+    }
+
+    private List<ApiObject> range(ApiObject first, int count, long revision) {
+        String token = new ContinueToken(revision, first.name().path()).encode();
+        return store.list(new ListQuery(ALL, new ReadVersion.MostRecent(), count, token)).items();
+    }
+
+    private static boolean isStateOf(ApiObject stub, ApiObject stored) {
+        return stored.resourceVersion() == stub.resourceVersion()
+                && stored.name().equals(stub.name())
+                && stored.readError() == null;
+    }
+
+    /// On a thread of its own, a read is not charged to the request, which holds only one batch at
+    /// a time.
+    private static <T> Future<T> start(Supplier<T> read) {
+        var task = new FutureTask<>(read::get);
+        Thread.ofVirtual().name("cache-read").start(task);
+        return task;
+    }
+
+    /// The result of a read on another thread.
+    public static <T> T await(Future<T> read) {
+        try {
+            return read.get();
+        } catch (InterruptedException stopped) {
+            read.cancel(true);
+            Thread.currentThread().interrupt();
+            throw new ApiException(
+                    ApiErrors.timeout("the request was cancelled").status(), stopped);
+        } catch (ExecutionException failed) {
+            throw failed.getCause() instanceof RuntimeException cause
+                    ? cause
+                    : new IllegalStateException(failed);
+        }
+    }
+}
