@@ -76,6 +76,14 @@ public interface ObjectStore {
     /// Opens a watch; later errors are delivered as signals.
     ObjectWatch watch(WatchQuery query);
 
+    /// Opens the watch of a cache, [WatchQuery#everythingAfter]. A cache has the previous states,
+    /// so they need not be read: any write may be reported as ADDED, and a deletion with the name
+    /// alone. An object that was written through this store comes as the instance that its writer
+    /// got.
+    default ObjectWatch follow(long revision) {
+        return watch(WatchQuery.everythingAfter(revision));
+    }
+
     /// Opens a watch that returns objects in their stored version, without conversion.
     default ObjectWatch watchStored(WatchQuery query) {
         return watch(query);

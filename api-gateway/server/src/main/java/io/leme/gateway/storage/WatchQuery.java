@@ -10,6 +10,18 @@ import java.time.Duration;
 /// @param lifetime time after which the watch ends without an error
 public record WatchQuery(
         SelectionPredicate selection, Start start, boolean bookmarks, Duration lifetime) {
+    /// Effectively unlimited.
+    private static final Duration FOREVER = Duration.ofDays(36_500);
+
+    /// All changes after a revision, also those to values that can't be read, with bookmarks.
+    public static WatchQuery everythingAfter(long revision) {
+        return new WatchQuery(
+                SelectionPredicate.EVERYTHING.with(OnUnreadable.REPORT),
+                new Start.After(revision),
+                true,
+                FOREVER);
+    }
+
     /// The objects of the initial state. A watch that does not mark the end of that state never
     /// claims that it is complete, so it begins without the objects that can't be read.
     public SelectionPredicate stateSelection() {

@@ -140,7 +140,7 @@ public final class EtcdKeySpace implements KeySpace {
         WatchRequest request =
                 WatchRequest.of(KeyRange.prefix(ByteSequence.utf8(prefix)))
                         .withStartRevision(after + 1)
-                        .withPrevious(true)
+                        .withPrevious(listener.needsPreviousValues())
                         .withProgressNotify(true)
                         .withOwnStream(true);
         return new EtcdFeed(client.watches().watch(request, new FeedListener(listener)), progress);

@@ -81,6 +81,7 @@ final class FeedListener implements WatchListener {
         KeyValue previous = event.previous();
         byte[] before = previous == null ? null : previous.value().array();
         byte[] after = event.type() == WatchEvent.Type.PUT ? kv.value().array() : null;
-        return new KeySpace.KeyChange(kv.key().toUtf8(), before, after);
+        return new KeySpace.KeyChange(
+                kv.key().toUtf8(), before, after, after != null && kv.version() == 1);
     }
 }

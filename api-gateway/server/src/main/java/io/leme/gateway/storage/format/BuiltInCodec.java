@@ -168,4 +168,9 @@ final class BuiltInCodec implements ObjectCodec {
     public void remember(byte[] json) {
         own.remember(json);
     }
+
+    @Override
+    public boolean isServedAsIs(byte[] json) {
+        return own.hasOwnForm(json);
+    }
 }

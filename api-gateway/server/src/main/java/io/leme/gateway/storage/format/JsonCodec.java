@@ -63,4 +63,9 @@ final class JsonCodec implements ObjectCodec {
     public void remember(byte[] json) {
         own.remember(json);
     }
+
+    @Override
+    public boolean isServedAsIs(byte[] json) {
+        return own.hasOwnForm(json);
+    }
 }

@@ -34,4 +34,7 @@ sealed interface ObjectCodec permits BuiltInCodec, JsonCodec {
 
     /// Notes that the gateway has written this text of an object.
     void remember(byte[] json);
+
+    /// Whether [#decode] returns this text, which the gateway has made, without a change.
+    boolean isServedAsIs(byte[] json);
 }

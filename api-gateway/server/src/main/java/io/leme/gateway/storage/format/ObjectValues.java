@@ -33,6 +33,7 @@ public final class ObjectValues {
     private final ObjectCodec codec;
     private final ValueTransformer transformer;
     private final ValueTransformer definitionTransformer;
+    private final OwnWrites ownWrites = new OwnWrites();
     private final Set<ApiObject.ReadError> logged = ConcurrentHashMap.newKeySet();
 
     ObjectValues(
@@ -129,40 +130,48 @@ public final class ObjectValues {
 
     /// @param object must not be changed by the caller any more
     /// @param replaced null if there is no value, or if it is known to have no unknown fields
-    public NewValue prepare(ObjectNode object, @Nullable StoredValue replaced) {
+    public NewValue prepare(
+            NamespacedName name, ObjectNode object, @Nullable StoredValue replaced) {
         UnknownFields unknown = replaced == null ? null : replaced.unknown();
         byte[] json = text(object);
         Optional<byte[]> plain = codec.encode(object, json, unknown);
         if (plain.isPresent()) {
-            return readBack(plain.get(), unknown);
+            return readBack(name, plain.get(), unknown);
         }
         codec.remember(json);
-        return new NewValue(object, json, json, null);
+        return new NewValue(name, object, json, json, null);
     }
 
     /// The same object in an encoding that takes less room; empty if there is none.
     public Optional<NewValue> smaller(NewValue value) {
-        ObjectMeta.of(value.tree()).set("resourceVersion", "");
         return codec.encodeSmaller(value.tree(), value.unknown())
-                .map(plain -> readBack(plain, value.unknown()));
+                .map(plain -> readBack(value.name(), plain, value.unknown()));
     }
 
     /// The writer has to get the same object as all readers, and protobuf does not tell an empty
     /// list from none.
-    private NewValue readBack(byte[] plain, @Nullable UnknownFields unknown) {
+    private NewValue readBack(NamespacedName name, byte[] plain, @Nullable UnknownFields unknown) {
         try {
             byte[] json = codec.decode(plain).json();
-            return new NewValue(JsonText.parseStored(json), json, plain, unknown);
+            return new NewValue(name, JsonText.parseStored(json), json, plain, unknown);
         } catch (IOException failure) {
             throw ApiErrors.internal("the object can't be stored: " + failure.getMessage());
         }
     }
 
-    /// The bytes for the store.
+    /// The bytes for the store. If they are not written, the caller removes them from [#ownWrites].
     ///
     /// @throws ApiException if no value can be stored at present
     public byte[] toStorage(String key, NewValue value) {
-        return transformer.toStorage(key, value.plain());
+        byte[] stored = transformer.toStorage(key, value.plain());
+        if (value.unknown() == null && codec.isServedAsIs(value.json())) {
+            ownWrites.add(key, stored, value);
+        }
+        return stored;
+    }
+
+    public OwnWrites ownWrites() {
+        return ownWrites;
     }
 
     /// @param object modified: its resourceVersion is removed

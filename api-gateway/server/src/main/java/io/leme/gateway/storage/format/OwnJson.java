@@ -29,9 +29,7 @@ final class OwnJson {
     }
 
     boolean recognizes(byte[] text) {
-        if (text.length <= prefix.length
-                || text[text.length - 1] != '}'
-                || !Arrays.equals(text, 0, prefix.length, prefix, 0, prefix.length)) {
+        if (!hasOwnForm(text)) {
             return false;
         }
         long fingerprint = fingerprint(text);
@@ -42,6 +40,13 @@ final class OwnJson {
             remembered.setOpaque(slot(fingerprint), fingerprint);
         }
         return true;
+    }
+
+    /// Whether a text begins and ends like those that are recognized.
+    boolean hasOwnForm(byte[] text) {
+        return text.length > prefix.length
+                && text[text.length - 1] == '}'
+                && Arrays.equals(text, 0, prefix.length, prefix, 0, prefix.length);
     }
 
     void remember(byte[] text) {

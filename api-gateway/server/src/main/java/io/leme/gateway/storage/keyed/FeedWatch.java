@@ -3,10 +3,10 @@ package io.leme.gateway.storage.keyed;
 import io.leme.gateway.storage.ListQuery;
 import io.leme.gateway.storage.ObjectPage;
 import io.leme.gateway.storage.ObjectWatch;
-import io.leme.gateway.storage.OnUnreadable;
 import io.leme.gateway.storage.StoredType;
 import io.leme.gateway.storage.WatchQuery;
 import io.leme.gateway.storage.WatchSignal;
+import io.leme.gateway.storage.format.NewValue;
 import io.leme.gateway.storage.format.ObjectValues;
 import io.leme.gateway.storage.watch.BufferedWatch;
 import io.leme.gateway.storage.watch.ObjectChange;
@@ -26,11 +26,12 @@ final class FeedWatch implements ObjectWatch, KeySpace.Listener {
     private final StoredType type;
     private final BufferedWatch session;
     private final PageReader pages;
-    private final boolean readsPreviousStates;
+    private final boolean feedsCache;
     private volatile KeySpace.@Nullable Feed feed;
 
-    private FeedWatch(StoredType type, BufferedWatch session, PageReader pages, WatchQuery query) {
-        this.readsPreviousStates = query.selection().onUnreadable() != OnUnreadable.REPORT;
+    private FeedWatch(
+            StoredType type, BufferedWatch session, PageReader pages, boolean feedsCache) {
+        this.feedsCache = feedsCache;
         this.pages = pages;
         this.type = type;
         this.session = session;
@@ -50,6 +51,14 @@ final class FeedWatch implements ObjectWatch, KeySpace.Listener {
         };
     }
 
+    /// As [io.leme.gateway.storage.ObjectStore#follow].
+    static ObjectWatch follow(KeySpace keys, StoredType type, PageReader pages, long revision) {
+        BufferedWatch session =
+                BufferedWatch.open(
+                        WatchQuery.everythingAfter(revision), type.fields(), List.of(), revision);
+        return new FeedWatch(type, session, pages, true).openFeed(keys, revision);
+    }
+
     private static FeedWatch start(
             KeySpace keys,
             StoredType type,
@@ -59,11 +68,23 @@ final class FeedWatch implements ObjectWatch, KeySpace.Listener {
             long revision) {
         List<ApiObject> items = state == null ? List.of() : state.items();
         BufferedWatch session = BufferedWatch.open(query, type.fields(), items, revision);
-        FeedWatch watch = new FeedWatch(type, session, pages, query);
-        KeySpace.Feed feed = keys.feed(type.keyPrefix(), revision, watch);
-        watch.feed = feed;
-        session.onEnd(feed::close);
-        return watch;
+        return new FeedWatch(type, session, pages, false).openFeed(keys, revision);
+    }
+
+    private FeedWatch openFeed(KeySpace keys, long revision) {
+        KeySpace.Feed opened = keys.feed(type.keyPrefix(), revision, this);
+        feed = opened;
+        Runnable unfollow = feedsCache ? pages.values().ownWrites().follow() : () -> {};
+        session.onEnd(() -> {
+            unfollow.run();
+            opened.close();
+        });
+        return this;
+    }
+
+    @Override
+    public boolean needsPreviousValues() {
+        return !feedsCache;
     }
 
     @Override
@@ -112,13 +133,17 @@ final class FeedWatch implements ObjectWatch, KeySpace.Listener {
         ApiObject now = null;
         if (change.after() != null) {
             pages.noteValue(change.after());
-            now = values.read(key, change.after(), revision).object();
+            NewValue own = feedsCache ? values.ownWrites().remove(key, change.after()) : null;
+            now =
+                    own == null
+                            ? values.read(key, change.after(), revision).object()
+                            : own.at(revision);
         }
         ApiObject then = null;
-        if (change.before() != null) {
-            then = readsPreviousStates ? values.read(key, change.before(), revision).object() : now;
+        if (change.before() != null && !feedsCache) {
+            then = values.read(key, change.before(), revision).object();
         }
-        // The last state of a deleted object may have been compacted.
+        // The last state of a deleted object may not have been read, or may have been compacted.
         boolean known = then != null || now != null;
         return new ObjectChange(
                 type.nameOf(key), known ? then : values.nameOnly(key, revision), now, revision);

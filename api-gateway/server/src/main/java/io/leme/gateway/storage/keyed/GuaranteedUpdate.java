@@ -122,7 +122,7 @@ final class GuaranteedUpdate {
     }
 
     private AttemptResult write(State state, ObjectNode next, List<WriteGuard> guards) {
-        NewValue value = values.prepare(next, state.stored());
+        NewValue value = values.prepare(name, next, state.stored());
         if (state.object().filter(each -> value.isSameAs(each, state.stored())).isPresent()) {
             State present = confirmed(state);
             if (present.revision() != state.revision()) {

@@ -96,8 +96,14 @@ public final class KeyObjectStore implements ObjectStore {
 
     @Override
     public ApiObject create(NamespacedName name, ObjectNode object, List<WriteGuard> guards) {
-        NewValue value = values.prepare(object, null);
-        return switch (creation.put("create", name, values.toStorage(key(name), value), guards)) {
+        NewValue value = values.prepare(name, object, null);
+        ValueWrite write =
+                ValueWrite.send(
+                        values,
+                        key(name),
+                        value,
+                        bytes -> creation.put("create", name, bytes, guards));
+        return switch (write.attempt()) {
             case KeySpace.Attempt.Done(long revision) -> value.at(revision);
             case KeySpace.Attempt.Lost(Optional<KeySpace.Entry> current) ->
                     throw current.isPresent()
@@ -164,6 +170,11 @@ public final class KeyObjectStore implements ObjectStore {
     @Override
     public ObjectWatch watch(WatchQuery query) {
         return errors.call("watch", () -> FeedWatch.open(keys, type, query, pages));
+    }
+
+    @Override
+    public ObjectWatch follow(long revision) {
+        return errors.call("watch", () -> FeedWatch.follow(keys, type, pages, revision));
     }
 
     @Override

@@ -58,12 +58,19 @@ public interface KeySpace {
 
     /// @param before value before the change; null if there was none or it is no longer available
     /// @param after value after the change; null for a deletion
+    /// @param created whether the key did not exist before
     @SuppressWarnings("ArrayRecordComponent") // Nobody compares changes.
-    record KeyChange(String key, byte @Nullable [] before, byte @Nullable [] after) {}
+    record KeyChange(
+            String key, byte @Nullable [] before, byte @Nullable [] after, boolean created) {}
 
     /// Receives the changes below a prefix. Calls are made one at a time; they may block, which
     /// slows down only this feed.
     interface Listener {
+        /// If not, the feed may leave out [KeyChange#before].
+        default boolean needsPreviousValues() {
+            return true;
+        }
+
         /// @param changes all that this revision has made below the prefix
         void onRevision(long revision, List<KeyChange> changes) throws InterruptedException;
 

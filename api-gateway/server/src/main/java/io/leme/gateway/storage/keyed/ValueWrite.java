@@ -24,14 +24,32 @@ record ValueWrite(NewValue value, KeySpace.Attempt attempt) {
             BooleanSupplier replacesProtobuf,
             Function<byte[], KeySpace.Attempt> put) {
         try {
-            return new ValueWrite(value, put.apply(values.toStorage(key, value)));
+            return send(values, key, value, put);
         } catch (ApiException failure) {
             failure.throwUnless(StatusReason.REQUEST_ENTITY_TOO_LARGE);
             if (!replacesProtobuf.getAsBoolean()) {
                 throw failure;
             }
             NewValue smaller = values.smaller(value).orElseThrow(() -> failure);
-            return new ValueWrite(smaller, put.apply(values.toStorage(key, smaller)));
+            return send(values, key, smaller, put);
+        }
+    }
+
+    /// Sends a value as it is.
+    static ValueWrite send(
+            ObjectValues values,
+            String key,
+            NewValue value,
+            Function<byte[], KeySpace.Attempt> put) {
+        byte[] stored = values.toStorage(key, value);
+        KeySpace.Attempt attempt = null;
+        try {
+            attempt = put.apply(stored);
+            return new ValueWrite(value, attempt);
+        } finally {
+            if (!(attempt instanceof KeySpace.Attempt.Done)) {
+                values.ownWrites().remove(key, stored);
+            }
         }
     }
 }

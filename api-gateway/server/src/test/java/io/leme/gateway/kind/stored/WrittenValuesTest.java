@@ -20,6 +20,7 @@ import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.ProtobufReader;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.option.WriteOptions;
 import java.security.SecureRandom;
 import java.time.InstantSource;
@@ -65,7 +66,10 @@ class WrittenValuesTest {
                                     .findFirst()
                                     .orElseThrow());
             ObjectNode read = values.read(value.key(), value.bytes(), 1).object().copy();
-            byte[] written = values.toStorage(value.key(), values.prepare(read, null));
+            byte[] written =
+                    values.toStorage(
+                            value.key(),
+                            values.prepare(NamespacedName.of(ObjectMeta.of(read)), read, null));
             if (!Arrays.equals(written, value.bytes())) {
                 different.add(value.key());
             }

@@ -211,7 +211,12 @@ public final class HeapKeySpace implements KeySpace {
                 calls.add(listener -> {
                     listener.onRevision(
                             change.revision(),
-                            List.of(new KeyChange(change.key(), change.before(), change.after())));
+                            List.of(
+                                    new KeyChange(
+                                            change.key(),
+                                            change.before(),
+                                            change.after(),
+                                            change.before() == null)));
                     return true;
                 });
             }

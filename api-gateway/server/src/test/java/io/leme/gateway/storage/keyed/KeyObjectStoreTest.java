@@ -7,8 +7,11 @@ import io.leme.gateway.storage.ListQuery;
 import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.ObjectStoreContract;
 import io.leme.gateway.storage.ObjectUpdate;
+import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.gateway.storage.UpdateOutcome;
+import io.leme.gateway.storage.WatchSignal;
+import io.leme.gateway.storage.WatchSignal.ChangeType;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
@@ -84,6 +87,30 @@ class KeyObjectStoreTest extends ObjectStoreContract {
         paint("default", "a", "blue");
         assertThat(store.guaranteedUpdate(stale.name(), stale, update).effect())
                 .isEqualTo(UpdateOutcome.Effect.UPDATED);
+    }
+
+    @Test
+    void aCacheGetsTheInstanceOfTheWriterAndDecodesTheWritesOfOthers() throws Exception {
+        try (ObjectWatch feed = store.follow(keys.revision())) {
+            ApiObject created = create("default", "a", "red");
+            ApiObject updated = paint("default", "a", "blue").object();
+            var other = new KeyObjectStore(keys, TYPE);
+            var green = new ObjectUpdate.Decision.Write(painted(updated, "green"));
+            ApiObject foreign = other.guaranteedUpdate(created.name(), _ -> green).object();
+            ApiObject deleted = store.delete(created.name(), _ -> {});
+
+            assertThat(changed(feed).object()).isSameAs(created);
+            assertThat(changed(feed).object()).isSameAs(updated);
+            assertThat(changed(feed).object().json()).isEqualTo(foreign.json());
+            WatchSignal.Changed deletion = changed(feed);
+            assertThat(deletion.type()).isEqualTo(ChangeType.DELETED);
+            assertThat(deletion.object().name()).isEqualTo(created.name());
+            assertThat(deletion.object().resourceVersion()).isEqualTo(deleted.resourceVersion());
+        }
+    }
+
+    private static WatchSignal.Changed changed(ObjectWatch feed) throws InterruptedException {
+        return (WatchSignal.Changed) feed.next();
     }
 
     private static ObjectUpdate.Decision darken(ApiObject current, List<String> seen) {

@@ -15,6 +15,7 @@ import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.codec.schema.ProtobufSchemas;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersionKind;
+import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.status.ApiErrors;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -63,7 +64,7 @@ class ValueWriteTest {
         return ValueWrite.of(
                 values,
                 KEY,
-                values.prepare(secret, null),
+                values.prepare(new NamespacedName("default", "a"), secret, null),
                 () -> replacesProtobuf,
                 bytes -> {
                     if (bytes.length > STORE_LIMIT_BYTES) {
