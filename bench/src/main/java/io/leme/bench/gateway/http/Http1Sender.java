@@ -14,6 +14,7 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.Map;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,7 @@ final class Http1Sender extends SimpleChannelInboundHandler<HttpObject> implemen
     private static final int MAX_CHUNK_BYTES = 64 * 1024;
 
     private final ApiEndpoint endpoint;
+    private final Map<String, String> moreHeaders;
     private final Queue<Pending> waiting = new ArrayDeque<>();
     private @Nullable ChannelPipeline pipeline;
     private @Nullable ResponseHandler current;
@@ -31,8 +33,9 @@ final class Http1Sender extends SimpleChannelInboundHandler<HttpObject> implemen
 
     private record Pending(OutgoingRequest request, ResponseHandler handler) {}
 
-    Http1Sender(ApiEndpoint endpoint) {
+    Http1Sender(ApiEndpoint endpoint, Map<String, String> moreHeaders) {
         this.endpoint = endpoint;
+        this.moreHeaders = moreHeaders;
     }
 
     @Override
@@ -68,6 +71,7 @@ final class Http1Sender extends SimpleChannelInboundHandler<HttpObject> implemen
                 .set(HttpHeaderNames.HOST, endpoint.url().getRawAuthority())
                 .set(HttpHeaderNames.ACCEPT, request.accept())
                 .set(HttpHeaderNames.USER_AGENT, OutgoingRequest.USER_AGENT);
+        moreHeaders.forEach(encoded.headers()::set);
         endpoint.token()
                 .ifPresent(token ->
                         encoded.headers().set(HttpHeaderNames.AUTHORIZATION, "Bearer " + token));

@@ -19,6 +19,7 @@ import io.netty.handler.codec.http2.Http2Stream;
 import io.netty.util.collection.IntObjectHashMap;
 import io.netty.util.collection.IntObjectMap;
 import java.io.IOException;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Sends requests as streams of one HTTP/2 connection, with the windows of Go's client.
@@ -30,6 +31,7 @@ final class Http2Sender extends Http2EventAdapter implements RequestSender {
     private static final int MAX_HEADER_BYTES = 10 << 20;
 
     private final ApiEndpoint endpoint;
+    private final Map<String, String> moreHeaders;
     private final Http2ConnectionHandler codec;
     private final IntObjectMap<Exchange> exchanges = new IntObjectHashMap<>();
     private @Nullable ChannelHandlerContext context;
@@ -44,8 +46,9 @@ final class Http2Sender extends Http2EventAdapter implements RequestSender {
         }
     }
 
-    Http2Sender(ApiEndpoint endpoint) {
+    Http2Sender(ApiEndpoint endpoint, Map<String, String> moreHeaders) {
         this.endpoint = endpoint;
+        this.moreHeaders = moreHeaders;
         this.codec =
                 new Http2ConnectionHandlerBuilder()
                         .server(false)
@@ -111,6 +114,7 @@ final class Http2Sender extends Http2EventAdapter implements RequestSender {
                         .path(endpoint.path(request.path()))
                         .set(HttpHeaderNames.ACCEPT, request.accept())
                         .set(HttpHeaderNames.USER_AGENT, OutgoingRequest.USER_AGENT);
+        moreHeaders.forEach(headers::set);
         endpoint.token()
                 .ifPresent(token -> headers.set(HttpHeaderNames.AUTHORIZATION, "Bearer " + token));
         if (request.hasBody()) {

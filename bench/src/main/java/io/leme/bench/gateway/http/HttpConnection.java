@@ -5,10 +5,19 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
 
 /// An open connection. Any thread may send requests on it.
-record HttpConnection(Channel channel, RequestSender sender) {
-    void send(OutgoingRequest request, ResponseHandler handler) {
+public final class HttpConnection {
+    private final Channel channel;
+    private final RequestSender sender;
+
+    HttpConnection(Channel channel, RequestSender sender) {
+        this.channel = channel;
+        this.sender = sender;
+    }
+
+    public void send(OutgoingRequest request, ResponseHandler handler) {
         if (!channel.isActive()) {
             // Not at once: the handler may send the next request, which fails too.
             channel.eventLoop()
@@ -20,19 +29,37 @@ record HttpConnection(Channel channel, RequestSender sender) {
         }
     }
 
-    /// Waits for the end of the TLS handshake.
-    ///
-    /// @throws IOException if it fails, or the server does not support the protocol
-    void awaitHandshake(HttpProtocol protocol) throws IOException, InterruptedException {
+    /// Ends with the TLS handshake. Fails with an `IOException` if that fails, or the server does
+    /// not support the protocol.
+    CompletableFuture<HttpConnection> handshake(HttpProtocol protocol) {
         SslHandler tls = channel.pipeline().get(SslHandler.class);
-        if (tls == null || !tls.handshakeFuture().await().isSuccess()) {
-            Throwable cause = tls == null ? null : tls.handshakeFuture().cause();
-            throw new IOException("the TLS handshake failed: " + cause, cause);
+        if (tls == null) {
+            return CompletableFuture.failedFuture(
+                    new IOException("the TLS handshake failed: the connection is closed"));
         }
-        if (protocol == HttpProtocol.HTTP_2
-                && !protocol.alpnName().equals(tls.applicationProtocol())) {
-            throw new IOException("the server does not support HTTP/2");
-        }
+        var done = new CompletableFuture<HttpConnection>();
+        var _ =
+                tls.handshakeFuture()
+                        .addListener(result -> {
+                            if (!result.isSuccess()) {
+                                done.completeExceptionally(
+                                        new IOException(
+                                                "the TLS handshake failed: " + result.cause(),
+                                                result.cause()));
+                            } else if (protocol == HttpProtocol.HTTP_2
+                                    && !protocol.alpnName().equals(tls.applicationProtocol())) {
+                                close();
+                                done.completeExceptionally(
+                                        new IOException("the server does not support HTTP/2"));
+                            } else {
+                                done.complete(this);
+                            }
+                        });
+        return done;
+    }
+
+    public boolean isOpen() {
+        return channel.isActive();
     }
 
     void stopReading() {
@@ -54,7 +81,7 @@ record HttpConnection(Channel channel, RequestSender sender) {
         }
     }
 
-    void close() {
+    public void close() {
         var _ = channel.close();
     }
 }

@@ -6,6 +6,7 @@ import io.netty.handler.ssl.ApplicationProtocolConfig.SelectedListenerFailureBeh
 import io.netty.handler.ssl.ApplicationProtocolConfig.SelectorFailureBehavior;
 import io.netty.handler.ssl.ApplicationProtocolNames;
 import java.util.Arrays;
+import java.util.Map;
 
 /// Version of HTTP that connections use.
 public enum HttpProtocol {
@@ -44,10 +45,10 @@ public enum HttpProtocol {
                 alpnName);
     }
 
-    RequestSender newSender(ApiEndpoint endpoint) {
+    RequestSender newSender(ApiEndpoint endpoint, Map<String, String> moreHeaders) {
         return switch (this) {
-            case HTTP_1_1 -> new Http1Sender(endpoint);
-            case HTTP_2 -> new Http2Sender(endpoint);
+            case HTTP_1_1 -> new Http1Sender(endpoint, moreHeaders);
+            case HTTP_2 -> new Http2Sender(endpoint, moreHeaders);
         };
     }
 }
