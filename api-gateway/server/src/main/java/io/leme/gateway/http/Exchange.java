@@ -35,6 +35,8 @@ public final class Exchange {
     private User user = User.ANONYMOUS;
     private @Nullable User impersonator;
     private boolean served;
+    private boolean relayed;
+    private boolean compressesWatchList;
     private int cutWarningsChars;
     private String auditId = "";
     private Optional<RequestAudit> audit = Optional.empty();
@@ -105,6 +107,24 @@ public final class Exchange {
     /// Whether the requested resource was found in the catalog.
     public boolean isServed() {
         return served;
+    }
+
+    /// Marks that the response comes from another server, which has chosen its content encoding.
+    public void markRelayed() {
+        relayed = true;
+    }
+
+    public boolean isRelayed() {
+        return relayed || (info != null && info.isConnect());
+    }
+
+    /// Marks that the client accepts gzip, and that the feature gate for watch lists is on.
+    public void allowCompressedWatchList() {
+        compressesWatchList = true;
+    }
+
+    public boolean compressesWatchList() {
+        return compressesWatchList;
     }
 
     /// Adds a `Warning` header for the user of the client. Repeated texts are dropped, and so is

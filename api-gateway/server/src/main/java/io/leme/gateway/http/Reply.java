@@ -17,6 +17,11 @@ public sealed interface Reply {
     /// Returns a copy of the reply with another header field.
     Reply with(String name, String value);
 
+    /// Returns a copy with the header fields of a body that is compressed.
+    default Reply markedGzip() {
+        return with("content-encoding", "gzip").with("vary", "Accept-Encoding");
+    }
+
     /// A reply with a complete body.
     ///
     /// @param body must not be changed afterwards; replies are sent and never compared

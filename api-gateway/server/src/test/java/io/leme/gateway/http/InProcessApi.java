@@ -87,7 +87,8 @@ final class InProcessApi implements AutoCloseable {
                                 deadlines,
                                 clock),
                         new RequestMetrics(),
-                        new ProtobufWriter(SCHEMAS));
+                        new ProtobufWriter(SCHEMAS),
+                        features);
     }
 
     /// @param target path and query

@@ -4,6 +4,7 @@ package io.leme.machinery.meta.release;
 /// constant here.
 public enum FeatureGate {
     ALLOW_UNSAFE_MALFORMED_OBJECT_DELETION("AllowUnsafeMalformedObjectDeletion"),
+    API_RESPONSE_COMPRESSION("APIResponseCompression"),
     CLUSTER_TRUST_BUNDLE("ClusterTrustBundle"),
     CONSTRAINED_IMPERSONATION("ConstrainedImpersonation"),
     DRA_RESOURCE_CLAIM_GRANULAR_STATUS_AUTHORIZATION("DRAResourceClaimGranularStatusAuthorization"),
@@ -19,7 +20,8 @@ public enum FeatureGate {
     POD_CERTIFICATE_REQUEST("PodCertificateRequest"),
     POD_LEVEL_RESOURCES_FIX_DEFAULTING("PodLevelResourcesFixDefaulting"),
     POD_LEVEL_RESOURCES_FIX_KUBELET_QOS_CLASS("PodLevelResourcesFixKubeletQOSClass"),
-    POD_TOPOLOGY_LABELS_ADMISSION("PodTopologyLabelsAdmission");
+    POD_TOPOLOGY_LABELS_ADMISSION("PodTopologyLabelsAdmission"),
+    WATCH_LIST_COMPRESSION("WatchListCompression");
 
     private final String spelling;
 

@@ -2,45 +2,58 @@ package io.leme.gateway.http.filter;
 
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
+import io.leme.gateway.http.Message;
 import io.leme.gateway.http.Reply;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.leme.gateway.http.gzip.GzipMember;
+import io.leme.gateway.http.gzip.GzipSource;
+import io.leme.machinery.meta.release.FeatureGate;
+import io.leme.machinery.meta.release.Features;
+import java.util.List;
 
-/// Compresses large responses to reads for clients that accept gzip. Watches are never compressed,
-/// because a small event would wait in the compressor for the next one.
+/// Compresses large responses for clients that accept gzip, and lets watch lists compress their
+/// events. What another server has answered is passed on as it is.
 final class GzipFilter implements Filter {
     /// Below this size compression costs more than it saves; the limit of kube-apiserver.
     static final int SMALLEST = 128 * 1024;
 
-    @Override
-    public Reply handle(Exchange exchange, Handler next) {
-        Reply reply = next.handle(exchange);
-        boolean asked = exchange.request().header("accept-encoding").contains("gzip");
-        boolean reading = exchange.request().method().equals("GET");
-        return switch (reply) {
-            case Reply.Full whole when asked && reading && whole.body().length > SMALLEST ->
-                    new Reply.Full(whole.code(), whole.fields(), gzip(whole.body()))
-                            .with("content-encoding", "gzip")
-                            .with("vary", "Accept-Encoding");
-            case Reply.Full whole -> whole;
-            case Reply.Chunked pieces when asked && reading ->
-                    new Reply.Chunked(
-                                    pieces.code(), pieces.fields(), new GzipSource(pieces.source()))
-                            .with("content-encoding", "gzip")
-                            .with("vary", "Accept-Encoding");
-            case Reply.Chunked pieces -> pieces;
-            case Reply.Stream _, Reply.Upgrade _ -> reply;
-        };
+    private final boolean responses;
+    private final boolean watchLists;
+
+    GzipFilter(Features features) {
+        this.responses = features.enabled(FeatureGate.API_RESPONSE_COMPRESSION);
+        this.watchLists = features.enabled(FeatureGate.WATCH_LIST_COMPRESSION);
     }
 
-    private static byte[] gzip(byte[] body) {
-        var bytes = new ByteArrayOutputStream(body.length / 4);
-        try (var gzip = new FastGzipOutputStream(bytes)) {
-            gzip.write(body);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    @Override
+    public Reply handle(Exchange exchange, Handler next) {
+        if (!isAccepted(exchange.request().header("accept-encoding"))) {
+            return next.handle(exchange);
         }
-        return bytes.toByteArray();
+        if (watchLists) {
+            exchange.allowCompressedWatchList();
+        }
+        Reply reply = next.handle(exchange);
+        return responses && !exchange.isRelayed() ? compressed(reply) : reply;
+    }
+
+    /// As in kube-apiserver, `gzip` with a weight does not count.
+    private static boolean isAccepted(String encodings) {
+        for (String each : encodings.split(",", -1)) {
+            if (each.strip().equals("gzip")) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static Reply compressed(Reply reply) {
+        return switch (reply) {
+            case Reply.Full(int code, var fields, byte[] body) when body.length > SMALLEST ->
+                    new Reply.Full(code, fields, GzipMember.of(List.of(Message.of(body))))
+                            .markedGzip();
+            case Reply.Chunked(int code, var fields, var source) ->
+                    new Reply.Chunked(code, fields, new GzipSource(source)).markedGzip();
+            case Reply.Full _, Reply.Stream _, Reply.Upgrade _ -> reply;
+        };
     }
 }

@@ -56,7 +56,7 @@ public final class HandlerChain {
         List<Filter> filters = new ArrayList<>();
         filters.add(new AuditIdFilter(parts.clock())::handle);
         filters.add(new CacheControlFilter());
-        filters.add(new GzipFilter());
+        filters.add(new GzipFilter(features));
         filters.add(new MetricsFilter(metrics, parts.clock()));
         filters.add(new WarningFilter());
         filters.add(new ErrorFilter(writer));

@@ -71,6 +71,7 @@ public final class ForwardingHandler implements Handler {
 
     private Reply forward(Exchange exchange, RemoteServer server) {
         exchange.markServed();
+        exchange.markRelayed();
         if (!server.isAvailable()) {
             return Reply.text(UNAVAILABLE, "service unavailable\n");
         }

@@ -40,7 +40,26 @@ final class WatchHandler {
                         ? new ProtobufWatchEventEncoder(
                                 content, writer, encodings.objects(negotiated))
                         : new JsonWatchEventEncoder(content, encodings.objects(negotiated));
-        ObjectWatch watch = call.resource().watch(call.namespace(), options(call));
+        ListOptions options = options(call);
+        ObjectWatch watch = call.resource().watch(call.namespace(), options);
+        if (isCompressed(call, options)) {
+            var gzip =
+                    new GzipWatchEventEncoder(
+                            events, change -> encodings.compressedEvents(negotiated, change));
+            return stream(watch, gzip).markedGzip();
+        }
+        return stream(watch, events);
+    }
+
+    /// Only a watch list is, and not over WebSocket.
+    private static boolean isCompressed(ResourceCall call, ListOptions options) {
+        return call.exchange().compressesWatchList()
+                && options.sendInitialEvents().orElse(false)
+                && options.allowWatchBookmarks()
+                && call.request().header("upgrade").isEmpty();
+    }
+
+    private Reply stream(ObjectWatch watch, WatchEventEncoder events) {
         return new Reply.Stream(
                 ResponseEncoder.OK,
                 List.of(new HttpField("content-type", events.mediaType())),

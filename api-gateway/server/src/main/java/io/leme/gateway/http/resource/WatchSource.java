@@ -60,6 +60,7 @@ final class WatchSource implements Reply.Source, Reply.NonBlockingSource {
         if (messages.isEmpty()) {
             return open;
         }
+        events.complete(messages);
         long now = System.nanoTime();
         boolean there = sink.write(messages);
         if (open && there && bytes < ENOUGH_BYTES) {
@@ -85,6 +86,12 @@ final class WatchSource implements Reply.Source, Reply.NonBlockingSource {
 
     @Override
     public State take(List<Message> messages) {
+        State state = poll(messages);
+        events.complete(messages);
+        return state;
+    }
+
+    private State poll(List<Message> messages) {
         int bytes = 0;
         while (bytes < ENOUGH_BYTES) {
             WatchSignal ready = watch.poll();

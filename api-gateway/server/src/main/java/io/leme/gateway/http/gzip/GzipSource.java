@@ -1,0 +1,33 @@
+package io.leme.gateway.http.gzip;
+
+import io.leme.gateway.http.Message;
+import io.leme.gateway.http.Reply;
+import java.util.List;
+
+/// A gzip-compressed source. Compressed bytes are sent whenever enough of them have accumulated.
+///
+/// @param plain the uncompressed source
+public record GzipSource(Reply.Source plain) implements Reply.Source {
+    private static final int ENOUGH_BYTES = 16 * 1024;
+
+    @Override
+    public void writeTo(Reply.Sink sink) throws InterruptedException {
+        var member = new GzipMember();
+        boolean[] open = {true};
+        plain.writeTo(messages -> {
+            member.add(messages);
+            if (member.available() >= ENOUGH_BYTES) {
+                open[0] = sink.write(List.of(Message.of(member.take())));
+            }
+            return open[0];
+        });
+        if (open[0]) {
+            boolean _ = sink.write(List.of(Message.of(member.finish())));
+        }
+    }
+
+    @Override
+    public void stop() {
+        plain.stop();
+    }
+}
