@@ -4,29 +4,29 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.WireFormat;
 import io.leme.machinery.codec.schema.MessageSchema;
 import io.leme.machinery.codec.schema.ProtobufSchemas;
+import io.leme.machinery.codec.wire.FieldsByNumber;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.status.ApiException;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// Reads the protobuf encoding of Kubernetes: four magic bytes, then a `runtime.Unknown` that names
 /// the kind and contains the message.
 ///
 /// Threads: any.
 public final class ProtobufReader {
-    /// Nesting of messages. The schemas of custom resource definitions are nested deeper than the
-    /// default limit of the protobuf library.
-    private static final int MAX_DEPTH = 900;
 
     private static final byte[] MAGIC = {'k', '8', 's', 0};
 
     private final ProtobufSchemas schemas;
-    private final ProtobufToJson trees = new ProtobufToJson(false);
-    private final ProtobufToJson storedTrees = new ProtobufToJson(true);
+
+    /// By the name of the message.
+    private final Map<String, FieldsByNumber> fields = new ConcurrentHashMap<>();
 
     public ProtobufReader(ProtobufSchemas schemas) {
         this.schemas = schemas;
@@ -58,7 +58,7 @@ public final class ProtobufReader {
         ObjectNode object = JsonNodeFactory.instance.objectNode();
         object.put("kind", envelope.kind()).put("apiVersion", envelope.apiVersion());
         try {
-            storedTrees.fill(object, message(envelope.raw(), schema), schema);
+            object.setAll(ProtobufToJson.read(envelope.raw(), fieldsOf(schema), true));
         } catch (SchemaPruning.MistypedException | ApiException invalid) {
             throw new IOException("a field has an invalid value", invalid);
         }
@@ -98,8 +98,7 @@ public final class ProtobufReader {
         MessageSchema schema =
                 schemas.message(kind).orElseThrow(() -> DecodeErrors.notRegistered(kind));
         try {
-            ProtobufCost.charge(raw, schema.descriptor(), MAX_DEPTH);
-            trees.fill(object, message(raw, schema), schema);
+            object.setAll(ProtobufToJson.read(raw, fieldsOf(schema), false));
         } catch (IOException broken) {
             throw DecodeErrors.cannotBeHandled(kind, expected, "proto: " + broken.getMessage());
         } catch (SchemaPruning.MistypedException invalid) {
@@ -109,13 +108,8 @@ public final class ProtobufReader {
         return object;
     }
 
-    private static DynamicMessage message(ByteString raw, MessageSchema schema) throws IOException {
-        CodedInputStream in = raw.newCodedInput();
-        in.setRecursionLimit(MAX_DEPTH);
-        DynamicMessage.Builder message = DynamicMessage.newBuilder(schema.descriptor());
-        message.mergeFrom(in);
-        in.checkLastTagWas(0);
-        return message.build();
+    private FieldsByNumber fieldsOf(MessageSchema schema) {
+        return fields.computeIfAbsent(schema.name(), _ -> new FieldsByNumber(schema));
     }
 
     private static Envelope envelope(byte[] body, GroupVersionKind expected) {

@@ -6,37 +6,57 @@ import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.LongNode;
-import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.protobuf.ByteString;
-import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.DynamicMessage;
-import io.leme.common.syntax.GoDuration;
+import com.google.protobuf.UnknownFieldSet;
+import com.google.protobuf.WireFormat;
 import io.leme.machinery.codec.schema.FieldType;
 import io.leme.machinery.codec.schema.MessageSchema;
-import io.leme.machinery.codec.schema.ObjectSchema;
-import io.leme.machinery.meta.KubernetesTime;
-import io.leme.machinery.meta.format.Quantity;
+import io.leme.machinery.codec.syntax.TreeMeter;
+import io.leme.machinery.codec.wire.FieldsByNumber;
+import io.leme.machinery.codec.wire.FieldsByNumber.Field;
+import io.leme.machinery.codec.wire.FieldsByNumber.Shape;
+import io.leme.machinery.codec.wire.ScalarMessage;
+import io.leme.machinery.codec.wire.Tags;
 import java.io.IOException;
-import java.time.DateTimeException;
-import java.time.Instant;
 import java.util.Base64;
-import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/// Converts protobuf messages into the object trees that the same objects have in JSON.
+/// Reads a protobuf message, in one pass, into the tree that the same object has in JSON.
 ///
 /// Go's protobuf encoder writes every non-pointer field, including zeros, while its JSON encoder
 /// omits most of them. Zeros of scalars are therefore dropped, unless the table `json-facts.txt`
 /// says that they are significant.
+///
+/// The unknown fields of a stored message are kept, and the limits of request bodies don't apply to
+/// it.
 final class ProtobufToJson {
-    private static final int INT_OR_STRING_IS_TEXT = 1;
+    /// Nesting of messages. The schemas of custom resource definitions are nested deeper than the
+    /// default limit of the protobuf library.
+    private static final int MAX_DEPTH = 900;
 
+    private static final int DELIMITED = WireFormat.WIRETYPE_LENGTH_DELIMITED;
+
+    private final CodedInputStream in;
     private final boolean stored;
+    private final TreeMeter meter = new TreeMeter();
+    private int depth;
 
-    /// @param stored whether the messages come from the store. Their unknown fields are kept, and
-    ///   the limits of request bodies don't apply.
-    ProtobufToJson(boolean stored) {
+    /// Counts the values that are not zero, and the messages that are no zeros to their owner.
+    private long significant;
+
+    /// A message has come in several parts, which protobuf allows and Go never writes.
+    private static final class SplitMessageException extends IOException {
+        private static final long serialVersionUID = 1L;
+    }
+
+    private ProtobufToJson(ByteString message, boolean stored) {
+        this.in = message.newCodedInput();
         this.stored = stored;
     }
 
@@ -46,117 +66,202 @@ final class ProtobufToJson {
         return "$" + schema.name();
     }
 
-    /// Adds the fields of a message to an object.
-    void fill(ObjectNode object, DynamicMessage message, MessageSchema schema) {
-        for (MessageSchema.WireField field : schema.wireFields()) {
-            FieldDescriptor descriptor = field.descriptor();
-            if (descriptor.isRepeated()) {
-                repeated(object, message, field);
-            } else if (message.hasField(descriptor)) {
-                single(object, message.getField(descriptor), field);
-            }
-        }
-        if (stored && hasUnknownFields(message)) {
-            byte[] unknown = message.getUnknownFields().toByteArray();
-            object.put(unknownMember(schema), Base64.getEncoder().encodeToString(unknown));
+    /// @param stored whether the message comes from the store. If not, the current request is
+    ///   charged for the tree.
+    /// @throws IOException if the message is malformed
+    /// @throws SchemaPruning.MistypedException if a value is invalid
+    static ObjectNode read(ByteString message, FieldsByNumber fields, boolean stored)
+            throws IOException {
+        try {
+            return new ProtobufToJson(message, stored).structure(fields);
+        } catch (SplitMessageException _) {
+            ByteString merged = parse(message, fields.schema().descriptor(), stored).toByteString();
+            return new ProtobufToJson(merged, stored).structure(fields);
         }
     }
 
-    /// The library counts a known field with another wire type as unknown, whereas Go refuses it.
-    private static boolean hasUnknownFields(DynamicMessage message) {
-        if (message.getUnknownFields().isEmpty()) {
-            return false;
+    private static DynamicMessage parse(ByteString bytes, Descriptor type, boolean stored)
+            throws IOException {
+        if (!stored) {
+            ProtobufCost.charge(bytes, type, MAX_DEPTH);
         }
-        for (int number : message.getUnknownFields().asMap().keySet()) {
-            FieldDescriptor known = message.getDescriptorForType().findFieldByNumber(number);
-            if (known != null) {
-                throw new SchemaPruning.MistypedException(
-                        "wrong wire type of " + known.getFullName());
-            }
-        }
-        return true;
+        CodedInputStream in = bytes.newCodedInput();
+        in.setRecursionLimit(MAX_DEPTH);
+        DynamicMessage.Builder message = DynamicMessage.newBuilder(type).mergeFrom(in);
+        in.checkLastTagWas(0);
+        return message.build();
     }
 
-    private void repeated(
-            ObjectNode object, DynamicMessage message, MessageSchema.WireField field) {
-        FieldDescriptor descriptor = field.descriptor();
-        int count = message.getRepeatedFieldCount(descriptor);
-        if (count == 0) {
+    /// Reads up to the limit of the input.
+    private ObjectNode structure(FieldsByNumber fields) throws IOException {
+        @Nullable JsonNode[] values = new JsonNode[fields.size()];
+        UnknownFieldSet.Builder unknown = null;
+        for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
+            Field field = fields.find(WireFormat.getTagFieldNumber(tag));
+            int wireType = WireFormat.getTagWireType(tag);
+            if (field != null
+                    && (wireType == field.wireType
+                            || (wireType == DELIMITED && field.shape == Shape.LIST))) {
+                values[field.index] = field(field, wireType, values[field.index]);
+            } else if (stored) {
+                unknown =
+                        keep(tag, field, unknown == null ? UnknownFieldSet.newBuilder() : unknown);
+            } else {
+                Tags.skip(in, tag);
+            }
+        }
+        ObjectNode object = inOrder(fields, values);
+        if (unknown != null) {
+            object.put(
+                    unknownMember(fields.schema()),
+                    Base64.getEncoder().encodeToString(unknown.build().toByteArray()));
+        }
+        return object;
+    }
+
+    private static ObjectNode inOrder(FieldsByNumber fields, @Nullable JsonNode[] values) {
+        ObjectNode object = JsonNodeFactory.instance.objectNode();
+        for (int i = 0; i < values.length; i++) {
+            JsonNode value = values[i];
+            if (value == null || value.isMissingNode()) {
+                continue;
+            }
+            Field field = fields.at(i);
+            if (field.shape == Shape.INLINED) {
+                object.setAll((ObjectNode) value);
+            } else {
+                object.set(field.name, value);
+            }
+        }
+        return object;
+    }
+
+    /// @param known the field with this number, if only its wire type is wrong, which Go refuses
+    private UnknownFieldSet.Builder keep(
+            int tag, @Nullable Field known, UnknownFieldSet.Builder unknown) throws IOException {
+        if (known != null) {
+            throw new SchemaPruning.MistypedException(
+                    "wrong wire type of " + known.value.getFullName());
+        }
+        if (!unknown.mergeFieldFrom(tag, in)) {
+            throw Tags.strayEndOfGroup();
+        }
+        significant++;
+        return unknown;
+    }
+
+    /// @param before what earlier occurrences of the field have made
+    /// @return missing for a field that is dropped
+    private @Nullable JsonNode field(Field field, int wireType, @Nullable JsonNode before)
+            throws IOException {
+        if (field.shape == Shape.LIST) {
+            ArrayNode list =
+                    before == null ? JsonNodeFactory.instance.arrayNode() : (ArrayNode) before;
+            addElements(field, wireType, list);
+            return list.isEmpty() ? null : list;
+        }
+        if (field.shape == Shape.MAP) {
+            ObjectNode map =
+                    before == null ? JsonNodeFactory.instance.objectNode() : (ObjectNode) before;
+            addEntry(field, map);
+            return map;
+        }
+        if (field.isMessage && before != null) {
+            throw new SplitMessageException();
+        }
+        long known = significant;
+        JsonNode value = value(field);
+        boolean dropped = field.dropsZero && significant == known;
+        significant += field.isMessage ? 1 : 0;
+        if (dropped) {
+            return MissingNode.getInstance();
+        }
+        charge(TreeMeter.VALUE_BYTES);
+        return value;
+    }
+
+    private void addElements(Field field, int wireType, ArrayNode list) throws IOException {
+        significant++;
+        if (wireType == field.wireType) {
+            charge(TreeMeter.VALUE_BYTES + (field.isMessage ? TreeMeter.ELEMENT_BYTES : 0));
+            list.add(value(field));
             return;
         }
-
-        String name = field.schema().name();
-        switch (field.schema().type()) {
-            case FieldType.MapOf(FieldType valueType) -> {
-                ObjectNode map = object.putObject(name);
-                for (int i = 0; i < count; i++) {
-                    DynamicMessage entry = (DynamicMessage) message.getRepeatedField(descriptor, i);
-                    List<FieldDescriptor> parts = descriptor.getMessageType().getFields();
-                    map.set(
-                            String.valueOf(entry.getField(parts.get(0))),
-                            value(entry.getField(parts.get(1)), valueType));
-                }
-            }
-            case FieldType.ListOf(FieldType elementType) -> {
-                ArrayNode list = object.putArray(name);
-                for (int i = 0; i < count; i++) {
-                    list.add(value(message.getRepeatedField(descriptor, i), elementType));
-                }
-            }
-            case FieldType.Scalar scalar -> throw unexpectedShape(name);
-            case FieldType.Anything anything -> throw unexpectedShape(name);
-            case FieldType.Structure structure -> throw unexpectedShape(name);
+        int outer = enter();
+        while (!in.isAtEnd()) {
+            charge(TreeMeter.VALUE_BYTES);
+            list.add(value(field));
         }
+        leave(outer);
     }
 
-    private void single(ObjectNode object, Object value, MessageSchema.WireField field) {
-        if (field.inline()
-                && field.schema().type() instanceof FieldType.Structure(ObjectSchema inner)) {
-            fill(object, (DynamicMessage) value, (MessageSchema) inner);
-            return;
-        }
-        if (!field.schema().keepsZero() && isZero(value)) {
-            return;
-        }
-        if (field.dropsEmpty()
-                && value instanceof DynamicMessage empty
-                && isEmpty(empty)
-                && !(stored && hasUnknownFields(empty))) {
-            return;
-        }
-        object.set(field.schema().name(), value(value, field.schema().type()));
-    }
-
-    private JsonNode value(Object value, FieldType type) {
-        return switch (type) {
-            case FieldType.Scalar scalar -> scalar(value, scalar);
-            case FieldType.Anything anything -> raw((DynamicMessage) value);
-            case FieldType.Structure(ObjectSchema inner) -> {
-                ObjectNode object = JsonNodeFactory.instance.objectNode();
-                fill(object, (DynamicMessage) value, (MessageSchema) inner);
-                yield object;
+    private void addEntry(Field field, ObjectNode map) throws IOException {
+        significant++;
+        charge(3 * TreeMeter.VALUE_BYTES);
+        String key = "";
+        JsonNode value = null;
+        int outer = enter();
+        for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
+            if (tag == Tags.of(1, DELIMITED)) {
+                key = in.readString();
+            } else if (tag != Tags.of(2, field.valueWireType)) {
+                Tags.skip(in, tag);
+            } else if (value != null && field.isMessage) {
+                throw new SplitMessageException();
+            } else {
+                value = value(field);
             }
-            case FieldType.ListOf(FieldType elementType) ->
-                    wrappedList((DynamicMessage) value, elementType);
-            case FieldType.MapOf map -> throw unexpectedShape("a map inside of a list or map");
-        };
+        }
+        leave(outer);
+        map.set(key, value == null ? zero(field) : value);
     }
 
-    private static JsonNode scalar(Object value, FieldType.Scalar type) {
-        return switch (type) {
-            case STRING -> TextNode.valueOf(String.valueOf(value));
-            case INT32 -> IntNode.valueOf((Integer) value);
-            case INT64 -> whole((Long) value);
-            case NUMBER -> RawJson.finite(((Number) value).doubleValue());
-            case BOOLEAN -> BooleanNode.valueOf((Boolean) value);
-            case BYTES ->
-                    TextNode.valueOf(
-                            Base64.getEncoder().encodeToString(((ByteString) value).toByteArray()));
-            case TIME, MICRO_TIME -> time((DynamicMessage) value, type);
-            case DURATION -> TextNode.valueOf(GoDuration.format(number((DynamicMessage) value, 1)));
-            case QUANTITY -> quantity((DynamicMessage) value);
-            case INT_OR_STRING -> intOrString((DynamicMessage) value);
-        };
+    /// The zero of each wire type is written as bytes that are zero.
+    private JsonNode zero(Field field) throws IOException {
+        return new ProtobufToJson(ByteString.copyFrom(new byte[Long.BYTES]), stored).value(field);
+    }
+
+    private JsonNode value(Field field) throws IOException {
+        if (field.type instanceof FieldType.Scalar scalar) {
+            return field.isMessage ? scalarMessage(scalar) : scalar(scalar);
+        }
+        if (field.type instanceof FieldType.Anything) {
+            return raw(field);
+        }
+        int outer = enter();
+        JsonNode value =
+                field.type instanceof FieldType.Structure
+                        ? structure(field.inner())
+                        : wrappedTexts();
+        leave(outer);
+        return value;
+    }
+
+    private JsonNode scalar(FieldType.Scalar type) throws IOException {
+        if (type == FieldType.Scalar.STRING) {
+            String text = in.readString();
+            return counted(!text.isEmpty(), TextNode.valueOf(text));
+        }
+        if (type == FieldType.Scalar.BYTES) {
+            byte[] bytes = in.readByteArray();
+            return counted(
+                    bytes.length > 0, TextNode.valueOf(Base64.getEncoder().encodeToString(bytes)));
+        }
+        if (type == FieldType.Scalar.NUMBER) {
+            double number = in.readDouble();
+            return counted(number != 0, RawJson.finite(number));
+        }
+        long number = type == FieldType.Scalar.INT32 ? in.readInt32() : in.readInt64();
+        return counted(
+                number != 0,
+                type == FieldType.Scalar.BOOLEAN
+                        ? BooleanNode.valueOf(number != 0)
+                        : whole(number));
+    }
+
+    private JsonNode counted(boolean isSignificant, JsonNode value) {
+        significant += isSignificant ? 1 : 0;
+        return value;
     }
 
     /// The same node type that the JSON parser creates: small numbers are `IntNode`s, whatever the
@@ -165,47 +270,28 @@ final class ProtobufToJson {
         return value == (int) value ? IntNode.valueOf((int) value) : LongNode.valueOf(value);
     }
 
-    /// Go parses a quantity while it reads the message, and one without a text is zero.
-    private static JsonNode quantity(DynamicMessage message) {
-        boolean hasText = message.hasField(message.getDescriptorForType().findFieldByNumber(1));
-        String text = hasText ? text(message, 1) : "0";
-        return TextNode.valueOf(
-                Quantity.canonical(text)
-                        .orElseThrow(
-                                () -> new SchemaPruning.MistypedException(Quantity.problem(text))));
+    private JsonNode scalarMessage(FieldType.Scalar type) throws IOException {
+        ScalarMessage message = scalarMessage(type == FieldType.Scalar.QUANTITY ? 1 : 3);
+        return message.json(type, SchemaPruning.MistypedException::new);
     }
 
-    /// A time without seconds and nanoseconds is Go's zero time, which is null in JSON.
-    private static JsonNode time(DynamicMessage message, FieldType.Scalar type) {
-        if (isEmpty(message)) {
-            return NullNode.instance;
-        }
-
-        try {
-            Instant time = Instant.ofEpochSecond(number(message, 1), number(message, 2));
-            return TextNode.valueOf(
-                    type == FieldType.Scalar.TIME
-                            ? KubernetesTime.seconds(time)
-                            : KubernetesTime.microseconds(time));
-        } catch (DateTimeException | ArithmeticException outOfRange) {
-            throw new SchemaPruning.MistypedException("a time is out of range");
-        }
-    }
-
-    private static JsonNode intOrString(DynamicMessage message) {
-        return number(message, 1) == INT_OR_STRING_IS_TEXT
-                ? TextNode.valueOf(text(message, 3))
-                : IntNode.valueOf((int) number(message, 2));
+    private ScalarMessage scalarMessage(int bytesField) throws IOException {
+        int outer = enter();
+        ScalarMessage message = ScalarMessage.read(in, bytesField);
+        leave(outer);
+        significant += message.isZero() ? 0 : 1;
+        return message;
     }
 
     /// Raw JSON inside a message.
-    private JsonNode raw(DynamicMessage message) {
-        if (message.getDescriptorForType().getName().equals("JSONSchemaProps")) {
-            return RawJson.shallow(JsonSchemaPropsCodec.json(message));
+    private JsonNode raw(Field field) throws IOException {
+        Descriptor type = field.value.getMessageType();
+        if (type.getName().equals("JSONSchemaProps")) {
+            return RawJson.shallow(JsonSchemaPropsCodec.json(parse(in.readBytes(), type, stored)));
         }
-        ByteString bytes =
-                (ByteString) message.getField(message.getDescriptorForType().findFieldByNumber(1));
+        ByteString bytes = scalarMessage(1).bytesOrEmpty();
         if (!stored || bytes.isEmpty()) {
+            charge(TreeCost.ofRequestJson(bytes.toByteArray()));
             return RawJson.parse(bytes);
         }
         try {
@@ -215,40 +301,38 @@ final class ProtobufToJson {
         }
     }
 
-    private ArrayNode wrappedList(DynamicMessage message, FieldType elementType) {
-        FieldDescriptor items = message.getDescriptorForType().findFieldByNumber(1);
+    /// A message that only wraps a list of strings.
+    private ArrayNode wrappedTexts() throws IOException {
         ArrayNode list = JsonNodeFactory.instance.arrayNode();
-        for (int i = 0; i < message.getRepeatedFieldCount(items); i++) {
-            list.add(value(message.getRepeatedField(items, i), elementType));
+        for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
+            if (tag == Tags.of(1, DELIMITED)) {
+                charge(TreeMeter.VALUE_BYTES);
+                list.add(counted(true, TextNode.valueOf(in.readString())));
+            } else {
+                Tags.skip(in, tag);
+            }
         }
         return list;
     }
 
-    private static boolean isEmpty(DynamicMessage message) {
-        return message.getAllFields().values().stream().allMatch(ProtobufToJson::isZero);
+    /// Limits the input to the message that begins here.
+    ///
+    /// @return the limit before
+    private int enter() throws IOException {
+        if (++depth > MAX_DEPTH) {
+            throw new IOException("exceeded max depth");
+        }
+        return in.pushLimit(in.readRawVarint32());
     }
 
-    private static boolean isZero(Object value) {
-        return switch (value) {
-            case String text -> text.isEmpty();
-            case Number number -> number.doubleValue() == 0;
-            case Boolean flag -> !flag;
-            case ByteString bytes -> bytes.isEmpty();
-            default -> false;
-        };
+    private void leave(int outer) {
+        depth--;
+        in.popLimit(outer);
     }
 
-    private static long number(DynamicMessage message, int field) {
-        FieldDescriptor descriptor = message.getDescriptorForType().findFieldByNumber(field);
-        return ((Number) message.getField(descriptor)).longValue();
-    }
-
-    private static String text(DynamicMessage message, int field) {
-        FieldDescriptor descriptor = message.getDescriptorForType().findFieldByNumber(field);
-        return String.valueOf(message.getField(descriptor));
-    }
-
-    private static IllegalStateException unexpectedShape(String name) {
-        return new IllegalStateException("no such shape in the descriptors: " + name);
+    private void charge(long bytes) {
+        if (!stored) {
+            meter.add(bytes);
+        }
     }
 }
