@@ -7,6 +7,7 @@ import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.machinery.codec.schema.FieldSchema;
 import io.leme.machinery.codec.schema.FieldType;
 import io.leme.machinery.codec.schema.ObjectSchema;
+import io.leme.machinery.codec.text.SettledParts;
 import io.leme.machinery.meta.BundledText;
 import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.meta.status.FieldError;
@@ -25,6 +26,8 @@ final class FieldRules {
     private static final ObjectNode NOTHING = JsonNodeFactory.instance.objectNode();
 
     private final Map<String, List<FieldRuleLine>> rules = new HashMap<>();
+
+    private final SettledParts valid = new SettledParts();
 
     private FieldRules() {}
 
@@ -117,6 +120,16 @@ final class FieldRules {
     }
 
     private void descend(ValidatedField place, FieldType type) {
+        if (!valid.contains(place.value(), this, type)) {
+            int before = place.errors().size();
+            checkParts(place, type);
+            if (place.errors().size() == before) {
+                valid.add(place.value(), this, type);
+            }
+        }
+    }
+
+    private void checkParts(ValidatedField place, FieldType type) {
         switch (type) {
             case FieldType.Structure(ObjectSchema inner) -> {
                 if (place.value().isObject()) {
