@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.NamespacedName;
+import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 
 /// The properties of a resource type that a store needs.
 ///
@@ -15,13 +17,16 @@ import java.util.function.BiFunction;
 /// @param definitionKey key of the object that defines this type, which a [CreatePrecondition] is
 ///   about; empty for built-in types
 /// @param forms in which objects may be stored
+/// @param fieldLabels supplies the selectable fields beside name and namespace; those of a custom
+///   type change
 public record StoredType(
         GroupResource resource,
         GroupVersionKind kind,
         String keyPrefix,
         BiFunction<ObjectNode, String, String> fields,
         String definitionKey,
-        StoredForms forms) {
+        StoredForms forms,
+        Supplier<List<String>> fieldLabels) {
     private static final String ROOT = "/registry";
 
     public StoredType {
@@ -38,7 +43,7 @@ public record StoredType(
             String keyPrefix,
             BiFunction<ObjectNode, String, String> fields,
             String definitionKey) {
-        this(resource, kind, keyPrefix, fields, definitionKey, StoredForms.SERVED);
+        this(resource, kind, keyPrefix, fields, definitionKey, StoredForms.SERVED, List::of);
     }
 
     /// A built-in type.
@@ -58,11 +63,17 @@ public record StoredType(
                 root + keyPrefix.substring(ROOT.length()),
                 fields,
                 definitionKey.isEmpty() ? "" : root + definitionKey.substring(ROOT.length()),
-                forms);
+                forms,
+                fieldLabels);
     }
 
     public StoredType withForms(StoredForms others) {
-        return new StoredType(resource, kind, keyPrefix, fields, definitionKey, others);
+        return new StoredType(
+                resource, kind, keyPrefix, fields, definitionKey, others, fieldLabels);
+    }
+
+    public StoredType withFieldLabels(Supplier<List<String>> labels) {
+        return new StoredType(resource, kind, keyPrefix, fields, definitionKey, forms, labels);
     }
 
     /// Whether a key below the prefix has a name. Others are left alone.
