@@ -52,7 +52,14 @@ final class DeleteOperation {
 
         UpdateOutcome outcome =
                 resource.store()
-                        .guaranteedUpdate(name, current -> decide(context, name, options, current));
+                        .guaranteedUpdate(
+                                name,
+                                current ->
+                                        decide(
+                                                context,
+                                                name,
+                                                options,
+                                                current.map(ApiObject::withTextTree)));
 
         if (outcome.effect() == UpdateOutcome.Effect.DELETED) {
             resource.strategy().release(outcome.object().tree(), null);
