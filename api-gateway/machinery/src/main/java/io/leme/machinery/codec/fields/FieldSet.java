@@ -7,80 +7,121 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// A set of field paths, stored as a tree. Each node stands for a path, which is either a member of
-/// the set or only a prefix of members.
+/// An immutable set of field paths. It is a view of its JSON form, `fieldsV1`: a tree in which each
+/// node stands for a path. A node without children is a member, and a node with children is a
+/// member if it has the child `.`.
 ///
-/// The JSON form is `fieldsV1`: a node without children is a member, and a node with children is a
-/// member if it has the child `.`. A set that was parsed reads its children when they are needed,
-/// because most writes concern few of the fields that a manager owns; it is not changed afterwards.
-/// An operation whose result equals one of its arguments returns that argument, and no copy.
+/// An operation on two sets looks only along the paths that both have, and its result shares all
+/// other nodes with them. So the large set of another manager is neither parsed nor written again
+/// when a write changes a few fields. A result that equals this set is this set, and no copy.
+@SuppressWarnings("ReferenceEquality") // Shared nodes are found by their identity.
 final class FieldSet {
     private static final String SELF = ".";
 
-    /// Most nodes of the JSON form are empty, so they share one that can't be changed.
+    /// Most nodes are empty, so they share one that can't be changed.
     private static final JsonNode LEAF = new ObjectNode(JsonNodeFactory.instance, Map.of());
 
-    /// The JSON of a parsed set; null for others.
+    static final FieldSet EMPTY = new FieldSet(null);
+
+    /// The set of the path that leads to it.
+    static final FieldSet MEMBER = new FieldSet(LEAF);
+
+    /// Null for the empty set.
     private final @Nullable JsonNode json;
 
-    /// Null until it is needed.
-    private @Nullable Map<String, FieldSet> children;
-
-    private boolean member;
-
-    FieldSet() {
-        this.json = null;
-    }
-
-    private FieldSet(JsonNode json, boolean member) {
+    private FieldSet(@Nullable JsonNode json) {
         this.json = json;
-        this.member = member;
     }
 
-    private FieldSet(boolean member, Map<String, FieldSet> children) {
-        this.json = null;
-        this.member = member;
-        this.children = children;
+    /// Collects the children of a node, and is used once.
+    static final class Builder {
+        private final Map<String, JsonNode> children = new TreeMap<>();
+
+        /// Adds or replaces a child; an empty one is left out.
+        Builder put(String element, FieldSet child) {
+            if (child.json == null) {
+                children.remove(element);
+            } else {
+                children.put(element, child.json);
+            }
+            return this;
+        }
+
+        FieldSet build(boolean member) {
+            if (children.isEmpty()) {
+                return member ? MEMBER : EMPTY;
+            }
+            if (member) {
+                children.put(SELF, LEAF);
+            }
+            return new FieldSet(new ObjectNode(JsonNodeFactory.instance, children));
+        }
     }
 
     /// @param json in the form that [#toJson] returns; not to be changed any more
     static FieldSet parse(JsonNode json) {
-        return new FieldSet(json, json.has(SELF));
+        return json.isObject() && !json.isEmpty() ? new FieldSet(json) : EMPTY;
     }
 
     /// The set of one path.
     ///
     /// @param names of fields, from the top
     static FieldSet of(List<String> names) {
-        FieldSet set = new FieldSet();
-        FieldSet node = set;
-        for (String name : names) {
-            node = node.child("f:" + name);
+        FieldSet set = MEMBER;
+        for (String name : names.reversed()) {
+            set = new Builder().put(PathElement.field(name), set).build(false);
         }
-        node.addSelf();
         return set;
     }
 
-    /// The child nodes by their path elements, not to be changed.
-    Map<String, FieldSet> children() {
-        Map<String, FieldSet> known = children;
-        if (known != null) {
-            return known;
+    /// Equals [#MEMBER], but [#isSameAs] no other set.
+    static FieldSet distinctMember() {
+        return new FieldSet(JsonNodeFactory.instance.objectNode());
+    }
+
+    /// The JSON form, with sorted elements; not to be changed.
+    JsonNode toJson() {
+        return json == null ? LEAF : json;
+    }
+
+    boolean isEmpty() {
+        return json == null;
+    }
+
+    boolean isMember() {
+        return json != null && (json.isEmpty() || json.has(SELF));
+    }
+
+    boolean hasChildren() {
+        return json != null && json.size() > (json.has(SELF) ? 1 : 0);
+    }
+
+    /// Whether both are views of one node; false says nothing about their members.
+    boolean isSameAs(FieldSet other) {
+        return json == other.json;
+    }
+
+    /// The other set if it consists of the same child nodes as this one; else this set.
+    FieldSet sharedWith(FieldSet other) {
+        if (json == null || other.json == null || json.size() != other.json.size()) {
+            return this;
         }
-        if (json == null || json.isEmpty()) {
-            return Map.of();
-        }
-        known = new TreeMap<>();
-        for (Map.Entry<String, JsonNode> entry : json.properties()) {
-            if (!entry.getKey().equals(SELF)) {
-                JsonNode child = entry.getValue();
-                known.put(entry.getKey(), new FieldSet(child, child.isEmpty() || child.has(SELF)));
+        for (Map.Entry<String, JsonNode> each : json.properties()) {
+            JsonNode theirs = other.json.get(each.getKey());
+            if (theirs != each.getValue() && (theirs == null || !each.getKey().equals(SELF))) {
+                return this;
             }
         }
-        children = known;
-        return known;
+        return other;
+    }
+
+    /// The child node; empty if absent.
+    FieldSet find(String element) {
+        JsonNode child = json == null ? null : json.get(element);
+        return child == null ? EMPTY : new FieldSet(child);
     }
 
     /// Whether a path is a member.
@@ -89,159 +130,63 @@ final class FieldSet {
     boolean has(List<String> names) {
         FieldSet node = this;
         for (String name : names) {
-            node = node.find("f:" + name);
-            if (node == null) {
-                return false;
-            }
+            node = node.find(PathElement.field(name));
         }
-        return node.member;
-    }
-
-    /// The JSON form, with sorted elements.
-    JsonNode toJson() {
-        if (json != null) {
-            return json;
-        }
-        if (children == null) {
-            return LEAF;
-        }
-        ObjectNode written = JsonNodeFactory.instance.objectNode();
-        if (member && hasPathsBelow()) {
-            written.putObject(SELF);
-        }
-        children()
-                .forEach((element, child) -> {
-                    if (!child.isEmpty()) {
-                        written.set(element, child.toJson());
-                    }
-                });
-        return written;
-    }
-
-    boolean isMember() {
-        return member;
-    }
-
-    void addSelf() {
-        member = true;
-    }
-
-    boolean isEmpty() {
-        return !member && !hasPathsBelow();
-    }
-
-    private boolean hasPathsBelow() {
-        for (FieldSet child : children().values()) {
-            if (!child.isEmpty()) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /// The child node, created if absent.
-    FieldSet child(String element) {
-        Map<String, FieldSet> known = children;
-        if (known == null) {
-            known = new TreeMap<>();
-            children = known;
-        }
-        return known.computeIfAbsent(element, _ -> new FieldSet());
-    }
-
-    /// The child node; null if absent.
-    @Nullable FieldSet find(String element) {
-        return children().get(element);
+        return node.isMember();
     }
 
     FieldSet union(FieldSet other) {
-        if (includes(other)) {
-            return this;
+        if (isEmpty() || other.isEmpty() || isSameAs(other)) {
+            return isEmpty() ? other : this;
         }
-        if (isEmpty()) {
-            return other;
-        }
-        Map<String, FieldSet> all = new TreeMap<>(other.children());
-        children()
-                .forEach((element, child) ->
-                        all.merge(element, child, (theirs, own) -> own.union(theirs)));
-        return new FieldSet(member || other.member, all);
+        return combined(other, other.elements(), FieldSet::union, isMember() || other.isMember());
     }
 
     /// Unites the sets in halves, because one after the other would copy the result for each.
     static FieldSet unionOf(List<FieldSet> sets) {
         if (sets.size() <= 1) {
-            return sets.isEmpty() ? new FieldSet() : sets.getFirst();
+            return sets.isEmpty() ? EMPTY : sets.getFirst();
         }
         int half = sets.size() / 2;
         return unionOf(sets.subList(0, half)).union(unionOf(sets.subList(half, sets.size())));
     }
 
-    /// Whether every member of the other set is one of this set.
-    private boolean includes(FieldSet other) {
-        if (other.member && !member) {
-            return false;
-        }
-        for (Map.Entry<String, FieldSet> each : other.children().entrySet()) {
-            FieldSet own = find(each.getKey());
-            if (own == null ? !each.getValue().isEmpty() : !own.includes(each.getValue())) {
-                return false;
-            }
-        }
-        return true;
-    }
-
     /// The members of this set that are not in the other one.
     FieldSet minus(FieldSet other) {
-        if (!intersects(other)) {
+        if (isEmpty() || other.isEmpty()) {
             return this;
         }
-        Map<String, FieldSet> left = new TreeMap<>();
-        children()
-                .forEach((element, child) -> {
-                    FieldSet counterpart = other.find(element);
-                    put(left, element, counterpart == null ? child : child.minus(counterpart));
-                });
-        return new FieldSet(member && !other.member, left);
+        return combined(
+                other, fewerElements(other), FieldSet::minus, isMember() && !other.isMember());
     }
 
-    /// Whether the sets have a member in common.
-    private boolean intersects(FieldSet other) {
-        if (member && other.member) {
-            return true;
-        }
-        if (!other.children().isEmpty() && children().size() < other.children().size()) {
-            return other.intersects(this);
-        }
-        for (Map.Entry<String, FieldSet> each : other.children().entrySet()) {
-            FieldSet own = find(each.getKey());
-            if (own != null && own.intersects(each.getValue())) {
-                return true;
+    /// This set, with some of its children combined with those of the other one.
+    private FieldSet combined(
+            FieldSet other,
+            List<String> elements,
+            BinaryOperator<FieldSet> operation,
+            boolean member) {
+        Builder changed = member == isMember() ? null : toBuilder();
+        for (String element : elements) {
+            FieldSet own = find(element);
+            FieldSet result = operation.apply(own, other.find(element));
+            if (!result.isSameAs(own)) {
+                changed = (changed == null ? toBuilder() : changed).put(element, result);
             }
         }
-        return false;
-    }
-
-    private static void put(Map<String, FieldSet> nodes, String element, FieldSet child) {
-        if (!child.isEmpty()) {
-            nodes.put(element, child);
-        }
+        return changed == null ? this : changed.build(member);
     }
 
     /// The members of both sets.
     FieldSet intersection(FieldSet other) {
-        if (other.children().size() < children().size()) {
-            return other.intersection(this);
+        if (isEmpty() || other.isEmpty()) {
+            return EMPTY;
         }
-        Map<String, FieldSet> both = new TreeMap<>();
-        children()
-                .forEach((element, child) -> {
-                    FieldSet counterpart = other.find(element);
-                    if (counterpart != null) {
-                        put(both, element, child.intersection(counterpart));
-                    }
-                });
-        return new FieldSet(member && other.member, both);
+        var both = new Builder();
+        for (String element : fewerElements(other)) {
+            both.put(element, find(element).intersection(other.find(element)));
+        }
+        return both.build(isMember() && other.isMember());
     }
 
     /// The members that are at or below one of these paths.
@@ -251,24 +196,27 @@ final class FieldSet {
         if (paths.contains(List.<String>of())) {
             return this;
         }
-        Map<String, FieldSet> found = new TreeMap<>();
-        children()
-                .forEach((element, child) -> {
-                    List<List<String>> below =
-                            paths.stream()
-                                    .filter(path -> List.of("*", element).contains(path.getFirst()))
-                                    .map(path -> path.subList(1, path.size()))
-                                    .toList();
-                    put(found, element, child.within(below));
-                });
-        return new FieldSet(false, found);
+        var found = new Builder();
+        for (String element : elements()) {
+            List<List<String>> below = new ArrayList<>();
+            for (List<String> path : paths) {
+                if (path.getFirst().equals("*") || path.getFirst().equals(element)) {
+                    below.add(path.subList(1, path.size()));
+                }
+            }
+            if (!below.isEmpty()) {
+                found.put(element, find(element).within(below));
+            }
+        }
+        return found.build(false);
     }
 
     /// The number of members below this node.
     int size() {
         int size = 0;
-        for (FieldSet child : children().values()) {
-            size += child.size() + (child.member ? 1 : 0);
+        for (String element : elements()) {
+            FieldSet child = find(element);
+            size += child.size() + (child.isMember() ? 1 : 0);
         }
         return size;
     }
@@ -282,29 +230,38 @@ final class FieldSet {
 
     /// The members of a node come before those below it, as in Kubernetes.
     private void collect(String path, List<String> paths, int most) {
-        children()
-                .forEach((element, child) -> {
-                    if (child.member && paths.size() < most) {
-                        paths.add(PathElement.below(path, element));
-                    }
-                });
-        children()
-                .forEach((element, child) -> {
-                    if (paths.size() < most) {
-                        child.collect(PathElement.below(path, element), paths, most);
-                    }
-                });
+        List<String> elements = elements();
+        for (String element : elements) {
+            if (paths.size() < most && find(element).isMember()) {
+                paths.add(PathElement.below(path, element));
+            }
+        }
+        for (String element : elements) {
+            if (paths.size() < most) {
+                find(element).collect(PathElement.below(path, element), paths, most);
+            }
+        }
     }
 
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof FieldSet set
-                && toJson().equals(set.toJson())
-                && member == set.member;
+    /// The path elements of the children.
+    private List<String> elements() {
+        if (json == null || json.isEmpty()) {
+            return List.of();
+        }
+        List<String> elements = new ArrayList<>(json.size());
+        json.fieldNames().forEachRemaining(elements::add);
+        elements.remove(SELF);
+        return elements;
     }
 
-    @Override
-    public int hashCode() {
-        return toJson().hashCode();
+    private List<String> fewerElements(FieldSet other) {
+        return (toJson().size() < other.toJson().size() ? this : other).elements();
+    }
+
+    private Builder toBuilder() {
+        var copy = new Builder();
+        toJson().forEachEntry(copy.children::put);
+        copy.children.remove(SELF);
+        return copy;
     }
 }

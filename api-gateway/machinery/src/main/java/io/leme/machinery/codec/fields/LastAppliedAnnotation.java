@@ -26,13 +26,13 @@ final class LastAppliedAnnotation {
         try {
             applied = JsonText.parseStored(text.getBytes(StandardCharsets.UTF_8));
         } catch (IOException notAnObject) {
-            return new FieldSet();
+            return FieldSet.EMPTY;
         }
         if (!applied.path("apiVersion").asText("").equals(apiVersion)) {
-            return new FieldSet();
+            return FieldSet.EMPTY;
         }
-        return TreeMerge.named(applied, shape)
-                .minus(TreeMerge.difference(applied, live, shape).touched());
+        return TreeFields.named(applied, shape, FieldSet.EMPTY)
+                .minus(FieldDifference.between(applied, live, shape).touched());
     }
 
     /// Updates the annotation where it exists, because the next `kubectl apply` finds the fields to

@@ -40,13 +40,13 @@ public record ManagedFields(ObjectSchema schema, String apiVersion, KindVersions
             List<String> ignored,
             List<List<String>> written) {
         /// The changes that count as those of this write.
-        TreeMerge.Difference changes(ObjectNode before, ObjectNode after, ObjectSchema schema) {
-            TreeMerge.Difference difference =
-                    TreeMerge.difference(
+        FieldDifference changes(ObjectNode before, ObjectNode after, ObjectSchema schema) {
+            FieldDifference difference =
+                    FieldDifference.between(
                             TrackedFields.of(before, ignored),
                             TrackedFields.of(after, ignored),
                             TypeRef.of(schema));
-            return new TreeMerge.Difference(
+            return new FieldDifference(
                     difference.changed().within(written), difference.removed().within(written));
         }
     }
@@ -119,14 +119,19 @@ public record ManagedFields(ObjectSchema schema, String apiVersion, KindVersions
         ObjectNode before = live == null ? ZeroValues.emptyObject(schema) : live;
         List<ManagedFieldsEntry> managers =
                 live == null ? new ArrayList<>() : beforeApply(live, writer);
-        FieldSet named = TrackedFields.named(configuration, writer.ignored(), shape);
-        ManagedFieldsEntry self = entry(writer, true, named.within(writer.written()));
-        Optional<ManagedFieldsEntry> last = ManagedFieldsEntries.take(managers, self);
+        Optional<ManagedFieldsEntry> last =
+                ManagedFieldsEntries.take(managers, entry(writer, true, FieldSet.EMPTY));
+        FieldSet owned =
+                last.filter(each -> each.apiVersion().equals(apiVersion))
+                        .map(ManagedFieldsEntry::fields)
+                        .orElse(FieldSet.EMPTY);
+        ManagedFieldsEntry self =
+                entry(writer, true, TrackedFields.named(configuration, writer, shape, owned));
         ObjectNode merged = (ObjectNode) TreeMerge.merge(live, configuration, shape);
         if (last.isPresent()) {
-            List<ManagedFieldsEntry> all = new ArrayList<>(managers);
-            all.add(self);
-            merged = new ApplyPruning(versions, apiVersion).prune(merged, last.get(), all);
+            merged =
+                    new ApplyPruning(versions, apiVersion)
+                            .prune(merged, last.get(), self, managers);
         }
         // Before zeros are dropped, because an applied zero changes a value and does not remove it.
         VersionedChanges changes = new VersionedChanges(this, before, merged, writer);
@@ -194,8 +199,7 @@ public record ManagedFields(ObjectSchema schema, String apiVersion, KindVersions
     /// Refuses a configuration with two list elements of the same key.
     private void requireNoDuplicates(ObjectNode configuration, TypeRef shape) {
         ObjectMeta meta = ObjectMeta.of(configuration);
-        List<String> problems = new ArrayList<>();
-        TreeMerge.findDuplicates(configuration, shape, "", problems);
+        List<String> problems = TreeMerge.duplicates(configuration, shape);
         if (!problems.isEmpty()) {
             throw ApiErrors.unknown(
                     "failed to create typed patch object (%s/%s; %s, Kind=%s): %s"

@@ -41,8 +41,7 @@ record ManagedFieldsEntry(
 
     /// Parses an entry of a stored object, which [#toJson] returned.
     static ManagedFieldsEntry stored(JsonNode entry) {
-        JsonNode fields = entry.path(FIELDS);
-        return of(entry, fields.isObject() ? FieldSet.parse(fields) : new FieldSet());
+        return of(entry, FieldSet.parse(entry.path(FIELDS)));
     }
 
     private static boolean isValid(JsonNode entry) {

@@ -14,6 +14,29 @@ final class PathElement {
 
     private PathElement() {}
 
+    static String field(String name) {
+        return "f:".concat(name);
+    }
+
+    /// Appends a key or a value. Nearly all are plain strings and integers, which need no
+    /// generator.
+    static StringBuilder appendJson(StringBuilder element, JsonNode value) {
+        if (value.isTextual() && needsNoEscapes(value.textValue())) {
+            return element.append('"').append(value.textValue()).append('"');
+        }
+        return element.append(value.isIntegralNumber() ? value.asText() : value.toString());
+    }
+
+    private static boolean needsNoEscapes(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char next = text.charAt(i);
+            if (next < ' ' || next == '"' || next == '\\') {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /// Whether the JSON is a valid `fieldsV1`, in which each element has one of these forms.
     static boolean areAllValid(JsonNode json) {
         if (!json.isObject()) {
@@ -41,19 +64,36 @@ final class PathElement {
 
     /// The `fieldsV1` of a client in the form that is stored: with sorted elements, and without
     /// those that say nothing.
-    static ObjectNode sorted(JsonNode json) {
+    static JsonNode sorted(JsonNode json) {
+        return isSorted(json) ? json : sortedCopy(json);
+    }
+
+    private static JsonNode sortedCopy(JsonNode json) {
         Map<String, JsonNode> elements = new TreeMap<>();
         for (Map.Entry<String, JsonNode> each : json.properties()) {
             boolean self = each.getKey().equals(SELF);
             elements.put(
                     each.getKey(),
-                    self ? JsonNodeFactory.instance.objectNode() : sorted(each.getValue()));
+                    self ? JsonNodeFactory.instance.objectNode() : sortedCopy(each.getValue()));
         }
         ObjectNode sorted = JsonNodeFactory.instance.objectNode();
         if (elements.size() > 1 || !elements.containsKey(SELF)) {
             sorted.setAll(elements);
         }
         return sorted;
+    }
+
+    private static boolean isSorted(JsonNode json) {
+        String last = "";
+        for (Map.Entry<String, JsonNode> each : json.properties()) {
+            boolean inOrder = each.getKey().compareTo(last) > 0;
+            last = each.getKey();
+            JsonNode child = each.getValue();
+            if (!inOrder || !(child.isEmpty() || (!last.equals(SELF) && isSorted(child)))) {
+                return false;
+            }
+        }
+        return !last.equals(SELF);
     }
 
     /// An element in readable form: `.name`, `[name="x"]` or `[="x"]`.

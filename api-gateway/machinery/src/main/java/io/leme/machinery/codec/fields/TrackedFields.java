@@ -24,6 +24,9 @@ final class TrackedFields {
                     "managedFields",
                     "resourceVersion");
 
+    /// The path of the metadata, without its fields.
+    static final FieldSet ONLY_METADATA = FieldSet.of(List.of(METADATA));
+
     private TrackedFields() {}
 
     /// A copy that shares the values of the fields. It always has `metadata`, so that no write adds
@@ -32,6 +35,7 @@ final class TrackedFields {
     /// @param ignored top-level fields to leave out
     static ObjectNode of(ObjectNode object, List<String> ignored) {
         Set<String> left = new HashSet<>(ignored);
+
         ObjectNode tracked = JsonNodeFactory.instance.objectNode();
         for (Map.Entry<String, JsonNode> each : object.properties()) {
             if (!TYPE.contains(each.getKey()) && !left.contains(each.getKey())) {
@@ -48,8 +52,13 @@ final class TrackedFields {
     }
 
     /// The paths that a manager owns after it has applied a configuration.
-    static FieldSet named(ObjectNode configuration, List<String> ignored, TypeRef shape) {
-        return TreeMerge.named(of(configuration, ignored), shape)
-                .minus(FieldSet.of(List.of(METADATA)));
+    ///
+    /// @param last as for [TreeFields#named]
+    static FieldSet named(
+            ObjectNode configuration, ManagedFields.Writer writer, TypeRef shape, FieldSet last) {
+        return TreeFields.named(of(configuration, writer.ignored()), shape, last)
+                .minus(ONLY_METADATA)
+                .within(writer.written())
+                .sharedWith(last);
     }
 }

@@ -14,147 +14,81 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Compares and merges object trees by the ownership granularity of their fields.
+/// Merges object trees by the ownership granularity of their fields.
 final class TreeMerge {
 
     private TreeMerge() {}
 
-    /// The paths in which two trees differ.
-    ///
-    /// @param changed added paths, and paths with another value
-    /// @param removed removed paths
-    record Difference(FieldSet changed, FieldSet removed) {
-        FieldSet touched() {
-            return changed.union(removed);
-        }
-
-        boolean isEmpty() {
-            return changed.isEmpty() && removed.isEmpty();
-        }
-    }
-
-    /// The paths that an applied configuration contains.
-    static FieldSet named(JsonNode tree, TypeRef shape) {
-        FieldSet set = new FieldSet();
-        name(set, tree, shape);
-        return set;
-    }
-
-    private static void name(FieldSet set, JsonNode value, TypeRef shape) {
-        if (!shape.isGranular(value)) {
-            set.addSelf();
-            return;
-        }
-        for (Map.Entry<String, JsonNode> element : shape.children(value).entrySet()) {
-            FieldSet child = set.child(element.getKey());
-            name(child, element.getValue(), shape.child(element.getKey()));
-            boolean empty = element.getValue().isObject() && element.getValue().isEmpty();
-            if (empty || !shape.declares(element.getKey())) {
-                child.addSelf();
-            }
-        }
-    }
-
-    static Difference difference(JsonNode before, JsonNode after, TypeRef shape) {
-        Difference difference = new Difference(new FieldSet(), new FieldSet());
-        if (!before.equals(after)) {
-            compare(before, after, shape, difference);
-        }
-        return difference;
-    }
-
-    /// Adds the paths in which two values differ that are not equal.
-    private static void compare(
-            JsonNode before, JsonNode after, TypeRef shape, Difference difference) {
-        boolean bothEmpty = before.isEmpty() && after.isEmpty();
-        if (bothEmpty || isLeaf(before, shape) || isLeaf(after, shape)) {
-            difference.changed().addSelf();
-        }
-        Map<String, JsonNode> old = shape.isGranular(before) ? shape.children(before) : Map.of();
-        Map<String, JsonNode> now = shape.isGranular(after) ? shape.children(after) : Map.of();
-        old.forEach((element, value) -> {
-            if (!now.containsKey(element)) {
-                all(difference.removed().child(element), value, shape.child(element));
-            }
-        });
-        now.forEach((element, value) -> {
-            JsonNode was = old.get(element);
-            if (was == null) {
-                all(difference.changed().child(element), value, shape.child(element));
-            } else if (!was.equals(value)) {
-                compare(
-                        was,
-                        value,
-                        shape.child(element),
-                        new Difference(
-                                difference.changed().child(element),
-                                difference.removed().child(element)));
-            }
-        });
-    }
-
-    /// A null in the place of a list or a map counts as an empty one.
-    private static boolean isLeaf(JsonNode value, TypeRef shape) {
-        return !value.isNull() && !shape.isGranular(value);
-    }
-
-    /// The paths of a tree and of all its parts.
-    static FieldSet all(JsonNode tree, TypeRef shape) {
-        FieldSet set = new FieldSet();
-        all(set, tree, shape);
-        return set;
-    }
-
-    /// Adds a value and all its parts.
-    private static void all(FieldSet set, JsonNode value, TypeRef shape) {
-        set.addSelf();
-        if (shape.isGranular(value)) {
-            shape.children(value)
-                    .forEach((element, child) ->
-                            all(set.child(element), child, shape.child(element)));
-        }
-    }
-
     /// Describes the list elements that repeat a key or a value although the schema forbids it.
-    static void findDuplicates(JsonNode tree, TypeRef shape, String path, List<String> problems) {
-        if (!shape.isGranular(tree)) {
-            return;
-        }
+    static List<String> duplicates(JsonNode tree, TypeRef shape) {
+        List<String> problems = new ArrayList<>();
+        findDuplicates(tree, shape, new ArrayList<>(), problems);
+        return problems;
+    }
+
+    /// @param path the elements that lead to the tree
+    private static void findDuplicates(
+            JsonNode tree, TypeRef shape, List<String> path, List<String> problems) {
         Set<String> seen = new HashSet<>();
-        for (Map.Entry<String, JsonNode> element : shape.entries(tree)) {
-            String description = PathElement.describe(element.getKey());
-            if (!seen.add(element.getKey()) && problems.size() < ErrorLimits.MAX_PROBLEMS) {
-                problems.add(path + ": duplicate entries for key " + description);
+        for (Map.Entry<String, JsonNode> each : shape.entries(tree)) {
+            String element = each.getKey();
+            if (tree.isArray()
+                    && !seen.add(element)
+                    && problems.size() < ErrorLimits.MAX_PROBLEMS) {
+                problems.add(
+                        path.stream().reduce("", PathElement::below)
+                                + ": duplicate entries for key "
+                                + PathElement.describe(element));
             }
-            findDuplicates(
-                    element.getValue(),
-                    shape.child(element.getKey()),
-                    ErrorLimits.path(path + description),
-                    problems);
+            if (each.getValue().isContainerNode()) {
+                path.add(element);
+                findDuplicates(each.getValue(), shape.child(element), path, problems);
+                path.removeLast();
+            }
         }
     }
 
-    /// Merges a configuration into the live tree.
-    ///
-    /// @param live not changed
+    /// Merges a configuration that has no duplicates into the live tree. Neither is changed.
     static JsonNode merge(@Nullable JsonNode live, JsonNode configuration, TypeRef shape) {
+        return mergeInto(live == null ? null : live.deepCopy(), configuration, shape);
+    }
+
+    /// @param live changed in place, and only where the configuration differs
+    /// @return `live`, or the value that replaces it
+    private static JsonNode mergeInto(
+            @Nullable JsonNode live, JsonNode configuration, TypeRef shape) {
+        if (live != null && live.isValueNode() && live.equals(configuration)) {
+            return live;
+        }
         if (live == null || !shape.isGranular(live) || !shape.isGranular(configuration)) {
             return configuration.deepCopy();
         }
-        Map<String, JsonNode> named = shape.children(configuration);
-        if (live instanceof ObjectNode) {
-            Map<String, JsonNode> present = shape.children(live);
-            ObjectNode merged = JsonNodeFactory.instance.objectNode();
-            present.forEach((element, value) -> merged.set(element.substring(2), value.deepCopy()));
-            named.forEach((element, value) ->
-                    merged.set(
-                            element.substring(2),
-                            merge(present.get(element), value, shape.child(element))));
-            return merged;
+        if (live instanceof ObjectNode object) {
+            mergeFields(object, configuration, shape);
+            return live;
         }
-        return mergeLists(shape.entries(live), named, shape);
+        ArrayNode merged = mergeLists(shape.entries(live), shape.children(configuration), shape);
+        return hasSameElements(merged, live) ? live : merged;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Most values stay the same node.
+    private static void mergeFields(ObjectNode live, JsonNode configuration, TypeRef shape) {
+        for (Map.Entry<String, JsonNode> field : configuration.properties()) {
+            JsonNode present = live.get(field.getKey());
+            JsonNode merged = mergeInto(present, field.getValue(), shape.field(field.getKey()));
+            if (merged != present) {
+                live.set(field.getKey(), merged);
+            }
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Asks for the same nodes.
+    private static boolean hasSameElements(JsonNode list, JsonNode other) {
+        return list.size() == other.size()
+                && IntStream.range(0, list.size()).allMatch(i -> list.get(i) == other.get(i));
     }
 
     /// Merges a list in the order of the configuration. Live elements that it does not have keep
@@ -173,7 +107,7 @@ final class TreeMerge {
         for (Map.Entry<String, JsonNode> each : present) {
             String element = each.getKey();
             if (!named.containsKey(element)) {
-                merged.add(each.getValue().<JsonNode>deepCopy());
+                merged.add(each.getValue());
             } else if (element.equals(shared.peekFirst())) {
                 shared.removeFirst();
                 String added;
@@ -194,7 +128,7 @@ final class TreeMerge {
             TypeRef shape) {
         String element = configured.getKey();
         List<JsonNode> present = live.getOrDefault(element, List.of());
-        return merge(
+        return mergeInto(
                 present.size() == 1 ? present.getFirst() : null,
                 configured.getValue(),
                 shape.child(element));

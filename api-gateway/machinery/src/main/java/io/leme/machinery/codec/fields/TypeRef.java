@@ -2,7 +2,6 @@ package io.leme.machinery.codec.fields;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.leme.machinery.codec.schema.FieldSchema;
@@ -13,7 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /// The type of a value and its ownership granularity in server-side apply, which together split the
 /// value into path elements.
@@ -36,54 +35,79 @@ record TypeRef(FieldType type, OwnershipGranularity ownership) {
     /// Whether parts of the value have owners of their own: both the schema and the actual value
     /// have to allow it.
     boolean isGranular(JsonNode value) {
-        return switch (ownership) {
-            case OwnershipGranularity.Whole _ -> false;
-            case OwnershipGranularity.ByField _ -> value instanceof ObjectNode;
-            case OwnershipGranularity.ByKey _, OwnershipGranularity.ByValue _ ->
-                    value instanceof ArrayNode;
-        };
+        if (ownership instanceof OwnershipGranularity.ByField) {
+            return value instanceof ObjectNode;
+        }
+        return !(ownership instanceof OwnershipGranularity.Whole) && value instanceof ArrayNode;
     }
 
     /// The children of a value by path element, in their order. Of list elements with the same key,
     /// which only non-apply writes can produce, the last one is returned.
     Map<String, JsonNode> children(JsonNode value) {
         Map<String, JsonNode> children = new LinkedHashMap<>();
-        forEachChild(value, children::put);
-        return children;
-    }
-
-    /// All children of a value with their path elements, in their order; a path element occurs more
-    /// than once if list elements have the same key.
-    List<Map.Entry<String, JsonNode>> entries(JsonNode value) {
-        List<Map.Entry<String, JsonNode>> children = new ArrayList<>();
-        forEachChild(value, (element, child) -> children.add(Map.entry(element, child)));
-        return children;
-    }
-
-    private void forEachChild(JsonNode value, BiConsumer<String, JsonNode> action) {
-        switch (ownership) {
-            case OwnershipGranularity.Whole _ -> {
-                // An atomic value has no parts with owners of their own.
-            }
-            case OwnershipGranularity.ByField _ ->
-                    value.properties()
-                            .forEach(each -> action.accept("f:" + each.getKey(), each.getValue()));
-            case OwnershipGranularity.ByValue _ ->
-                    value.forEach(each -> action.accept("v:" + each, each));
-            case OwnershipGranularity.ByKey key ->
-                    value.forEach(each -> action.accept("k:" + keyOf(each, key), each));
+        for (Map.Entry<String, JsonNode> each : entries(value)) {
+            children.put(each.getKey(), each.getValue());
         }
+        return children;
+    }
+
+    /// The children of a value with their path elements, in their order; none unless it is
+    /// granular. A path element occurs more than once if list elements have the same key.
+    List<Map.Entry<String, JsonNode>> entries(JsonNode value) {
+        if (!isGranular(value)) {
+            return List.of();
+        }
+        List<Map.Entry<String, JsonNode>> children = new ArrayList<>(value.size());
+        if (value instanceof ObjectNode object) {
+            for (Map.Entry<String, JsonNode> each : object.properties()) {
+                children.add(Map.entry(PathElement.field(each.getKey()), each.getValue()));
+            }
+        } else {
+            for (JsonNode each : value) {
+                children.add(Map.entry(elementOf(each), each));
+            }
+        }
+        return children;
+    }
+
+    /// The path element of an item of this list.
+    String elementOf(JsonNode item) {
+        if (!(ownership instanceof OwnershipGranularity.ByKey(List<String> keys))) {
+            return PathElement.appendJson(new StringBuilder("v:"), item).toString();
+        }
+        var element = new StringBuilder(64).append("k:{");
+        String separator = "";
+        for (String name : keys) {
+            JsonNode value = item.has(name) ? item.get(name) : absentKey(name);
+            if (value != null) {
+                PathElement.appendJson(element.append(separator), TextNode.valueOf(name));
+                PathElement.appendJson(element.append(':'), value);
+                separator = ",";
+            }
+        }
+        return element.append('}').toString();
     }
 
     /// The type of a child.
     TypeRef child(String pathElement) {
-        return switch (type) {
-            case FieldType.Structure(ObjectSchema schema) ->
-                    field(schema, pathElement.substring(2));
-            case FieldType.MapOf(FieldType element) -> element(element);
-            case FieldType.ListOf(FieldType element) -> element(element);
-            case FieldType.Scalar _, FieldType.Anything _ -> this;
-        };
+        return type instanceof FieldType.Structure(ObjectSchema schema)
+                ? field(schema, pathElement.substring(2))
+                : item();
+    }
+
+    /// The type of a field of this structure, or of a value of this map.
+    TypeRef field(String name) {
+        return type instanceof FieldType.Structure(ObjectSchema schema)
+                ? field(schema, name)
+                : item();
+    }
+
+    /// The type of the items of this list or map.
+    TypeRef item() {
+        if (type instanceof FieldType.ListOf(FieldType element)) {
+            return element(element);
+        }
+        return type instanceof FieldType.MapOf(FieldType element) ? element(element) : this;
     }
 
     private static TypeRef field(ObjectSchema owner, String name) {
@@ -122,25 +146,14 @@ record TypeRef(FieldType type, OwnershipGranularity ownership) {
                 granular ? new OwnershipGranularity.ByField() : new OwnershipGranularity.Whole());
     }
 
-    private ObjectNode keyOf(JsonNode element, OwnershipGranularity.ByKey ownKey) {
-        ObjectNode key = JsonNodeFactory.instance.objectNode();
-        for (String name : ownKey.keys()) {
-            JsonNode value = element.get(name);
-            String absent = value == null ? absentText(name) : "";
-            if (value != null) {
-                key.set(name, value);
-            } else if (!absent.isEmpty()) {
-                key.set(name, TextNode.valueOf(absent));
-            }
-        }
-        return key;
-    }
-
-    private String absentText(String name) {
+    /// The value in the key of an item that lacks the field; null for none.
+    private @Nullable JsonNode absentKey(String name) {
         FieldSchema field =
                 type instanceof FieldType.ListOf(FieldType.Structure(ObjectSchema schema))
                         ? schema.field(name)
                         : null;
-        return field == null ? "" : field.absentText();
+        return field == null || field.absentText().isEmpty()
+                ? null
+                : TextNode.valueOf(field.absentText());
     }
 }

@@ -14,8 +14,8 @@ final class VersionedChanges {
     private final ObjectNode before;
     private final ObjectNode after;
     private final ManagedFields.Writer writer;
-    private final TreeMerge.Difference written;
-    private final Map<String, TreeMerge.Difference> converted = new HashMap<>();
+    private final FieldDifference written;
+    private final Map<String, FieldDifference> converted = new HashMap<>();
 
     /// Both objects are in the version of the writer.
     VersionedChanges(
@@ -27,13 +27,13 @@ final class VersionedChanges {
         this.written = writer.changes(before, after, kind.schema());
     }
 
-    TreeMerge.Difference in(String apiVersion) {
+    FieldDifference in(String apiVersion) {
         return apiVersion.equals(kind.apiVersion()) || written.isEmpty()
                 ? written
                 : converted.computeIfAbsent(apiVersion, this::convert);
     }
 
-    private TreeMerge.Difference convert(String to) {
+    private FieldDifference convert(String to) {
         KindVersions versions = kind.versions();
         ObjectSchema schema = versions.schema(to).orElseThrow();
         boolean created = before.path("metadata").isEmpty();
@@ -47,7 +47,7 @@ final class VersionedChanges {
 
     /// The entry of another manager without the fields that were changed or removed.
     ManagedFieldsEntry take(ManagedFieldsEntry other) {
-        TreeMerge.Difference changes = in(other.apiVersion());
+        FieldDifference changes = in(other.apiVersion());
         return other.with(other.fields().minus(changes.changed()).minus(changes.removed()));
     }
 
