@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Evaluates the validation rules of one version of a custom kind.
@@ -31,12 +32,15 @@ public final class CelValidator {
     ///
     /// @param unusable compile errors, which occur if another program stored the definition without
     ///   validating it
+    /// @param checksUnchanged whether this schema or a nested one has transition rules or compile
+    ///   errors
     private record SchemaNode(
             RuleSchema schema,
             List<CompiledRule> rules,
             List<String> unusable,
             Map<String, SchemaNode> properties,
-            Optional<SchemaNode> items) {}
+            Optional<SchemaNode> items,
+            boolean checksUnchanged) {}
 
     /// @param openApi schema of the complete object; must not be modified any more
     public static CelValidator compile(JsonNode openApi) {
@@ -65,7 +69,12 @@ public final class CelValidator {
                         .filter(RuleSchema::hasRules)
                         .findFirst()
                         .map(CelValidator::node);
-        return new SchemaNode(schema, rules, unusable, properties, items);
+        boolean checksUnchanged =
+                !unusable.isEmpty()
+                        || rules.stream().anyMatch(CompiledRule::isTransition)
+                        || Stream.concat(properties.values().stream(), items.stream())
+                                .anyMatch(SchemaNode::checksUnchanged);
+        return new SchemaNode(schema, rules, unusable, properties, items, checksUnchanged);
     }
 
     /// Returns the violations of an object. As in Kubernetes, values that an update leaves
@@ -77,7 +86,8 @@ public final class CelValidator {
             ObjectNode object, @Nullable ObjectNode old, LongSupplier nanoClock) {
         var budget = new RuntimeCostBudget(nanoClock);
         List<FieldError> errors =
-                FieldErrors.collect(found -> new Run(budget, found).check("", root, object, old));
+                FieldErrors.collect(
+                        found -> new Run(budget, found, false).check("", root, object, old));
         if (budget.isExceeded()) {
             errors.add(
                     FieldError.invalid(
@@ -90,12 +100,18 @@ public final class CelValidator {
     }
 
     /// The validation of one object.
-    private record Run(RuntimeCostBudget budget, List<FieldError> errors) {
+    ///
+    /// @param unchanged whether it is inside an unchanged value. That counts also for the items of
+    ///   a list without keys, which have no previous values of their own.
+    private record Run(RuntimeCostBudget budget, List<FieldError> errors, boolean unchanged) {
         void check(String path, SchemaNode node, JsonNode value, @Nullable JsonNode old) {
-            if (value.isNull() || budget.isExceeded()) {
+            if (value.isNull() || (unchanged && !node.checksUnchanged()) || budget.isExceeded()) {
                 return;
             }
-            boolean unchanged = old != null && old.equals(value);
+            if (!unchanged && value.equals(old)) {
+                new Run(budget, errors, true).check(path, node, value, old);
+                return;
+            }
             for (String wrong : node.unusable()) {
                 errors.add(FieldError.invalid(path, node.schema().typeName(), wrong));
             }
@@ -145,7 +161,11 @@ public final class CelValidator {
             }
             for (int i = 0; i < value.size(); i++) {
                 JsonNode element = value.get(i);
-                check(path + "[" + i + "]", inner, element, before.get(key(element, keys)));
+                check(
+                        path + "[" + i + "]",
+                        inner,
+                        element,
+                        before.isEmpty() ? null : before.get(key(element, keys)));
             }
         }
 
