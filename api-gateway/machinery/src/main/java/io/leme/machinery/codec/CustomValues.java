@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.codec.syntax.WholeNumbers;
+import io.leme.machinery.codec.text.SettledParts;
 import java.util.Iterator;
 import java.util.Map;
 
@@ -19,7 +20,13 @@ final class CustomValues {
     /// @param value changed in place
     /// @param schema OpenAPI schema; a missing node for values without one
     /// @return the value, or the integer that replaces it
-    static JsonNode normalize(JsonNode value, JsonNode schema) {
+    static JsonNode normalize(JsonNode value, JsonNode schema, SettledParts settled) {
+        if (!value.isContainerNode()) {
+            return WholeNumbers.asInteger(value);
+        }
+        if (settled.contains(value, CustomValues.class, schema)) {
+            return value;
+        }
         if (value instanceof ObjectNode object) {
             JsonNode others = schema.path("additionalProperties");
             Iterator<Map.Entry<String, JsonNode>> fields = object.properties().iterator();
@@ -30,16 +37,17 @@ final class CustomValues {
                 if (isDropped(field.getValue(), inner)) {
                     fields.remove();
                 } else {
-                    field.setValue(normalize(field.getValue(), inner));
+                    field.setValue(normalize(field.getValue(), inner, settled));
                 }
             }
         } else if (value instanceof ArrayNode list) {
             JsonNode items = schema.has("items") ? schema.get("items") : MissingNode.getInstance();
             for (int i = 0; i < list.size(); i++) {
-                list.set(i, normalize(list.get(i), items));
+                list.set(i, normalize(list.get(i), items, settled));
             }
         }
-        return WholeNumbers.asInteger(value);
+        settled.add(value, CustomValues.class, schema);
+        return value;
     }
 
     private static boolean isDropped(JsonNode value, JsonNode schema) {

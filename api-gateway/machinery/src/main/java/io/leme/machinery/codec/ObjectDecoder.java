@@ -92,7 +92,7 @@ public final class ObjectDecoder {
             byte[] body, GroupVersionKind expected, FieldValidation validation) {
         TreeReader.Read read;
         try {
-            read = TEXTS.readYaml(body);
+            read = TEXTS.readConfiguration(body);
         } catch (IOException broken) {
             throw DecodeErrors.notYaml("decoding", String.valueOf(broken.getMessage()));
         }
@@ -103,7 +103,8 @@ public final class ObjectDecoder {
             throw DecodeErrors.notConfiguration(GroupVersionKind.of(object));
         }
         try {
-            List<String> unknown = prune(object, expected, SchemaPruning.ofConfiguration());
+            List<String> unknown =
+                    prune(object, expected, SchemaPruning.ofConfiguration(schemas.settled()));
             if (!unknown.isEmpty()) {
                 throw DecodeErrors.notTyped(
                         object, "." + unknown.getFirst() + ": field not declared in schema");
@@ -226,7 +227,9 @@ public final class ObjectDecoder {
             throw new ObjectMismatchException(
                     GroupVersionKind.of(object), String.valueOf(mistyped.getMessage()));
         }
-        schema.get().openApi().ifPresent(openApi -> CustomValues.normalize(object, openApi));
+        schema.get()
+                .openApi()
+                .ifPresent(openApi -> CustomValues.normalize(object, openApi, schemas.settled()));
         return pruning.unknown();
     }
 

@@ -90,16 +90,20 @@ final class SchemaPruning {
         }
     }
 
+    private enum Step {
+        OF_OBJECT,
+        OF_CONFIGURATION
+    }
+
     private final List<String> unknown = new ArrayList<>();
     private final boolean keepsQuantities;
     private final JsonNode stored;
-    private final @Nullable SettledParts settled;
+    private final SettledParts settled;
 
     /// How many values were accepted only because they are stored.
     private int tolerated;
 
-    private SchemaPruning(
-            boolean keepsQuantities, JsonNode stored, @Nullable SettledParts settled) {
+    private SchemaPruning(boolean keepsQuantities, JsonNode stored, SettledParts settled) {
         this.settled = settled;
         this.keepsQuantities = keepsQuantities;
         this.stored = stored;
@@ -111,8 +115,8 @@ final class SchemaPruning {
     }
 
     /// Only checks quantities, and does not make them canonical.
-    static SchemaPruning ofConfiguration() {
-        return new SchemaPruning(true, MissingNode.getInstance(), null);
+    static SchemaPruning ofConfiguration(SettledParts settled) {
+        return new SchemaPruning(true, MissingNode.getInstance(), settled);
     }
 
     /// Paths of the first dropped fields.
@@ -182,16 +186,15 @@ final class SchemaPruning {
         if (isCustom(type, place) && !hasShape(value, type)) {
             return value;
         }
-        if (settled == null
-                || type instanceof FieldType.Scalar
-                || type instanceof FieldType.Anything) {
+        if (type instanceof FieldType.Scalar || type instanceof FieldType.Anything) {
             return fitted(value, type, place);
         }
-        if (!settled.contains(value, SchemaPruning.class, type)) {
+        Step step = keepsQuantities ? Step.OF_CONFIGURATION : Step.OF_OBJECT;
+        if (!settled.contains(value, step, type)) {
             int before = tolerated;
             fitted(value, type, place);
             if (tolerated == before) {
-                settled.add(value, SchemaPruning.class, type);
+                settled.add(value, step, type);
             }
         }
         return value;

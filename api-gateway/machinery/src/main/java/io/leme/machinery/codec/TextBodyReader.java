@@ -1,18 +1,23 @@
 package io.leme.machinery.codec;
 
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.machinery.codec.syntax.CanonicalJson;
 import io.leme.machinery.codec.syntax.JsonParsers;
 import io.leme.machinery.codec.syntax.JsonSyntax;
 import io.leme.machinery.codec.syntax.TreeReader;
 import io.leme.machinery.codec.syntax.WellFormedJson;
 import io.leme.machinery.codec.syntax.WholeNumbers;
 import io.leme.machinery.codec.syntax.YamlReader;
+import io.leme.machinery.codec.text.TextTree;
 import io.leme.machinery.meta.GroupVersionKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// Reads bodies in JSON and YAML into trees, and refuses those that can't be read.
@@ -29,20 +34,43 @@ final class TextBodyReader {
         }
     }
 
-    /// Much of what comes as YAML is JSON, which is read faster.
+    /// Reads an applied configuration into a [TextTree] if it is JSON, because an applier sends
+    /// most parts of it again and again.
+    TreeReader.Read readConfiguration(byte[] body) throws IOException {
+        // Go's encoder ends a text with a line feed.
+        boolean isLine = body.length > 0 && body[body.length - 1] == '\n';
+        byte[] text = isLine ? Arrays.copyOf(body, body.length - 1) : body;
+        if (!CanonicalJson.isObject(text)) {
+            Optional<JsonNode> json = yamlAsJson(body);
+            if (json.isEmpty()) {
+                return YamlReader.read(body);
+            }
+            text = JsonText.compact(json.get());
+        }
+        return new TreeReader.Read(TextTree.of(text), List.of());
+    }
+
     TreeReader.Read readYaml(byte[] body) throws IOException {
+        Optional<JsonNode> json = yamlAsJson(body);
+        return json.isPresent()
+                ? new TreeReader.Read(json.get(), List.of())
+                : YamlReader.read(body);
+    }
+
+    /// Much of what comes as YAML is a JSON object, which is read faster.
+    private Optional<JsonNode> yamlAsJson(byte[] body) {
         if (body.length > 0 && body[0] == '{') {
             try {
                 TreeReader.Read read = readJson(body, Set.of());
                 if (read.problems().isEmpty()) {
                     WholeNumbers.convert(read.tree());
-                    return read;
+                    return Optional.of(read.tree());
                 }
             } catch (IOException other) {
                 // It may still be a flow mapping of YAML.
             }
         }
-        return YamlReader.read(body);
+        return Optional.empty();
     }
 
     private TreeReader.Read readJson(byte[] body, Set<String> unknown) throws IOException {

@@ -3,6 +3,7 @@ package io.leme.machinery.codec.fields;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.codec.JsonText;
+import io.leme.machinery.codec.text.SettledParts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -20,7 +21,8 @@ final class LastAppliedAnnotation {
 
     /// The fields that still have the values that were applied. kubectl takes them over without a
     /// conflict.
-    static FieldSet unchangedFields(ObjectNode live, String apiVersion, TypeRef shape) {
+    static FieldSet unchangedFields(
+            ObjectNode live, String apiVersion, TypeRef shape, SettledParts settled) {
         String text = annotations(live).path(KEY).asText("");
         ObjectNode applied;
         try {
@@ -31,7 +33,7 @@ final class LastAppliedAnnotation {
         if (!applied.path("apiVersion").asText("").equals(apiVersion)) {
             return FieldSet.EMPTY;
         }
-        return TreeFields.named(applied, shape, FieldSet.EMPTY)
+        return TreeFields.named(applied, shape, FieldSet.EMPTY, settled)
                 .minus(FieldDifference.between(applied, live, shape).touched());
     }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.codec.schema.ObjectSchema;
 import io.leme.machinery.codec.schema.ZeroFields;
 import io.leme.machinery.codec.schema.ZeroValues;
+import io.leme.machinery.codec.text.SettledParts;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.status.ApiErrors;
 import java.util.ArrayList;
@@ -18,12 +19,23 @@ import org.jspecify.annotations.Nullable;
 /// @param schema of the kind
 /// @param apiVersion version of the writer, and of all objects that are passed in
 /// @param versions in which other managers may have written
-public record ManagedFields(ObjectSchema schema, String apiVersion, KindVersions versions) {
+/// @param settled the parts that applies can skip
+public record ManagedFields(
+        ObjectSchema schema,
+        String apiVersion,
+        KindVersions versions,
+        SettledParts settled,
+        ZeroFields zeroFields) {
     private static final String BEFORE_FIRST = "before-first-apply";
 
-    /// For a kind with one version.
+    /// For a kind with one version, and a single write.
     public ManagedFields(ObjectSchema schema, String apiVersion) {
-        this(schema, apiVersion, new KindVersions.Single(schema, apiVersion));
+        this(schema, apiVersion, new KindVersions.Single(schema, apiVersion), new SettledParts());
+    }
+
+    ManagedFields(
+            ObjectSchema schema, String apiVersion, KindVersions versions, SettledParts settled) {
+        this(schema, apiVersion, versions, settled, new ZeroFields(settled));
     }
 
     /// A write.
@@ -86,7 +98,7 @@ public record ManagedFields(ObjectSchema schema, String apiVersion, KindVersions
         TypeRef shape = TypeRef.of(schema);
         requireNoDuplicates(configuration, shape);
         refuseAtomic(configuration, shape, "");
-        return (ObjectNode) TreeMerge.merge(object, configuration, shape);
+        return (ObjectNode) new TreeMerge(settled).merge(object, configuration, shape);
     }
 
     private static void refuseAtomic(JsonNode value, TypeRef shape, String path) {
@@ -126,8 +138,11 @@ public record ManagedFields(ObjectSchema schema, String apiVersion, KindVersions
                         .map(ManagedFieldsEntry::fields)
                         .orElse(FieldSet.EMPTY);
         ManagedFieldsEntry self =
-                entry(writer, true, TrackedFields.named(configuration, writer, shape, owned));
-        ObjectNode merged = (ObjectNode) TreeMerge.merge(live, configuration, shape);
+                entry(
+                        writer,
+                        true,
+                        TrackedFields.named(configuration, writer, shape, owned, settled));
+        ObjectNode merged = (ObjectNode) new TreeMerge(settled).merge(live, configuration, shape);
         if (last.isPresent()) {
             merged =
                     new ApplyPruning(versions, apiVersion)
@@ -145,7 +160,7 @@ public record ManagedFields(ObjectSchema schema, String apiVersion, KindVersions
         if (writer.manager().equals(LastAppliedAnnotation.MANAGER)) {
             LastAppliedAnnotation.update(merged, configuration);
         }
-        ZeroFields.remove(merged, schema);
+        zeroFields.removeFrom(merged, schema);
         ManagedFieldsEntries.write(merged, managers);
         return merged;
     }
@@ -187,7 +202,7 @@ public record ManagedFields(ObjectSchema schema, String apiVersion, KindVersions
                 if (unchanged == null) {
                     unchanged =
                             LastAppliedAnnotation.unchangedFields(
-                                    live, apiVersion, TypeRef.of(schema));
+                                    live, apiVersion, TypeRef.of(schema), settled);
                 }
                 fields = fields.minus(unchanged);
             }
@@ -199,7 +214,7 @@ public record ManagedFields(ObjectSchema schema, String apiVersion, KindVersions
     /// Refuses a configuration with two list elements of the same key.
     private void requireNoDuplicates(ObjectNode configuration, TypeRef shape) {
         ObjectMeta meta = ObjectMeta.of(configuration);
-        List<String> problems = TreeMerge.duplicates(configuration, shape);
+        List<String> problems = new TreeMerge(settled).duplicates(configuration, shape);
         if (!problems.isEmpty()) {
             throw ApiErrors.unknown(
                     "failed to create typed patch object (%s/%s; %s, Kind=%s): %s"

@@ -3,6 +3,7 @@ package io.leme.machinery.codec.fields;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.machinery.codec.text.SettledParts;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -55,8 +56,12 @@ final class TrackedFields {
     ///
     /// @param last as for [TreeFields#named]
     static FieldSet named(
-            ObjectNode configuration, ManagedFields.Writer writer, TypeRef shape, FieldSet last) {
-        return TreeFields.named(of(configuration, writer.ignored()), shape, last)
+            ObjectNode configuration,
+            ManagedFields.Writer writer,
+            TypeRef shape,
+            FieldSet last,
+            SettledParts settled) {
+        return TreeFields.named(of(configuration, writer.ignored()), shape, last, settled)
                 .minus(ONLY_METADATA)
                 .within(writer.written())
                 .sharedWith(last);

@@ -2,10 +2,17 @@ package io.leme.machinery.codec.fields;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.machinery.codec.text.SettledParts;
 import java.util.Map;
 
 /// The sets of the paths in a tree.
 final class TreeFields {
+    /// The steps by which a part of a configuration has been found to have the paths of a set.
+    private enum Step {
+        NAMED,
+        NAMED_AS_MEMBER
+    }
+
     private TreeFields() {}
 
     /// The paths of a tree and of all its parts.
@@ -36,18 +43,23 @@ final class TreeFields {
     ///
     /// @param last those of the manager's last apply. The result shares the nodes that are equal,
     ///   below which the apply has nothing to remove.
-    static FieldSet named(JsonNode configuration, TypeRef shape, FieldSet last) {
-        return named(configuration, shape, false, last);
+    static FieldSet named(
+            JsonNode configuration, TypeRef shape, FieldSet last, SettledParts settled) {
+        return named(configuration, shape, Step.NAMED, last, settled);
     }
 
-    /// @param member whether the path of the value is a member even if it has parts
-    private static FieldSet named(JsonNode value, TypeRef shape, boolean member, FieldSet last) {
+    /// @param step tells whether the path of the value is a member even if it has parts
+    private static FieldSet named(
+            JsonNode value, TypeRef shape, Step step, FieldSet last, SettledParts settled) {
         if (!shape.isGranular(value)) {
             return FieldSet.MEMBER.sharedWith(last);
         }
         if (value.isObject() && value.isEmpty()) {
             // Without a schema, the last apply may have owned fields by this path alone.
             return shape.isDeduced() ? FieldSet.distinctMember() : FieldSet.MEMBER.sharedWith(last);
+        }
+        if (settled.contains(value, last.toJson(), step, shape.type())) {
+            return last;
         }
         var set = new FieldSet.Builder();
         for (Map.Entry<String, JsonNode> each : shape.entries(value)) {
@@ -57,9 +69,14 @@ final class TreeFields {
                     named(
                             each.getValue(),
                             shape.child(element),
-                            !shape.declares(element),
-                            last.find(element)));
+                            shape.declares(element) ? Step.NAMED : Step.NAMED_AS_MEMBER,
+                            last.find(element),
+                            settled));
         }
-        return set.build(member).sharedWith(last);
+        FieldSet named = set.build(step == Step.NAMED_AS_MEMBER).sharedWith(last);
+        if (named.isSameAs(last)) {
+            settled.add(value, last.toJson(), step, shape.type());
+        }
+        return named;
     }
 }

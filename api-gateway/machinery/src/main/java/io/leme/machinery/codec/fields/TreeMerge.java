@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.machinery.codec.text.SettledParts;
+import io.leme.machinery.codec.text.SourceText;
 import io.leme.machinery.meta.status.ErrorLimits;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,20 +20,28 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Merges object trees by the ownership granularity of their fields.
-final class TreeMerge {
-
-    private TreeMerge() {}
+///
+/// @param settled has the parts of configurations that are free of duplicates, and the live parts
+///   that they leave as they are
+record TreeMerge(SettledParts settled) {
+    private enum Step {
+        FIND_DUPLICATES,
+        MERGE
+    }
 
     /// Describes the list elements that repeat a key or a value although the schema forbids it.
-    static List<String> duplicates(JsonNode tree, TypeRef shape) {
+    List<String> duplicates(JsonNode tree, TypeRef shape) {
         List<String> problems = new ArrayList<>();
         findDuplicates(tree, shape, new ArrayList<>(), problems);
         return problems;
     }
 
     /// @param path the elements that lead to the tree
-    private static void findDuplicates(
+    private void findDuplicates(
             JsonNode tree, TypeRef shape, List<String> path, List<String> problems) {
+        if (!shape.isGranular(tree) || settled.contains(tree, Step.FIND_DUPLICATES, shape.type())) {
+            return;
+        }
         Set<String> seen = new HashSet<>();
         for (Map.Entry<String, JsonNode> each : shape.entries(tree)) {
             String element = each.getKey();
@@ -49,33 +59,46 @@ final class TreeMerge {
                 path.removeLast();
             }
         }
+        if (problems.isEmpty()) {
+            settled.add(tree, Step.FIND_DUPLICATES, shape.type());
+        }
     }
 
     /// Merges a configuration that has no duplicates into the live tree. Neither is changed.
-    static JsonNode merge(@Nullable JsonNode live, JsonNode configuration, TypeRef shape) {
+    JsonNode merge(@Nullable JsonNode live, JsonNode configuration, TypeRef shape) {
         return mergeInto(live == null ? null : live.deepCopy(), configuration, shape);
     }
 
     /// @param live changed in place, and only where the configuration differs
     /// @return `live`, or the value that replaces it
-    private static JsonNode mergeInto(
-            @Nullable JsonNode live, JsonNode configuration, TypeRef shape) {
-        if (live != null && live.isValueNode() && live.equals(configuration)) {
+    private JsonNode mergeInto(@Nullable JsonNode live, JsonNode configuration, TypeRef shape) {
+        if (live != null
+                && (live.isValueNode()
+                        ? live.equals(configuration)
+                        : SourceText.same(live, configuration))) {
             return live;
         }
         if (live == null || !shape.isGranular(live) || !shape.isGranular(configuration)) {
             return configuration.deepCopy();
         }
-        if (live instanceof ObjectNode object) {
-            mergeFields(object, configuration, shape);
+        if (settled.contains(live, configuration, Step.MERGE, shape.type())) {
             return live;
         }
-        ArrayNode merged = mergeLists(shape.entries(live), shape.children(configuration), shape);
-        return hasSameElements(merged, live) ? live : merged;
+        if (live instanceof ObjectNode object) {
+            mergeFields(object, configuration, shape);
+        } else {
+            ArrayNode merged =
+                    mergeLists(shape.entries(live), shape.children(configuration), shape);
+            if (!hasSameElements(merged, live)) {
+                return merged;
+            }
+        }
+        settled.add(live, configuration, Step.MERGE, shape.type());
+        return live;
     }
 
     @SuppressWarnings("ReferenceEquality") // Most values stay the same node.
-    private static void mergeFields(ObjectNode live, JsonNode configuration, TypeRef shape) {
+    private void mergeFields(ObjectNode live, JsonNode configuration, TypeRef shape) {
         for (Map.Entry<String, JsonNode> field : configuration.properties()) {
             JsonNode present = live.get(field.getKey());
             JsonNode merged = mergeInto(present, field.getValue(), shape.field(field.getKey()));
@@ -95,7 +118,7 @@ final class TreeMerge {
     /// their places between those that both have, and stay before new ones, as in Kubernetes'
     /// structured-merge-diff. Live elements with the same key are replaced by the one of the
     /// configuration if it has that key.
-    private static ArrayNode mergeLists(
+    private ArrayNode mergeLists(
             List<Map.Entry<String, JsonNode>> present, Map<String, JsonNode> named, TypeRef shape) {
         Map<String, List<JsonNode>> live = new HashMap<>();
         present.forEach(each ->
@@ -122,7 +145,7 @@ final class TreeMerge {
         return merged;
     }
 
-    private static JsonNode mergeElement(
+    private JsonNode mergeElement(
             Map.Entry<String, JsonNode> configured,
             Map<String, List<JsonNode>> live,
             TypeRef shape) {

@@ -47,6 +47,8 @@ public final class KindSchemas implements SchemaCatalog {
     /// @param schemas of all custom kinds
     public void replaceCustom(Map<GroupVersionKind, ObjectSchema> schemas) {
         custom = Map.copyOf(schemas);
+        // Its entries would keep the replaced schemas in memory.
+        settled.clear();
     }
 
     @Override

@@ -10,22 +10,17 @@ import io.leme.machinery.codec.text.SettledParts;
 public final class ZeroFields {
     private final StructureVisitor visitor;
 
-    /// For many objects, whose parts without such fields are remembered.
+    /// @param settled remembers the parts without such fields
     public ZeroFields(SettledParts settled) {
         this.visitor = StructureVisitor.changing(ZeroFields::removeOwn, settled);
-    }
-
-    /// Like [#remove].
-    public void removeFrom(ObjectNode object, ObjectSchema schema) {
-        visitor.visit(object, schema);
     }
 
     /// Removes the fields; elements of lists and maps are always kept.
     ///
     /// @param object changed in place
     /// @param schema of the object
-    public static void remove(ObjectNode object, ObjectSchema schema) {
-        StructureVisitor.forEach(object, schema, ZeroFields::removeOwn);
+    public void removeFrom(ObjectNode object, ObjectSchema schema) {
+        visitor.visit(object, schema);
     }
 
     private static void removeOwn(ObjectNode structure, ObjectSchema schema) {

@@ -1,6 +1,7 @@
 package io.leme.machinery.codec.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -24,19 +25,23 @@ public final class SettledParts {
     private volatile Set<Key> old = Set.of();
 
     /// Steps and types are compared by identity, because schemas can be recursive.
-    private record Key(TextDigest text, Object step, Object type) {
+    ///
+    /// @param other of the second part, for a step that works on two
+    private record Key(TextDigest text, @Nullable TextDigest other, Object step, Object type) {
         @Override
         @SuppressWarnings("ReferenceEquality")
-        public boolean equals(@Nullable Object other) {
-            return other instanceof Key that
+        public boolean equals(@Nullable Object object) {
+            return object instanceof Key that
                     && step == that.step
                     && type == that.type
-                    && text.equals(that.text);
+                    && text.equals(that.text)
+                    && Objects.equals(other, that.other);
         }
 
         @Override
         public int hashCode() {
-            return Long.hashCode(text.first()) + System.identityHashCode(step);
+            return Long.hashCode(text.first() + (other == null ? 0 : other.second()))
+                    + System.identityHashCode(step);
         }
     }
 
@@ -45,7 +50,16 @@ public final class SettledParts {
     /// @param step the same object in all calls of one step
     /// @param type the same object for all nodes that the step treats alike
     public boolean contains(JsonNode node, Object step, Object type) {
-        Key key = key(node, step, type);
+        return contains(key(node, step, type));
+    }
+
+    /// Like [#contains(JsonNode, Object, Object)], for a step whose result depends on a second
+    /// node.
+    public boolean contains(JsonNode node, JsonNode other, Object step, Object type) {
+        return contains(key(node, other, step, type));
+    }
+
+    private boolean contains(@Nullable Key key) {
         if (key == null) {
             return false;
         }
@@ -61,15 +75,23 @@ public final class SettledParts {
 
     /// Records that a step has found nothing in a node. Has no effect if the node was changed.
     public void add(JsonNode node, Object step, Object type) {
-        Key key = key(node, step, type);
-        if (key != null) {
-            add(key);
-        }
+        add(key(node, step, type));
     }
 
-    private void add(Key key) {
+    /// Like [#add(JsonNode, Object, Object)], for two nodes.
+    public void add(JsonNode node, JsonNode other, Object step, Object type) {
+        add(key(node, other, step, type));
+    }
+
+    /// Forgets all parts, and so lets go of their types.
+    public synchronized void clear() {
+        old = Set.of();
+        young = ConcurrentHashMap.newKeySet();
+    }
+
+    private void add(@Nullable Key key) {
         Set<Key> current = young;
-        if (current.add(key) && current.size() >= MAX_ENTRIES) {
+        if (key != null && current.add(key) && current.size() >= MAX_ENTRIES) {
             age();
         }
     }
@@ -85,6 +107,14 @@ public final class SettledParts {
         SourceText text = SourceText.of(node);
         return text == null || text.length() < SHORTEST_BYTES
                 ? null
-                : new Key(text.digest(), step, type);
+                : new Key(text.digest(), null, step, type);
+    }
+
+    private static @Nullable Key key(JsonNode node, JsonNode other, Object step, Object type) {
+        SourceText second = SourceText.of(other);
+        Key first = second == null ? null : key(node, step, type);
+        return second == null || first == null
+                ? null
+                : new Key(first.text(), second.digest(), step, type);
     }
 }

@@ -281,7 +281,11 @@ class ManagedFieldsTest {
     void onlyAnApplyFailsWhileTheVersionOfAnotherManagerCanNotBeConverted() {
         ObjectNode live = owners.apply(null, tree(WEB), writer("one", 1), false);
         var other =
-                new ManagedFields(owners.schema(), "apps/v2", new Unconvertible(owners.schema()));
+                new ManagedFields(
+                        owners.schema(),
+                        "apps/v2",
+                        new Unconvertible(owners.schema()),
+                        owners.settled());
         ObjectNode changed = live.deepCopy();
         changed.withObjectProperty("spec").put("replicas", 5);
 
@@ -303,7 +307,8 @@ class ManagedFieldsTest {
             new ManagedFields(
                             owners.schema(),
                             i == 1 ? "apps/v2" : "apps/v1",
-                            new Unconvertible(owners.schema()))
+                            new Unconvertible(owners.schema()),
+                            owners.settled())
                     .track(live, next, writer("m" + i, Math.min(i, 9)));
             live = next;
         }

@@ -55,7 +55,19 @@ public final class FieldNameEscaping {
         if (KEYWORDS.contains(field)) {
             return "__" + field + "__";
         }
+        if (isAlphanumeric(field)) {
+            return field;
+        }
         return PARTS.matcher(field).replaceAll(part -> SPELLED.getOrDefault(part.group(), ""));
+    }
+
+    private static boolean isAlphanumeric(String field) {
+        for (int i = 0; i < field.length(); i++) {
+            if (!Character.isLetterOrDigit(field.charAt(i))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /// Whether the name is a reserved word, which expressions may also use without escaping.

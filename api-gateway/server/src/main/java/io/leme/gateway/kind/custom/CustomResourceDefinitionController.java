@@ -210,13 +210,13 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
         return resources;
     }
 
-    private static ObjectStore inVersion(
+    private ObjectStore inVersion(
             CustomResourceDefinitionVersion version,
             ObjectStore objects,
             VersionConversion conversion) {
-        if (version.hasDefaults()) {
-            return new ConvertingStore(
-                    objects, new DefaultingConversion(conversion, version.openApi()));
+        var defaults = new SchemaDefaults(version.openApi(), parts.schemas().settled());
+        if (!defaults.isEmpty()) {
+            return new ConvertingStore(objects, new DefaultingConversion(conversion, defaults));
         }
         return conversion.equals(VersionConversion.NONE)
                 ? objects
@@ -249,8 +249,8 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
         return definition.at("/spec/conversion/strategy").asText("").equals("Webhook");
     }
 
-    private static CustomResourceStrategy strategy(CustomResourceDefinitionVersion version) {
-        return new CustomResourceStrategy(version, System::nanoTime);
+    private CustomResourceStrategy strategy(CustomResourceDefinitionVersion version) {
+        return new CustomResourceStrategy(version, parts.schemas().settled(), System::nanoTime);
     }
 
     /// The objects of a definition in their stored version, for the finalizer.

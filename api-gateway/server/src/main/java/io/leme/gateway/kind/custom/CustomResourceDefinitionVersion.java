@@ -90,15 +90,11 @@ record CustomResourceDefinitionVersion(JsonNode spec, JsonNode version) {
     }
 
     JsonNode openApi() {
-        return version.at("/schema/openAPIV3Schema");
+        return version.path("schema").path("openAPIV3Schema");
     }
 
     boolean hasStatus() {
-        return version.at("/subresources/status").isObject();
-    }
-
-    boolean hasDefaults() {
-        return openApi().findValue("default") != null;
+        return version.path("subresources").path("status").isObject();
     }
 
     boolean hasRules() {
@@ -106,7 +102,7 @@ record CustomResourceDefinitionVersion(JsonNode spec, JsonNode version) {
     }
 
     JsonNode scale() {
-        return version.at("/subresources/scale");
+        return version.path("subresources").path("scale");
     }
 
     ObjectSchema schema(ObjectSchema metadata) {

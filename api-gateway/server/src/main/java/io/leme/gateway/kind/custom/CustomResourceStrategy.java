@@ -8,6 +8,7 @@ import io.leme.gateway.registry.ResourceStrategy;
 import io.leme.gateway.registry.ScaleView;
 import io.leme.gateway.registry.SubresourceView;
 import io.leme.machinery.codec.fields.ReplicasOwners;
+import io.leme.machinery.codec.text.SettledParts;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.status.FieldError;
 import io.leme.machinery.meta.status.GoText;
@@ -32,15 +33,20 @@ final class CustomResourceStrategy implements ResourceStrategy {
     private final ResourceDefinition definition;
     private final Optional<SubresourceView> scale;
     private final LongSupplier nanoClock;
+    private final SchemaDefaults defaults;
+    private final boolean hasRules;
 
     /// Compiled on first use, because most kinds are served more often than they are written.
     /// Racing threads compile equal ones.
     private volatile @Nullable CelValidator rules;
 
     /// @param nanoClock limits the evaluation time of validation rules
-    CustomResourceStrategy(CustomResourceDefinitionVersion version, LongSupplier nanoClock) {
+    CustomResourceStrategy(
+            CustomResourceDefinitionVersion version, SettledParts settled, LongSupplier nanoClock) {
         this.version = version;
         this.nanoClock = nanoClock;
+        this.defaults = new SchemaDefaults(version.openApi(), settled);
+        this.hasRules = version.hasRules();
         this.definition = version.definition();
         this.scale =
                 version.scale().isObject()
@@ -55,7 +61,7 @@ final class CustomResourceStrategy implements ResourceStrategy {
 
     @Override
     public void defaults(ObjectNode object) {
-        SchemaDefaults.applyCharged(object, version.openApi());
+        defaults.applyCharged(object);
     }
 
     @Override
@@ -116,7 +122,7 @@ final class CustomResourceStrategy implements ResourceStrategy {
             checkReplicas(version.scale().path(path).asText(""), object, errors);
         }
         checkSelector(object, current, errors);
-        if (!version.hasRules()) {
+        if (!hasRules) {
             return errors;
         }
         if (errors.stream().noneMatch(CustomResourceStrategy::blocks)) {

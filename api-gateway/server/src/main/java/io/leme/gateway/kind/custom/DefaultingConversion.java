@@ -1,6 +1,5 @@
 package io.leme.gateway.kind.custom;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.registry.ConvertedObjects;
 import io.leme.gateway.registry.VersionConversion;
@@ -15,10 +14,10 @@ final class DefaultingConversion implements VersionConversion {
     private final VersionConversion inner;
     private final ApiObject.Completion defaults;
 
-    /// @param schema of the served version
-    DefaultingConversion(VersionConversion inner, JsonNode schema) {
+    /// @param defaults of the served version
+    DefaultingConversion(VersionConversion inner, SchemaDefaults defaults) {
         this.inner = inner;
-        this.defaults = object -> SchemaDefaults.apply(object, schema);
+        this.defaults = defaults::apply;
     }
 
     @Override

@@ -3,16 +3,60 @@ package io.leme.gateway.kind.custom;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.codec.syntax.TreeMeter;
+import io.leme.machinery.codec.text.SettledParts;
 import io.leme.machinery.meta.status.ErrorLimits;
 import io.leme.machinery.meta.status.FieldError;
 import io.leme.machinery.meta.status.FieldErrors;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
-/// Applies the `default`s of an OpenAPI schema to missing fields.
+/// Applies the `default`s of an OpenAPI schema to missing fields, and looks only into the parts of
+/// a value that can get one.
+///
+/// Threads: any.
 public final class SchemaDefaults {
-    private SchemaDefaults() {}
+    private final JsonNode schema;
+
+    /// The properties that have a default, or one below them.
+    private final Map<String, SchemaDefaults> properties = new LinkedHashMap<>();
+
+    /// Of the values of a map and the items of a list; null if there is no default in them.
+    private final @Nullable SchemaDefaults values;
+
+    private final @Nullable SchemaDefaults items;
+
+    private final SettledParts settled;
+
+    /// @param schema must not be changed any more
+    /// @param settled remembers the parts that have all their defaults
+    SchemaDefaults(JsonNode schema, SettledParts settled) {
+        this.schema = schema;
+        this.settled = settled;
+        for (Map.Entry<String, JsonNode> property : schema.path("properties").properties()) {
+            SchemaDefaults inner = ofInner(property.getValue(), settled);
+            if (inner != null) {
+                properties.put(property.getKey(), inner);
+            }
+        }
+        this.values = ofInner(schema.path("additionalProperties"), settled);
+        this.items = ofInner(schema.path("items"), settled);
+    }
+
+    private static @Nullable SchemaDefaults ofInner(JsonNode schema, SettledParts settled) {
+        if (!schema.isObject()) {
+            return null;
+        }
+        var inner = new SchemaDefaults(schema, settled);
+        return schema.has("default") || !inner.isEmpty() ? inner : null;
+    }
+
+    /// Whether nothing inside a value has a default.
+    boolean isEmpty() {
+        return properties.isEmpty() && values == null && items == null;
+    }
 
     /// Validates the defaults of a schema, which must be valid values of it.
     ///
@@ -42,62 +86,72 @@ public final class SchemaDefaults {
 
     /// @param value modified in place
     /// @return whether any default was applied
-    static boolean apply(JsonNode value, JsonNode schema) {
-        return apply(value, schema, JsonNode::deepCopy);
+    boolean apply(JsonNode value) {
+        return apply(value, JsonNode::deepCopy);
     }
 
     /// Charges the request for the defaults, because a list repeats them for each of its elements.
-    static void applyCharged(JsonNode value, JsonNode schema) {
-        apply(value, schema, new TreeMeter()::copy);
+    void applyCharged(JsonNode value) {
+        apply(value, new TreeMeter()::copy);
     }
 
-    private static boolean apply(JsonNode value, JsonNode schema, UnaryOperator<JsonNode> copy) {
-        boolean filled = false;
-        if (value instanceof ObjectNode object) {
-            for (Map.Entry<String, JsonNode> property : schema.path("properties").properties()) {
-                JsonNode present = object.path(property.getKey());
-                JsonNode byDefault = property.getValue().path("default");
-                if (isMissing(present, property.getValue()) && !byDefault.isMissingNode()) {
-                    object.set(property.getKey(), copy.apply(byDefault));
-                    filled = true;
-                }
-                filled |= apply(object.path(property.getKey()), property.getValue(), copy);
-            }
-            JsonNode others = schema.path("additionalProperties");
-            if (others.isObject()) {
-                filled |= replaceNulls(object, others, copy);
-                filled |= applyToEach(object, others, copy);
-            }
-        } else if (value.isArray()) {
-            filled = applyToEach(value, schema.path("items"), copy);
+    private boolean apply(JsonNode value, UnaryOperator<JsonNode> copy) {
+        if (isEmpty() || settled.contains(value, SchemaDefaults.class, schema)) {
+            return false;
+        }
+        boolean filled =
+                value instanceof ObjectNode object
+                        ? applyToFields(object, copy)
+                        : items != null && items.applyToEach(value, copy);
+        if (!filled) {
+            settled.add(value, SchemaDefaults.class, schema);
         }
         return filled;
     }
 
-    /// A null counts as missing where the schema allows none.
-    private static boolean isMissing(JsonNode value, JsonNode schema) {
-        return value.isMissingNode()
-                || (value.isNull() && !schema.path("nullable").asBoolean(false));
+    private boolean applyToFields(ObjectNode object, UnaryOperator<JsonNode> copy) {
+        boolean filled = false;
+        for (Map.Entry<String, SchemaDefaults> property : properties.entrySet()) {
+            String name = property.getKey();
+            SchemaDefaults inner = property.getValue();
+            if (inner.replaces(object.path(name))) {
+                object.set(name, copy.apply(inner.schema.path("default")));
+                filled = true;
+            }
+            filled |= inner.apply(object.path(name), copy);
+        }
+        if (values != null) {
+            filled |= values.replaceNulls(object, copy);
+            filled |= values.applyToEach(object, copy);
+        }
+        return filled;
+    }
+
+    /// Whether the default takes the place of a value. A null counts as missing where the schema
+    /// allows none.
+    private boolean replaces(JsonNode value) {
+        boolean missing =
+                value.isMissingNode()
+                        || (value.isNull() && !schema.path("nullable").asBoolean(false));
+        return missing && schema.has("default");
     }
 
     /// The default of a map's values replaces nulls only.
-    private static boolean replaceNulls(
-            ObjectNode map, JsonNode schema, UnaryOperator<JsonNode> copy) {
+    private boolean replaceNulls(ObjectNode map, UnaryOperator<JsonNode> copy) {
         boolean replaced = false;
         for (Map.Entry<String, JsonNode> each : map.properties()) {
-            if (isMissing(each.getValue(), schema) && schema.has("default")) {
-                each.setValue(copy.apply(schema.get("default")));
+            if (replaces(each.getValue())) {
+                each.setValue(copy.apply(schema.path("default")));
                 replaced = true;
             }
         }
         return replaced;
     }
 
-    private static boolean applyToEach(
-            JsonNode values, JsonNode schema, UnaryOperator<JsonNode> copy) {
+    private boolean applyToEach(JsonNode container, UnaryOperator<JsonNode> copy) {
         boolean filled = false;
-        for (JsonNode each : values) {
-            filled |= apply(each, schema, copy);
+        for (JsonNode each : container) {
+            filled |= apply(each, copy);
         }
         return filled;
     }

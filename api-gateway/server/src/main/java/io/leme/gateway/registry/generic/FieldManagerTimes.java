@@ -5,8 +5,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.codec.JsonEquality;
 import io.leme.machinery.meta.ObjectMeta;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 
 /// The times in `managedFields`. A server-side apply sets that of its manager before defaults are
 /// filled in, because only then it is known which fields it leaves out. If the object is the same
@@ -14,8 +15,17 @@ import java.util.Set;
 final class FieldManagerTimes {
     private static final String METADATA = "metadata";
     private static final String ENTRIES = "managedFields";
+    private static final Comparator<JsonNode> BY_MANAGER =
+            by("manager")
+                    .thenComparing(by("operation"))
+                    .thenComparing(by("apiVersion"))
+                    .thenComparing(by("subresource"));
 
     private FieldManagerTimes() {}
+
+    private static Comparator<JsonNode> by(String field) {
+        return Comparator.comparing(entry -> entry.path(field).asText(""));
+    }
 
     /// Restores the `managedFields` of the current object if the new one has only other times.
     static void restoreIfSame(ObjectNode object, ObjectNode current) {
@@ -36,14 +46,15 @@ final class FieldManagerTimes {
         return copy;
     }
 
-    /// A set, because the entries are sorted by their times.
-    private static Set<ObjectNode> entriesWithoutTimes(ObjectNode object) {
-        Set<ObjectNode> entries = new HashSet<>();
+    /// In an order that does not depend on their times, by which the object has them.
+    private static List<ObjectNode> entriesWithoutTimes(ObjectNode object) {
+        List<ObjectNode> entries = new ArrayList<>();
         for (JsonNode each : object.path(METADATA).path(ENTRIES)) {
             ObjectNode entry = copy(each);
             entry.remove("time");
             entries.add(entry);
         }
+        entries.sort(BY_MANAGER);
         return entries;
     }
 

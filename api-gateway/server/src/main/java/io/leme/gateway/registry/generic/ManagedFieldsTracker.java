@@ -80,6 +80,13 @@ public record ManagedFieldsTracker(
     }
 
     private Optional<ManagedFields> owners() {
-        return schemas.find(kind).map(schema -> new ManagedFields(schema, kind.apiVersion(), this));
+        return schemas.find(kind)
+                .map(schema ->
+                        new ManagedFields(
+                                schema,
+                                kind.apiVersion(),
+                                this,
+                                schemas.settled(),
+                                schemas.zeroFields()));
     }
 }

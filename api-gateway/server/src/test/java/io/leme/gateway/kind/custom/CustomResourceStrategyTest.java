@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.codec.JsonText;
+import io.leme.machinery.codec.text.SettledParts;
 import java.io.IOException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,7 +35,9 @@ class CustomResourceStrategyTest {
     void errorsShowTheValue(String object, String error) throws IOException {
         var version = CustomResourceDefinitionVersion.stored(tree(DEFINITION));
 
-        assertThat(new CustomResourceStrategy(version, () -> 0).validate(tree(object)))
+        assertThat(
+                        new CustomResourceStrategy(version, new SettledParts(), () -> 0)
+                                .validate(tree(object)))
                 .singleElement()
                 .asString()
                 .endsWith(error);

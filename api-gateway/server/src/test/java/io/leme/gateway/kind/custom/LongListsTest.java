@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.leme.machinery.codec.text.SettledParts;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.memory.RequestMemory;
 import io.leme.machinery.memory.Reservation;
@@ -45,7 +46,7 @@ class LongListsTest {
         try (Reservation memory = new MemoryBudget(8 << 20).requests().open(() -> {})) {
             Supplier<JsonNode> defaulting =
                     () -> {
-                        SchemaDefaults.applyCharged(list, schema);
+                        new SchemaDefaults(schema, new SettledParts()).applyCharged(list);
                         return list;
                     };
             assertThatThrownBy(() -> RequestMemory.with(memory, defaulting))
