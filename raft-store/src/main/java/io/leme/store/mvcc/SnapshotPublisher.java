@@ -3,6 +3,7 @@ package io.leme.store.mvcc;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.mvcc.range.KeyCounter;
+import io.leme.store.mvcc.range.RemainingCounts;
 import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.storage.Snapshot;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -21,6 +22,8 @@ public final class SnapshotPublisher implements ReadViewSource {
     /// Shared by all snapshots of the same state.
     private volatile AtomicBoolean withdrawn = new AtomicBoolean();
 
+    private volatile RemainingCounts remaining = new RemainingCounts();
+
     private boolean isClosed;
 
     /// Publishes a state: views that are opened from now on show it. Takes ownership of `snapshot`.
@@ -28,7 +31,8 @@ public final class SnapshotPublisher implements ReadViewSource {
     public void publish(Snapshot snapshot, StatePosition position, KeyCounter counter) {
         replaceLatest(
                 new RefCountedSnapshot(
-                        new KeySpaceSnapshot(snapshot, position, counter.histogram(), withdrawn)));
+                        new KeySpaceSnapshot(
+                                snapshot, position, counter.histogram(), remaining, withdrawn)));
     }
 
     /// Publishes the latest state again from a newer snapshot with the same content. Must not be
@@ -46,6 +50,7 @@ public final class SnapshotPublisher implements ReadViewSource {
     /// done. Long reads are cancelled with STOPPED.
     public void withdraw() {
         replaceLatest(null);
+        remaining = new RemainingCounts();
         withdrawn.set(true);
         withdrawn = new AtomicBoolean();
     }

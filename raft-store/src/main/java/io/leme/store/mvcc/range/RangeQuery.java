@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +28,16 @@ public final class RangeQuery {
     /// The current revision. The response header holds it, whatever revision was requested.
     private final long current;
 
+    /// Null unless the state is that of a published revision.
+    private final @Nullable RemainingCounts remaining;
+
     public RangeQuery(KeyReader keys, Range request, long current) {
+        this(keys, request, current, null);
+    }
+
+    public RangeQuery(
+            KeyReader keys, Range request, long current, @Nullable RemainingCounts remaining) {
+        this.remaining = remaining;
         this.keys = keys;
         this.request = request;
         this.current = current;
@@ -116,7 +126,15 @@ public final class RangeQuery {
             if (!withCount) {
                 return result(selection.passed, selection.more);
             }
-            return result(selection.more ? count(passed, cursor) : passed, selection.more);
+            if (!selection.more) {
+                return result(passed, false);
+            }
+            long count = count(passed, cursor);
+            if (remaining != null) {
+                var rest = new KeyInterval(selection.lastKey.successor(), request.range().end());
+                remaining.put(rest, revision(), count - selection.seenUpToLastKey);
+            }
+            return result(count, true);
         }
     }
 
@@ -150,6 +168,13 @@ public final class RangeQuery {
     ///
     /// @param passed the number of keys that `cursor` has already passed
     private long count(long passed, KeyCursor cursor) {
+        OptionalLong known =
+                remaining == null
+                        ? OptionalLong.empty()
+                        : remaining.get(request.range(), revision());
+        if (known.isPresent()) {
+            return known.getAsLong();
+        }
         if (isLatest()) {
             return keys.count(request.range());
         }
@@ -162,6 +187,10 @@ public final class RangeQuery {
 
     private KeyCursor cursor(KeyInterval range) {
         return isLatest() ? keys.latest(range) : keys.at(range, request.revision());
+    }
+
+    private long revision() {
+        return isLatest() ? current : request.revision();
     }
 
     private boolean isLatest() {
@@ -208,6 +237,13 @@ public final class RangeQuery {
         private final KeySink target;
         private long passed;
         private boolean more;
+        private long seen;
+
+        /// The last key that was passed on, and the number of keys up to it, within the bounds or
+        /// not.
+        private Bytes lastKey = Bytes.EMPTY;
+
+        private long seenUpToLastKey;
 
         Selection(RevisionBounds bounds, long limit, KeySink target) {
             this.bounds = bounds;
@@ -218,19 +254,20 @@ public final class RangeQuery {
         @Override
         public void take(
                 Bytes key, ByteBuffer value, long create, long mod, long version, long lease) {
-            if (selects(create, mod)) {
+            if (selects(key, create, mod)) {
                 target.take(key, value, create, mod, version, lease);
             }
         }
 
         @Override
         public void take(Bytes key, StoredVersion version) {
-            if (selects(version.create(), version.mod())) {
+            if (selects(key, version.create(), version.mod())) {
                 target.take(key, version);
             }
         }
 
-        private boolean selects(long create, long mod) {
+        private boolean selects(Bytes key, long create, long mod) {
+            seen++;
             if (!bounds.include(create, mod)) {
                 return false;
             }
@@ -239,6 +276,8 @@ public final class RangeQuery {
                 return false;
             }
             passed++;
+            lastKey = key;
+            seenUpToLastKey = seen;
             return true;
         }
     }

@@ -18,10 +18,11 @@ final class RevisionCursor implements KeyCursor {
     private final Reader rows;
     private final long revision;
 
-    /// The next visible key of each table; null at its end.
+    /// The key at which each table stands; null at its end.
     private @Nullable Bytes liveKey;
 
     private @Nullable Bytes pastKey;
+    private long supersededAt;
     private boolean onLive;
     private boolean onPast;
 
@@ -36,39 +37,43 @@ final class RevisionCursor implements KeyCursor {
         advancePast();
     }
 
+    /// Neither table is read beyond the key that is found, because a page of a long range would
+    /// otherwise pass all invisible rows up to its end.
     @Override
     public boolean next() {
-        if (onLive) {
-            advanceLive();
-        }
-        if (onPast) {
-            advancePast();
-        }
-        onLive = liveKey != null && (pastKey == null || liveKey.compareTo(pastKey) < 0);
-        onPast = !onLive && pastKey != null;
+        do {
+            if (onLive) {
+                advanceLive();
+            }
+            if (onPast) {
+                advancePast();
+            }
+            onLive = liveKey != null && (pastKey == null || liveKey.compareTo(pastKey) < 0);
+            onPast = !onLive && pastKey != null;
+        } while (onLive ? !isLiveVisible() : onPast && !isPastVisible());
         return onLive || onPast;
     }
 
     private void advanceLive() {
-        while (live.next()) {
-            if (StoredVersion.modOf(live.value()) <= revision) {
-                liveKey = live.key();
-                return;
-            }
-        }
-        liveKey = null;
+        liveKey = live.next() ? live.key() : null;
     }
 
     private void advancePast() {
-        while (past.next()) {
-            Bytes row = past.key();
-            boolean supersededLater = PastKey.supersededAtOf(row) > revision;
-            if (supersededLater && PastRow.modOf(past.value()) <= revision) {
-                pastKey = PastKey.of(row).key();
-                return;
-            }
+        if (past.next()) {
+            PastKey row = PastKey.of(past.key());
+            pastKey = row.key();
+            supersededAt = row.supersededAt();
+        } else {
+            pastKey = null;
         }
-        pastKey = null;
+    }
+
+    private boolean isLiveVisible() {
+        return StoredVersion.modOf(live.value()) <= revision;
+    }
+
+    private boolean isPastVisible() {
+        return supersededAt > revision && PastRow.modOf(past.value()) <= revision;
     }
 
     @Override

@@ -54,6 +54,44 @@ final class RangeQueryTest {
                         "given a=1");
     }
 
+    @Test
+    void aFurtherPageAtAnOldRevisionPassesOnlyItsOwnKeys() {
+        try (Backend backend = HeapBackend.open(root)) {
+            for (String key : "a b c d e f d e f g".split(" ", -1)) {
+                CompactionSweepTest.change(backend, keys -> keys.put(StateUnderTest.put(key, "1")));
+            }
+            var keys = new KeyReader(new Noted(backend));
+            var remaining = new RemainingCounts();
+            var all = new KeyInterval(Bytes.utf8("a"), Bytes.utf8("z"));
+            var rest = new KeyInterval(Bytes.utf8("a").successor(), all.end());
+            var shorter = new KeyInterval(rest.from(), Bytes.utf8("e"));
+
+            assertThat(new RangeQuery(keys, page(all, 10), 11, remaining).run().count())
+                    .isEqualTo(6);
+            steps.clear();
+            assertThat(new RangeQuery(keys, page(rest, 10), 11, remaining).run().count())
+                    .isEqualTo(5);
+
+            assertThat(steps).as("b, c and the first past row").hasSize(3);
+            assertThat(new RangeQuery(keys, page(rest, 5), 11, remaining).run().count())
+                    .isEqualTo(3);
+            assertThat(new RangeQuery(keys, page(shorter, 10), 11, remaining).run().count())
+                    .isEqualTo(3);
+        }
+    }
+
+    private static Range page(KeyInterval keys, long revision) {
+        return new Range(
+                keys,
+                1,
+                revision,
+                SortOrder.NONE,
+                SortTarget.KEY,
+                false,
+                false,
+                RevisionBounds.NONE);
+    }
+
     /// On `a`, `b` and `c`, put in the revisions 2 to 4.
     private void run(SortOrder order, RevisionBounds bounds) {
         Range request =
