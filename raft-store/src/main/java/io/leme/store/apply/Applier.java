@@ -144,11 +144,15 @@ public final class Applier
         sweeper.requireHealthy();
         int entryBytes = bytes.remaining();
         List<Envelope> envelopes = decode(entry, bytes);
-        readAhead.load(envelopes, backend::snapshot);
+        boolean withPrevious = observer.needsPreviousValues();
+        readAhead.load(envelopes, withPrevious, backend::snapshot);
         Batch batch = backend.newBatch();
         var rows = new IndexedBatch(backend, batch);
         var executor = new EntryExecutor(entry, admission, rows, latest, counter, position);
 
+        if (!withPrevious) {
+            executor.skipPreviousValues();
+        }
         List<List<Result>> results = new ArrayList<>(envelopes.size());
         for (Envelope envelope : envelopes) {
             results.add(executor.run(envelope.commands()));

@@ -15,6 +15,12 @@ public interface ApplyObserver {
     /// Called before an entry is applied.
     default void applying() {}
 
+    /// Asked before an entry is applied: whether its events should have their previous values, also
+    /// those that take a read. Neither the state nor a result depends on the answer.
+    default boolean needsPreviousValues() {
+        return true;
+    }
+
     /// Called with each new revision once, in order, and before [#applied] of the same entry.
     default void changed(List<RevisionEvents> revisions) {}
 

@@ -63,6 +63,11 @@ final class EntryExecutor {
         this.keys = new KeySpaceWriter(rows, latest, counter, leases, before);
     }
 
+    /// As [KeySpaceWriter#skipPreviousValues].
+    void skipPreviousValues() {
+        keys.skipPreviousValues();
+    }
+
     /// Returns one result for each command. A refused command changes nothing.
     List<Result> run(List<Command> commands) {
         List<Result> results = new ArrayList<>(commands.size());

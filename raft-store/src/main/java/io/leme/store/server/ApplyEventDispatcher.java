@@ -67,6 +67,12 @@ public final class ApplyEventDispatcher implements ApplyObserver {
     }
 
     @Override
+    public boolean needsPreviousValues() {
+        WatchHub target = hub;
+        return target != null && target.needsPreviousValues();
+    }
+
+    @Override
     public void changed(List<RevisionEvents> revisions) {
         counts.count(revisions);
         WatchHub target = hub;

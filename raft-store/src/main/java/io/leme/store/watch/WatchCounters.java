@@ -1,5 +1,6 @@
 package io.leme.store.watch;
 
+import io.leme.store.watch.event.EventSelection;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -15,6 +16,7 @@ final class WatchCounters {
     private static final int LEAST_BACKLOGGED = 100;
 
     final AtomicInteger watchers = new AtomicInteger();
+    final AtomicInteger withPrevious = new AtomicInteger();
     final AtomicInteger unsynced = new AtomicInteger();
     final AtomicInteger streams = new AtomicInteger();
     private final AtomicInteger backlogged = new AtomicInteger();
@@ -22,6 +24,13 @@ final class WatchCounters {
 
     WatchHub.Counts counts() {
         return new WatchHub.Counts(watchers.get(), unsynced.get(), streams.get());
+    }
+
+    /// @param added 1 for a new watcher, -1 for one that has ended
+    void countSelection(EventSelection selection, int added) {
+        if (selection.withPrevious()) {
+            withPrevious.addAndGet(added);
+        }
     }
 
     void addBacklogged(int more) {

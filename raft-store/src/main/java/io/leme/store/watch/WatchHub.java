@@ -102,6 +102,11 @@ public final class WatchHub implements AutoCloseable {
         eventLoop.run(this::resync);
     }
 
+    /// Whether a watcher has asked for previous values.
+    public boolean needsPreviousValues() {
+        return counters.withPrevious.get() > 0;
+    }
+
     public Counts counts() {
         return counters.counts();
     }
@@ -153,6 +158,7 @@ public final class WatchHub implements AutoCloseable {
         long next = request.startRevision() == 0 ? delivered + 1 : request.startRevision();
         HubWatcher watcher = new HubWatcher(id, stream, request, next);
         stream.watchers.add(watcher);
+        counters.countSelection(watcher.selection, 1);
         stream.sendQueue.add(new Created(id, delivered));
         if (next > delivered) {
             synced.add(watcher);
@@ -272,7 +278,9 @@ public final class WatchHub implements AutoCloseable {
         List<WatcherGroup> touched = new ArrayList<>();
         for (RevisionEvents revision : revisions) {
             if (revision.revision() > delivered) {
-                match(revision, touched);
+                match(
+                        needsPreviousValues() ? PreviousValues.addedTo(revision, views) : revision,
+                        touched);
                 delivered = revision.revision();
             }
         }
@@ -380,6 +388,7 @@ public final class WatchHub implements AutoCloseable {
         }
 
         watcher.canceled = true;
+        counters.countSelection(watcher.selection, -1);
         counters.watchers.decrementAndGet();
         if (watcher.isSynced()) {
             synced.remove(watcher);

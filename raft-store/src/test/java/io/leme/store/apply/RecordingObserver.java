@@ -12,6 +12,13 @@ final class RecordingObserver implements ApplyObserver {
     final List<Result> results = new ArrayList<>();
     final List<String> calls = new ArrayList<>();
 
+    boolean needsPreviousValues = true;
+
+    @Override
+    public boolean needsPreviousValues() {
+        return needsPreviousValues;
+    }
+
     @Override
     public void changed(List<RevisionEvents> changed) {
         calls.add("changed");

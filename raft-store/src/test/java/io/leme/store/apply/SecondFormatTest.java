@@ -9,7 +9,9 @@ import io.leme.store.base.KeyInterval;
 import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
 import io.leme.store.command.MemberChange;
+import io.leme.store.command.Put;
 import io.leme.store.command.RaiseFormat;
+import io.leme.store.command.Result;
 import io.leme.store.command.Transaction;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.storage.Table;
@@ -61,6 +63,25 @@ final class SecondFormatTest {
             assertThat(hex(state, Table.META))
                     .contains(
                             "666f726d6174=02", "72656c656173652f0000000000000005" + event(4) + "=");
+        }
+    }
+
+    @Test
+    void aLargePreviousValueIsInItsEventOnlyIfItIsNeeded() {
+        try (var state = open(BackendKind.HEAP)) {
+            state.apply(RAISE, put("a", LARGE), put("b", "small"));
+            state.apply(put("a", OTHER));
+            state.observer().needsPreviousValues = false;
+            var withPrevious = new Put(Bytes.utf8("a"), Bytes.utf8(LARGE), 0, true, false, false);
+            var done = (Result.PutDone) state.apply(withPrevious, put("b", LARGE)).getFirst();
+
+            assertThat(done.previous().orElseThrow().value()).isEqualTo(Bytes.utf8(OTHER));
+            assertThat(state.revisions().subList(2, 5))
+                    .map(each ->
+                            each.lacksPrevious()
+                                    + " "
+                                    + each.events().getFirst().previous().isPresent())
+                    .containsExactly("false true", "true false", "false true");
         }
     }
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.error.StoreError;
+import io.leme.store.mvcc.revision.Event;
+import io.leme.store.mvcc.revision.RevisionEvents;
 import io.leme.store.watch.ScriptedStore.Change;
 import io.leme.store.watch.event.EventBatch;
 import io.leme.store.watch.event.EventSelection;
@@ -310,6 +312,35 @@ class WatchHubTest {
             under.rest();
 
             assertThat(client.asked()).isEqualTo(3);
+        }
+    }
+
+    @Test
+    void theFirstWatcherOfPreviousValuesGetsThoseThatWereLeftOut() {
+        try (HubUnderTest under = new HubUnderTest()) {
+            watchEverything(under, new RecordingSink());
+            under.commit(new Change("a", Optional.of("1")));
+            assertThat(under.hub.needsPreviousValues()).isFalse();
+            Event whole =
+                    under.store
+                            .commit(List.of(new Change("a", Optional.of("2"))))
+                            .events()
+                            .getFirst();
+            var lacking = new Event(whole.kind(), whole.kv(), Optional.empty());
+
+            RecordingSink client = new RecordingSink();
+            HubWatchStream stream = under.hub.open(client);
+            var selection = new EventSelection(EVERYTHING.range(), false, false, true);
+            stream.create(new WatcherSpec(1, selection, 0, false, false));
+            under.hub.changed(List.of(new RevisionEvents(3, List.of(lacking), true)));
+            under.rest();
+
+            assertThat(under.hub.needsPreviousValues()).isTrue();
+            var events = (WatchMessage.Events) client.take().getLast();
+            assertThat(TextEvents.read(events.batch().encoded())).isEqualTo("PUT a=2 (was 1) @3");
+            stream.cancel(1);
+            under.rest();
+            assertThat(under.hub.needsPreviousValues()).isFalse();
         }
     }
 

@@ -81,39 +81,43 @@ public final class ReadAhead implements AutoCloseable {
 
     /// Reads the keys that the commands of an entry name and that are not cached yet.
     ///
+    /// @param withPrevious whether events get the previous values of their keys
     /// @param tables opens a snapshot of the current state
-    public void load(List<Envelope> entry, Supplier<Snapshot> tables) {
+    public void load(List<Envelope> entry, boolean withPrevious, Supplier<Snapshot> tables) {
         latest.loadedValues(Map.of());
         Map<Bytes, Boolean> missing = new LinkedHashMap<>();
         for (Envelope envelope : entry) {
-            envelope.commands().forEach(command -> collect(command, missing));
+            envelope.commands().forEach(command -> collect(command, withPrevious, missing));
         }
         if (missing.size() > 1) {
             read(List.copyOf(missing.entrySet()), tables);
         }
     }
 
-    /// @param missing receives keys, each with whether its separate value is needed too. That holds
-    ///   for keys that may change, because their events have the previous values.
-    private void collect(Command command, Map<Bytes, Boolean> missing) {
+    /// @param missing receives keys, each with whether its separate value is needed too.
+    private void collect(Command command, boolean withPrevious, Map<Bytes, Boolean> missing) {
         switch (command) {
-            case TxnOperation operation -> collect(operation, missing);
-            case CallerCommand callerCommand -> collect(callerCommand.command(), missing);
+            case TxnOperation operation -> collect(operation, withPrevious, missing);
+            case CallerCommand callerCommand ->
+                    collect(callerCommand.command(), withPrevious, missing);
             default -> {
                 // Names no keys.
             }
         }
     }
 
-    private void collect(TxnOperation operation, Map<Bytes, Boolean> missing) {
+    private void collect(
+            TxnOperation operation, boolean withPrevious, Map<Bytes, Boolean> missing) {
         switch (operation) {
-            case Put put -> collect(put.key(), true, missing);
-            case DeleteRange delete -> collect(delete.range(), true, missing);
+            case Put put ->
+                    collect(put.key(), withPrevious || put.prevKv() || put.ignoreValue(), missing);
+            case DeleteRange delete ->
+                    collect(delete.range(), withPrevious || delete.prevKv(), missing);
             case Range range -> collect(range.range(), false, missing);
             case Transaction txn -> {
                 txn.compares().forEach(compare -> collect(compare.range(), false, missing));
-                txn.success().forEach(each -> collect(each, missing));
-                txn.failure().forEach(each -> collect(each, missing));
+                txn.success().forEach(each -> collect(each, withPrevious, missing));
+                txn.failure().forEach(each -> collect(each, withPrevious, missing));
             }
         }
     }

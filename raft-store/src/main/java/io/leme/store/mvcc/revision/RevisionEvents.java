@@ -3,7 +3,13 @@ package io.leme.store.mvcc.revision;
 import java.util.List;
 
 /// The events of one revision, in the order of the operations that caused them. Never empty.
-public record RevisionEvents(long revision, List<Event> events) {
+///
+/// @param lacksPrevious whether [Event#previous] was left out for a value in the [ValueTable]
+public record RevisionEvents(long revision, List<Event> events, boolean lacksPrevious) {
+    public RevisionEvents(long revision, List<Event> events) {
+        this(revision, events, false);
+    }
+
     public RevisionEvents {
         events = List.copyOf(events);
         if (events.isEmpty()) {

@@ -39,6 +39,7 @@ public final class KeySpaceWriter {
     private long revision;
     private long compactRevision;
     private long heldBytes;
+    private boolean readsPreviousValues = true;
 
     /// Starts from the state at `before`. Changes go to `rows`; `latest` and `counter` are kept up
     /// to date with them.
@@ -56,6 +57,11 @@ public final class KeySpaceWriter {
         this.storedRevision = before.revision();
         this.revision = before.revision();
         this.compactRevision = before.compactRevision();
+    }
+
+    /// Lets events lack their previous values: see [RevisionEvents#lacksPrevious].
+    public void skipPreviousValues() {
+        readsPreviousValues = false;
     }
 
     public long revision() {
@@ -172,14 +178,18 @@ public final class KeySpaceWriter {
 
     private Mutation begin() {
         RevisionWindow stored = new RevisionWindow(storedRevision, compactRevision);
-        return new Mutation(rows, latest, counter, leases, stored, revision + 1);
+        var mutation = new Mutation(rows, latest, counter, leases, stored, revision + 1);
+        if (!readsPreviousValues) {
+            mutation.skipPreviousValues();
+        }
+        return mutation;
     }
 
     private void commit(Mutation mutation) {
         heldBytes += mutation.heldBytes();
         if (!mutation.isEmpty()) {
             revision = mutation.revision();
-            changes.add(new RevisionEvents(revision, mutation.events()));
+            changes.add(mutation.events());
         }
     }
 }

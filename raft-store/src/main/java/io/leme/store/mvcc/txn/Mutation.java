@@ -10,6 +10,7 @@ import io.leme.store.mvcc.revision.Event;
 import io.leme.store.mvcc.revision.EventRow;
 import io.leme.store.mvcc.revision.PastKey;
 import io.leme.store.mvcc.revision.PastRow;
+import io.leme.store.mvcc.revision.RevisionEvents;
 import io.leme.store.mvcc.revision.RevisionWindow;
 import io.leme.store.mvcc.revision.StoredValue;
 import io.leme.store.mvcc.revision.StoredVersion;
@@ -35,6 +36,8 @@ final class Mutation {
     private final List<Event> events = new ArrayList<>(1);
     private final Map<Bytes, StoredVersion> superseded = new HashMap<>(2);
     private long heldBytes;
+    private boolean readsPreviousValues = true;
+    private boolean lacksPrevious;
 
     /// @param stored the range of revisions whose events are stored and not compacted
     /// @param revision the revision of the changes: the current one plus 1
@@ -86,8 +89,13 @@ final class Mutation {
         }
     }
 
-    List<Event> events() {
-        return events;
+    RevisionEvents events() {
+        return new RevisionEvents(revision, events, lacksPrevious);
+    }
+
+    /// Leaves a previous value out of its event if it would have to be read from the [ValueTable].
+    void skipPreviousValues() {
+        readsPreviousValues = false;
     }
 
     /// Puts `key`. `current` is its current version, or null if the key does not exist.
@@ -134,6 +142,10 @@ final class Mutation {
     private Optional<VersionedKeyValue> previous(Bytes key, @Nullable StoredVersion current) {
         boolean untouched = current != null && current.mod() < revision;
         StoredVersion before = untouched ? current : before(key);
+        if (before != null && before.hasSeparateValue() && !readsPreviousValues) {
+            lacksPrevious = true;
+            return Optional.empty();
+        }
         return before == null ? Optional.empty() : Optional.of(before.toKeyValue(key));
     }
 

@@ -35,6 +35,7 @@ final class ReadAheadTest {
 
     private final LatestVersionCache latest = new LatestVersionCache(4 << 20);
     private final Disk disk = new Disk();
+    private boolean withPrevious = true;
 
     @Test
     void manyReadersShareTheWaitForADisk() {
@@ -59,6 +60,16 @@ final class ReadAheadTest {
         assertThat(latest.get(key, unread()).value()).isEqualTo(disk.separate);
         latest.put(key, ONE.toRow());
         assertThat(latest.get(key, unread())).isEqualTo(ONE);
+    }
+
+    @Test
+    void separateValuesThatNobodyWantsAreNotRead() {
+        disk.separate = Bytes.utf8("value");
+        withPrevious = false;
+
+        prepare(puts(2));
+
+        assertThat(disk.asked).map(Bytes::toString).containsExactlyInAnyOrder("key0", "key1");
     }
 
     @Test
@@ -121,6 +132,7 @@ final class ReadAheadTest {
                 List.of(
                         new Envelope(
                                 1, 1, List.of(put("a"), put("b"), put("c"), put("d"), put("e")))),
+                true,
                 () -> disk);
 
         assertThat(disk.asked).hasSize(5);
@@ -138,7 +150,7 @@ final class ReadAheadTest {
 
     private void prepare(List<Command> commands) {
         try (var ahead = new ReadAhead(latest)) {
-            ahead.load(List.of(new Envelope(1, 1, commands)), () -> disk);
+            ahead.load(List.of(new Envelope(1, 1, commands)), withPrevious, () -> disk);
         }
     }
 
