@@ -23,6 +23,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.CacheEviction;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -50,6 +51,9 @@ final class StateMachineBridge extends BaseStateMachine implements LogSpace {
     /// it.
     private static final long MAX_KEPT_BYTES = 1L << 30;
 
+    /// A member without peers has the log's cache checked after so many bytes of entries.
+    private static final long EVICT_EVERY_BYTES = 512 << 10;
+
     private final ReplicatedState state;
     private final Supervisor supervisor;
     private final DirectorySync directory;
@@ -63,6 +67,8 @@ final class StateMachineBridge extends BaseStateMachine implements LogSpace {
 
     /// The last entry that Ratis was told it may delete. It accepts no lower one after that.
     private long purgeable;
+
+    private long bytesSinceEviction;
 
     private volatile @Nullable SnapshotInfo durable;
     private volatile RaftServer.@Nullable Division division;
@@ -174,6 +180,20 @@ final class StateMachineBridge extends BaseStateMachine implements LogSpace {
         events.applied(position);
         retention.add(position.index(), bytes);
         flusher.applied(bytes);
+        evictEarly(bytes);
+    }
+
+    /// Entries that stay on the heap are copied by each collection, until they fill the old
+    /// generation.
+    private void evictEarly(int appliedBytes) {
+        bytesSinceEviction += appliedBytes;
+        RaftServer.Division server = division;
+        if (bytesSinceEviction >= EVICT_EVERY_BYTES && server != null) {
+            bytesSinceEviction = 0;
+            if (server.getRaftConf().getAllPeers().size() == 1) {
+                CacheEviction.request(server);
+            }
+        }
     }
 
     /// Called after a flush, on the apply thread.

@@ -1,6 +1,7 @@
 package io.leme.store.storage.rocksdb;
 
 import io.leme.store.base.NativeBudget;
+import io.leme.store.base.StoreBudget;
 
 /// Settings of RocksDB that may differ between members.
 ///
@@ -17,9 +18,7 @@ record RocksSettings(long cacheBytes, long memtableBytes, int backgroundJobs) {
     ///
     /// One thread flushes and one compacts. The other two help with compactions only when flushed
     /// files pile up, as they do when compacting a table of gigabytes takes minutes.
-    static final RocksSettings DEFAULT =
-            besideHeapOf(
-                    Runtime.getRuntime().maxMemory(), NativeBudget.ofProcess().rocksCacheBytes());
+    static final RocksSettings DEFAULT = ofProcess();
 
     RocksSettings {
         if (memtableBytes < MEBIBYTE || cacheBytes < memtableBytes) {
@@ -29,6 +28,23 @@ record RocksSettings(long cacheBytes, long memtableBytes, int backgroundJobs) {
         if (backgroundJobs < 2) {
             throw new IllegalArgumentException("flush and compaction need a thread each");
         }
+    }
+
+    private static RocksSettings ofProcess() {
+        RocksSettings alone =
+                besideHeapOf(
+                        Runtime.getRuntime().maxMemory(),
+                        NativeBudget.ofProcess().rocksCacheBytes());
+        return Boolean.getBoolean(StoreBudget.SHARED_HEAP) ? alone.besideGateway() : alone;
+    }
+
+    /// A gateway caches the objects itself, and reads few values twice. Memtables shrink less,
+    /// because smaller ones would be flushed and compacted more often.
+    RocksSettings besideGateway() {
+        return new RocksSettings(
+                Math.min(cacheBytes, 64 * MEBIBYTE),
+                Math.min(memtableBytes, 40 * MEBIBYTE),
+                backgroundJobs);
     }
 
     /// A cache of a quarter of the size of the heap but at most `maxCacheBytes`, from 16 to 256
