@@ -2,8 +2,12 @@ package io.leme.store.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.store.base.Bytes;
+import io.leme.store.command.VersionedKeyValue;
+import io.leme.store.mvcc.revision.Event;
 import io.leme.store.watch.event.EncodedEvent;
 import io.leme.store.watch.event.RevisionBatcher;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -43,7 +47,13 @@ class WatchSendQueueTest {
 
     private static WatchMessage.Events events(int bytes) {
         var batcher = new RevisionBatcher((_, _) -> new byte[bytes], false);
-        batcher.add(1, new EncodedEvent(null));
+        batcher.add(
+                1,
+                new EncodedEvent(
+                        new Event(
+                                Event.Kind.PUT,
+                                new VersionedKeyValue(Bytes.EMPTY, Bytes.EMPTY, 1, 1, 1, 0),
+                                Optional.empty())));
         return new WatchMessage.Events(1, 1, batcher.pieces().getFirst().events(), false);
     }
 }

@@ -13,6 +13,17 @@ import java.io.UncheckedIOException;
 public final class ProtobufEventEncoder implements EventEncoder {
     @Override
     public byte[] encode(Event event, boolean withPrevious) {
+        return field(message(event, withPrevious));
+    }
+
+    @Override
+    public int length(Event event, boolean withPrevious) {
+        return CodedOutputStream.computeMessageSize(
+                EVENTS_FIELD_NUMBER, message(event, withPrevious));
+    }
+
+    /// Shares the arrays of keys and values.
+    public static io.leme.wire.kv.Event message(Event event, boolean withPrevious) {
         io.leme.wire.kv.Event.Builder message =
                 io.leme.wire.kv.Event.newBuilder()
                         .setType(
@@ -24,7 +35,7 @@ public final class ProtobufEventEncoder implements EventEncoder {
         if (withPrevious) {
             event.previous().ifPresent(kv -> message.setPrevKv(ResponseConverter.keyValue(kv)));
         }
-        return field(message.build());
+        return message.build();
     }
 
     private static byte[] field(io.leme.wire.kv.Event message) {

@@ -84,7 +84,7 @@ public final class RequestConverter {
     public static Put put(PutRequest request) {
         return new Put(
                 bytes(request.getKey()),
-                bytes(request.getValue()),
+                Bytes.wrap(SharedArray.of(request.getValue())),
                 request.getLease(),
                 request.getPrevKv(),
                 request.getIgnoreValue(),

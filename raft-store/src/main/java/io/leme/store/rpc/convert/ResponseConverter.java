@@ -27,7 +27,7 @@ public final class ResponseConverter {
         return UnsafeByteOperations.unsafeWrap(bytes.unsafeArray());
     }
 
-    static io.leme.wire.kv.KeyValue keyValue(VersionedKeyValue kv) {
+    public static io.leme.wire.kv.KeyValue keyValue(VersionedKeyValue kv) {
         return io.leme.wire.kv.KeyValue.newBuilder()
                 .setKey(byteString(kv.key()))
                 .setValue(byteString(kv.value()))

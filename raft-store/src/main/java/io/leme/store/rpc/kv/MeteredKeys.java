@@ -6,6 +6,7 @@ import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.mvcc.range.MemoryLimit;
 import io.leme.store.mvcc.revision.KeySink;
+import io.leme.store.mvcc.revision.StoredVersion;
 import java.nio.ByteBuffer;
 
 /// Reserves memory for the keys of a range that is built on the heap, and ends the range when there
@@ -34,14 +35,24 @@ final class MeteredKeys implements KeySink {
             long modRevision,
             long version,
             long lease) {
+        reserve(key, value.remaining());
+        target.take(key, value, createRevision, modRevision, version, lease);
+    }
+
+    @Override
+    public void take(Bytes key, StoredVersion version) {
+        reserve(key, version.valueBytes());
+        target.take(key, version);
+    }
+
+    private void reserve(Bytes key, int valueBytes) {
         boolean first = bytes == 0;
-        bytes += MemoryLimit.ofRead(key, value.remaining());
+        bytes += MemoryLimit.ofRead(key, valueBytes);
         if (!first && bytes - reservedBytes >= STEP_BYTES) {
             if (bytes > maxBytes || !claim.tryGrow(bytes - reservedBytes)) {
                 throw new StoreErrorException(StoreError.NO_ROOM_FOR_ANSWER);
             }
             reservedBytes = bytes;
         }
-        target.take(key, value, createRevision, modRevision, version, lease);
     }
 }

@@ -99,11 +99,15 @@ public final class RangeHandler {
                             view -> sendWhileReading(view, range, observer)),
                     observer,
                     current);
+        } else if (isReadWhileSent(request)) {
+            Responder.send(
+                    readMetered(range, request.getSerializable(), caller),
+                    KVGrpc.getRangeMethod()::streamResponse,
+                    observer,
+                    current);
         } else {
             Responder.send(
-                    isReadWhileSent(request)
-                            ? readMetered(range, request.getSerializable(), caller)
-                            : read(range, request.getSerializable(), caller),
+                    read(range, request.getSerializable(), caller),
                     BufferedRangeResponse::whole,
                     observer,
                     current);
@@ -125,7 +129,7 @@ public final class RangeHandler {
     }
 
     /// Reads many keys for a client in this process. Their memory is reserved until the call ends.
-    private CompletableFuture<BufferedRangeResponse> readMetered(
+    private CompletableFuture<RangeResponse> readMetered(
             Range range, boolean serializable, Caller caller) {
         UnaryOperator<KeySink> metered = meteredUntilCallEnds();
         return keyValues.range(
@@ -133,8 +137,9 @@ public final class RangeHandler {
                 serializable,
                 caller,
                 view -> {
-                    EncodedKeyValues keys = new EncodedKeyValues(chunks);
-                    return response(view.range(range, metered.apply(keys)), keys);
+                    var keys = new RangeResponseBuilder();
+                    Result.Ranged rest = view.range(range, metered.apply(keys));
+                    return keys.build(headers.at(rest.revision()), rest);
                 });
     }
 

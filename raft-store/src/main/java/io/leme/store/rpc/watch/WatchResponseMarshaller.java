@@ -1,18 +1,22 @@
 package io.leme.store.rpc.watch;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.WireFormat;
 import io.grpc.MethodDescriptor;
 import io.leme.store.base.ArrayOutput;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.CountingOutput;
+import io.leme.store.mvcc.revision.Event;
+import io.leme.store.rpc.convert.ProtobufEventEncoder;
 import io.leme.store.rpc.convert.ResponseHeaderFactory;
 import io.leme.store.rpc.http2.MessageStream;
 import io.leme.store.watch.WatchMessage;
+import io.leme.store.watch.event.EventField;
 import io.leme.wire.rpc.ResponseHeader;
+import io.leme.wire.rpc.WatchGrpc;
 import io.leme.wire.rpc.WatchResponse;
 import io.netty.buffer.ByteBuf;
 import java.io.InputStream;
-import java.util.List;
 
 /// Encodes watch messages as WatchResponses.
 final class WatchResponseMarshaller implements MethodDescriptor.Marshaller<WatchMessage> {
@@ -35,24 +39,10 @@ final class WatchResponseMarshaller implements MethodDescriptor.Marshaller<Watch
         this.headers = headers;
     }
 
+    /// gRPC's in-process transport hands the response to its client without encoding it.
     @Override
     public InputStream stream(WatchMessage message) {
-        if (!(message instanceof WatchMessage.Events events)) {
-            return new EncodedWatchResponse(response(message).toByteArray(), List.of(), 0);
-        }
-        Bytes header = header(events.revision());
-        var head = new ArrayOutput(header.length() + MAX_OTHER_BYTES);
-        head.raw(header);
-        if (events.watchId() != 0) {
-            head.octet(WATCH_ID);
-            head.varint(events.watchId());
-        }
-        if (events.moreOfRevision()) {
-            head.octet(FRAGMENT);
-            head.octet(1);
-        }
-        return new EncodedWatchResponse(
-                head.toArray(), events.batch().encoded(), events.batch().bytes());
+        return WatchGrpc.getWatchMethod().streamResponse(response(message));
     }
 
     /// The approximate number of bytes that [#write] adds: a new term in the header may change it.
@@ -129,10 +119,25 @@ final class WatchResponseMarshaller implements MethodDescriptor.Marshaller<Watch
             case WatchMessage.Compacted compacted ->
                     head.setCanceled(true).setCompactRevision(compacted.compactRevision());
             case WatchMessage.Progress progress -> {}
-            case WatchMessage.Events events ->
-                    throw new IllegalArgumentException("events are encoded separately");
+            case WatchMessage.Events events -> {
+                head.setFragment(events.moreOfRevision());
+                events.batch().fields().forEach(field -> add(field, head));
+            }
         }
         return head.build();
+    }
+
+    static void add(EventField field, WatchResponse.Builder response) {
+        Event event = field.event();
+        if (event != null) {
+            response.addEvents(ProtobufEventEncoder.message(event, true));
+            return;
+        }
+        try {
+            response.mergeFrom(field.bytes());
+        } catch (InvalidProtocolBufferException impossible) {
+            throw new IllegalStateException("the hub has encoded this event", impossible);
+        }
     }
 
     @Override

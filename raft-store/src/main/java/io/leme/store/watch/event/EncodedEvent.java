@@ -5,11 +5,11 @@ import org.jspecify.annotations.Nullable;
 
 /// An event that is encoded on first use, once for all watchers that receive it.
 ///
-/// Threads: the hub's thread encodes; others only read the bytes that they were given.
+/// Threads: one; others only get its fields.
 public final class EncodedEvent {
     private final Event event;
-    private byte @Nullable [] plain;
-    private byte @Nullable [] withPrevious;
+    private @Nullable EventField plain;
+    private @Nullable EventField withPrevious;
 
     public EncodedEvent(Event event) {
         this.event = event;
@@ -19,13 +19,13 @@ public final class EncodedEvent {
         return event;
     }
 
-    byte[] encoded(EventEncoder encoder, boolean previous) {
-        byte[] known = previous ? withPrevious : plain;
+    EventField encoded(EventEncoder encoder, boolean previous) {
+        EventField known = previous ? withPrevious : plain;
         if (known != null) {
             return known;
         }
 
-        byte[] fresh = encoder.encode(event, previous);
+        EventField fresh = new EventField(event, previous, encoder);
         if (previous) {
             withPrevious = fresh;
         } else {

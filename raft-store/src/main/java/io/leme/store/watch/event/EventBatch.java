@@ -2,20 +2,33 @@ package io.leme.store.watch.event;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The encoded events of one message, shared by all watchers that receive the same ones.
 public final class EventBatch {
-    private final List<byte[]> encoded;
+    private final List<EventField> fields;
     private final int bytes;
 
-    EventBatch(List<byte[]> encoded) {
-        this.encoded = List.copyOf(encoded);
-        this.bytes = encoded.stream().mapToInt(event -> event.length).sum();
+    /// Written without a lock, because concurrent threads create equal lists.
+    private volatile @Nullable List<byte[]> encoded;
+
+    EventBatch(List<EventField> fields) {
+        this.fields = List.copyOf(fields);
+        this.bytes = fields.stream().mapToInt(EventField::length).sum();
+    }
+
+    public List<EventField> fields() {
+        return fields;
     }
 
     /// The encoded events in order. Callers must not modify them.
     public List<byte[]> encoded() {
-        return encoded;
+        List<byte[]> known = encoded;
+        if (known == null) {
+            known = fields.stream().map(EventField::bytes).toList();
+            encoded = known;
+        }
+        return known;
     }
 
     public int bytes() {
@@ -25,16 +38,16 @@ public final class EventBatch {
     /// Splits the events into batches below `limit` bytes, or of a single event.
     public List<EventBatch> pieces(int limit) {
         List<EventBatch> pieces = new ArrayList<>();
-        List<byte[]> piece = new ArrayList<>();
+        List<EventField> piece = new ArrayList<>();
         int size = 0;
-        for (byte[] event : encoded) {
-            if (!piece.isEmpty() && size + event.length >= limit) {
+        for (EventField event : fields) {
+            if (!piece.isEmpty() && size + event.length() >= limit) {
                 pieces.add(new EventBatch(piece));
                 piece = new ArrayList<>();
                 size = 0;
             }
             piece.add(event);
-            size += event.length;
+            size += event.length();
         }
         pieces.add(new EventBatch(piece));
         return pieces;

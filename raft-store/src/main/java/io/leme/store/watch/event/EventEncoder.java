@@ -6,4 +6,9 @@ import io.leme.store.mvcc.revision.Event;
 @FunctionalInterface
 public interface EventEncoder {
     byte[] encode(Event event, boolean withPrevious);
+
+    /// The number of bytes that [#encode] returns.
+    default int length(Event event, boolean withPrevious) {
+        return encode(event, withPrevious).length;
+    }
 }

@@ -11,7 +11,7 @@ public final class RevisionBatcher {
     private final EventEncoder encoder;
     private final boolean withPrevious;
     private final List<Piece> pieces = new ArrayList<>();
-    private List<byte[]> open = new ArrayList<>();
+    private List<EventField> open = new ArrayList<>();
     private long openBytes;
     private long openFirst;
     private long openLast;
@@ -25,15 +25,15 @@ public final class RevisionBatcher {
     }
 
     public void add(long revision, EncodedEvent event) {
-        byte[] encoded = event.encoded(encoder, withPrevious);
-        if (revision != openLast && openBytes + encoded.length > MESSAGE_BYTES) {
+        EventField encoded = event.encoded(encoder, withPrevious);
+        if (revision != openLast && openBytes + encoded.length() > MESSAGE_BYTES) {
             close();
         }
         if (open.isEmpty()) {
             openFirst = revision;
         }
         open.add(encoded);
-        openBytes += encoded.length;
+        openBytes += encoded.length();
         openLast = revision;
     }
 

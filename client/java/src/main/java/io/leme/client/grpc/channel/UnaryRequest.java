@@ -64,7 +64,8 @@ final class UnaryRequest<ReqT, RespT, T> {
     }
 
     /// Completes the future on the network thread, because its only use is that a thread waits for
-    /// it: the executor would have to wake a thread that only wakes the other one.
+    /// it: the executor would have to wake a thread that only wakes the other one. So would gRPC's
+    /// own, for a store in this process.
     UnaryRequest<ReqT, RespT, T> forWaitingThread() {
         awaited = true;
         return this;
@@ -93,7 +94,9 @@ final class UnaryRequest<ReqT, RespT, T> {
                 CallOptions.DEFAULT
                         .withStreamTracerFactory(tracer)
                         .withDeadlineAfter(nanosLeft(), TimeUnit.NANOSECONDS);
-        ClientCall<ReqT, RespT> call = member.channel().newCall(method, options);
+        ClientCall<ReqT, RespT> call =
+                member.channel()
+                        .newCall(method, awaited ? options.withExecutor(Runnable::run) : options);
         current = call;
         ClientCalls.asyncUnaryCall(call, message, new ResponseObserver(member, tracer));
         cancelCallIfResultCancelled();

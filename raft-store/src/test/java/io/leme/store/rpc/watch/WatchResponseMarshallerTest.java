@@ -1,0 +1,65 @@
+package io.leme.store.rpc.watch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.leme.store.base.Bytes;
+import io.leme.store.command.VersionedKeyValue;
+import io.leme.store.mvcc.revision.Event;
+import io.leme.store.rpc.convert.ProtobufEventEncoder;
+import io.leme.store.rpc.convert.RequestConverter;
+import io.leme.store.watch.event.EncodedEvent;
+import io.leme.store.watch.event.EventBatch;
+import io.leme.store.watch.event.RevisionBatcher;
+import io.leme.wire.rpc.PutRequest;
+import io.leme.wire.rpc.WatchResponse;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class WatchResponseMarshallerTest {
+    private static final Bytes LARGE = Bytes.utf8("x".repeat(5000));
+
+    @Test
+    void aClientInThisProcessGetsALargeValueWithoutACopy() {
+        WatchResponse response = inProcess(batch(false));
+
+        var put = PutRequest.newBuilder().setValue(response.getEvents(1).getKv().getValue());
+        assertThat(RequestConverter.put(put.build()).value().unsafeArray())
+                .isSameAs(LARGE.unsafeArray());
+    }
+
+    @Test
+    void eventsAreTheSameInThisProcessAndOnAConnection() throws InvalidProtocolBufferException {
+        for (boolean withPrevious : new boolean[] {false, true}) {
+            EventBatch batch = batch(withPrevious);
+            WatchResponse beforeEncoding = inProcess(batch);
+            WatchResponse.Builder sent = WatchResponse.newBuilder();
+            for (byte[] event : batch.encoded()) {
+                sent.mergeFrom(event);
+            }
+
+            assertThat(sent.build()).isEqualTo(beforeEncoding).isEqualTo(inProcess(batch));
+            assertThat(batch.bytes()).isEqualTo(beforeEncoding.getSerializedSize());
+            assertThat(sent.getEventsList())
+                    .hasSize(2)
+                    .allMatch(each -> each.hasPrevKv() == withPrevious);
+        }
+    }
+
+    private static WatchResponse inProcess(EventBatch batch) {
+        WatchResponse.Builder response = WatchResponse.newBuilder();
+        batch.fields().forEach(field -> WatchResponseMarshaller.add(field, response));
+        return response.build();
+    }
+
+    /// A small value, and a large one that replaces it.
+    private static EventBatch batch(boolean withPrevious) {
+        var batcher = new RevisionBatcher(new ProtobufEventEncoder(), withPrevious);
+        var before = new VersionedKeyValue(Bytes.utf8("a"), Bytes.utf8("1"), 2, 2, 1, 0);
+        var small = new VersionedKeyValue(before.key(), Bytes.utf8("2"), 2, 3, 2, 0);
+        var large = new VersionedKeyValue(before.key(), LARGE, 2, 4, 3, 0);
+        batcher.add(3, new EncodedEvent(new Event(Event.Kind.PUT, small, Optional.of(before))));
+        batcher.add(4, new EncodedEvent(new Event(Event.Kind.PUT, large, Optional.of(small))));
+        return batcher.pieces().getFirst().events();
+    }
+}
