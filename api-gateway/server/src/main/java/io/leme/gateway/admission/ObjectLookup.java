@@ -16,6 +16,11 @@ public interface ObjectLookup {
     /// Finds one object: in the cache if it is there, else in the store.
     Optional<ObjectNode> find(GroupVersionResource resource, NamespacedName name);
 
+    /// Finds one object in the cache, for callers to whom it is no error that there is none.
+    default Optional<ObjectNode> findCached(GroupVersionResource resource, NamespacedName name) {
+        return find(resource, name);
+    }
+
     default Optional<ObjectNode> namespace(String name) {
         return find(NAMESPACES, new NamespacedName("", name));
     }

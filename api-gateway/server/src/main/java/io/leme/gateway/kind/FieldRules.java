@@ -100,10 +100,11 @@ final class FieldRules {
             }
             ValidatedField field = line.in(place);
             int before = field.errors().size();
-            line.rules().stream()
-                    .takeWhile(_ -> field.errors().size() == before)
-                    .forEach(rule -> rule.check(field));
-            if (line.rules().contains(ALWAYS) && !field.isPresent()) {
+            List<FieldRule> ofLine = line.rules();
+            for (int i = 0; i < ofLine.size() && field.errors().size() == before; i++) {
+                ofLine.get(i).check(field);
+            }
+            if (!field.isPresent() && ofLine.contains(ALWAYS)) {
                 String name = line.path().getFirst();
                 descend(
                         field.with(NOTHING),
@@ -113,7 +114,7 @@ final class FieldRules {
         for (Map.Entry<String, JsonNode> entry : place.value().properties()) {
             FieldSchema field = schema.field(entry.getKey());
             boolean status = entry.getKey().equals("status") && place.path().isEmpty();
-            if (field != null && !status) {
+            if (field != null && !status && !(field.type() instanceof FieldType.Scalar)) {
                 descend(place.at(entry.getKey()), field.type());
             }
         }
@@ -136,8 +137,11 @@ final class FieldRules {
                     structure(place, inner);
                 }
             }
-            case FieldType.ListOf(FieldType element) ->
+            case FieldType.ListOf(FieldType element) -> {
+                if (!(element instanceof FieldType.Scalar)) {
                     place.elements().forEach(each -> descend(each, element));
+                }
+            }
             case FieldType.MapOf(FieldType element) -> {
                 if (!(element instanceof FieldType.Scalar)) {
                     place.entries().forEach(each -> descend(each, element));

@@ -32,7 +32,12 @@ public record CatalogLookup(Supplier<ResourceCatalog> catalog)
 
     @Override
     public Optional<ObjectNode> find(GroupVersionResource resource, NamespacedName name) {
-        return find(resource, name, FROM_CACHE).or(() -> find(resource, name, NEWEST));
+        return findCached(resource, name).or(() -> find(resource, name, NEWEST));
+    }
+
+    @Override
+    public Optional<ObjectNode> findCached(GroupVersionResource resource, NamespacedName name) {
+        return find(resource, name, FROM_CACHE);
     }
 
     private Optional<ObjectNode> find(

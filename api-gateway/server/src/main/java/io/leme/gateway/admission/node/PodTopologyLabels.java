@@ -6,6 +6,7 @@ import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.ObjectLookup;
 import io.leme.gateway.admission.plugin.PodAdmission;
+import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.view.PodView;
 import java.util.List;
@@ -33,7 +34,9 @@ public final class PodTopologyLabels implements AdmissionPlugin {
         if (node.isEmpty() || !(created || request.subresource().equals("binding"))) {
             return;
         }
-        objects.node(node).ifPresent(found -> copy(found.at("/metadata/labels"), pod));
+        // As in kube-apiserver, a pod for an unknown node costs no read of the store.
+        objects.findCached(ObjectLookup.NODES, new NamespacedName("", node))
+                .ifPresent(found -> copy(found.at("/metadata/labels"), pod));
     }
 
     private static void copy(JsonNode labels, ObjectNode pod) {
