@@ -25,6 +25,7 @@ import picocli.CommandLine.Spec;
             WorkloadsCommand.class,
             CertificatesCommand.class,
             TrainCommand.class,
+            TrainGatewayCommand.class,
             MicroCommand.class
         })
 public final class BenchMain implements Runnable {

@@ -1,13 +1,16 @@
 package io.leme.bench;
 
-import io.leme.bench.cluster.ServerProgram;
 import io.leme.bench.gateway.ColdRun;
 import io.leme.bench.gateway.GatewayPlan;
 import io.leme.bench.gateway.GatewayRun;
 import io.leme.bench.gateway.GatewayScenario;
-import io.leme.bench.gateway.RunningServer;
+import io.leme.bench.gateway.GatewayScenario.Group;
+import io.leme.bench.gateway.ServerSource;
+import io.leme.bench.gateway.body.ReplicaSetPods;
 import io.leme.bench.gateway.http.HttpProtocol;
-import io.leme.bench.gateway.http.KubeconfigFile;
+import io.leme.bench.gateway.write.FirstCreatesRun;
+import io.leme.bench.gateway.write.LargeObjectRun;
+import io.leme.bench.gateway.write.WriteSizes;
 import io.leme.bench.report.Results;
 import io.leme.bench.report.StepTable;
 import io.leme.bench.report.TextTable;
@@ -15,21 +18,23 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// Runs `leme bench gateway`: the load of a Kubernetes cluster on a gateway and its store.
 @Command(
         name = "gateway",
         description = {
-            "Starts a store of one member and a gateway in processes of their own, and drives the"
-                    + " gateway through TLS and JSON with the load of a cluster. With --against, it"
-                    + " drives any other Kubernetes API server.",
-            "Scenarios: create, memory, get, update, lease, list, watch, or `all` of these; and"
-                    + " cold, which measures new processes for two minutes: pods are created and"
+            "Drives a gateway and its store, other Kubernetes API servers, or several in turn,"
+                    + " through TLS with the load of a cluster.",
+            "Scenarios with small objects in JSON: create, memory, get, update, lease, list, watch,"
+                    + " or `all` of these. With large objects: patch, of the status of watched pods"
+                    + " in protobuf, and apply, of custom objects.",
+            "Scenarios of new servers: first-small and first-large, the first creates of pods in"
+                    + " protobuf; and cold, which takes two minutes: pods are created and"
                     + " read and leases renewed, for 10 s each, then all at once for a minute, then"
                     + " for 10 s each again."
         },
@@ -42,23 +47,7 @@ final class GatewayCommand implements Callable<Integer> {
             description = "scenarios to run (${DEFAULT-VALUE})")
     private List<String> scenarios = List.of();
 
-    @Option(
-            names = "--against",
-            paramLabel = "KUBECONFIG",
-            description =
-                    "drive the API server of the current context, and start no other; it should"
-                            + " have no scheduler and no controllers, which would react to the"
-                            + " pods")
-    private @Nullable Path against;
-
-    @Option(
-            names = "--server-pid",
-            split = ",",
-            paramLabel = "PID",
-            description =
-                    "processes of the server of --against: that of the API server, then those of"
-                            + " its store; without them the report lacks CPU time and memory")
-    private List<Long> serverIds = List.of();
+    @Mixin private ApiServerOptions servers = new ApiServerOptions();
 
     @Option(
             names = "--http",
@@ -85,6 +74,27 @@ final class GatewayCommand implements Callable<Integer> {
             description = "writes per second, each sent to every watcher (${DEFAULT-VALUE})")
     private double watchedWrites;
 
+    @Option(names = "--small-pods", description = "pods of first-small (${DEFAULT-VALUE})")
+    private int smallPods = 1500;
+
+    @Option(
+            names = "--large-pods",
+            description = "pods of first-large and of patch (${DEFAULT-VALUE})")
+    private int largePods = 3000;
+
+    @Option(
+            names = "--pod-bytes",
+            description = "about the size of such a pod in the store (${DEFAULT-VALUE})")
+    private int podBytes = ReplicaSetPods.LARGE_BYTES;
+
+    @Option(
+            names = "--patch-watchers",
+            description = "watchers of the pods of patch; may be 0 (${DEFAULT-VALUE})")
+    private int patchWatchers = 10;
+
+    @Option(names = "--custom-objects", description = "objects of apply (${DEFAULT-VALUE})")
+    private int customObjects = 500;
+
     @Option(
             names = "--connections",
             description = "connections of the other loads (${DEFAULT-VALUE})")
@@ -103,7 +113,7 @@ final class GatewayCommand implements Callable<Integer> {
     @Option(
             names = "--warm-up",
             defaultValue = "10",
-            description = "seconds of load before the first scenario (${DEFAULT-VALUE})")
+            description = "seconds of load before the first round (${DEFAULT-VALUE})")
     private double warmUpSeconds;
 
     @Option(
@@ -118,15 +128,6 @@ final class GatewayCommand implements Callable<Integer> {
             description = "length of each measurement (${DEFAULT-VALUE})")
     private double seconds;
 
-    @Option(names = "--java-opts", description = "JVM options for the gateway, as in '-Xmx1g'")
-    private String javaOptions = "";
-
-    @Option(
-            names = "--directory",
-            defaultValue = "${sys:java.io.tmpdir}",
-            description = "parent directory for the servers' data (${DEFAULT-VALUE})")
-    private Path directory = Path.of(".");
-
     @Option(
             names = "--output",
             description = "directory of results.txt and results.jsonl (${DEFAULT-VALUE})")
@@ -135,15 +136,32 @@ final class GatewayCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         GatewayPlan plan = plan();
+        var writeSizes =
+                new WriteSizes(smallPods, largePods, podBytes, patchWatchers, customObjects);
         String machine = MachineDescription.describe() + "; " + conditions(plan);
+        Consumer<String> progress = System.err::println;
         var files = new ResultFiles(output);
-        if (plan.scenarios().contains(GatewayScenario.COLD)) {
-            Results cold = new ColdRun(plan, System.err::println).run(machine);
-            files.add(cold, StepTable.of(cold));
+        if (!plan.scenarios(Group.COLD).isEmpty()) {
+            for (ServerSource server : plan.servers()) {
+                Results cold = new ColdRun(plan, progress).run(server, machine);
+                files.add(cold, StepTable.of(cold));
+            }
         }
-        if (!plan.scenarios().equals(List.of(GatewayScenario.COLD))) {
-            Results warm = new GatewayRun(plan, System.err::println).run(machine + "; " + sizes());
-            files.add(warm, TextTable.of(warm));
+        if (!plan.scenarios(Group.FIRST_CREATES).isEmpty()) {
+            Results first =
+                    new FirstCreatesRun(plan, writeSizes, progress)
+                            .run(machine + "; " + firstSizes());
+            files.add(first, TextTable.of(first));
+        }
+        if (!plan.scenarios(Group.SMALL_OBJECTS).isEmpty()) {
+            Results small = new GatewayRun(plan, progress).run(machine + "; " + sizes());
+            files.add(small, TextTable.of(small));
+        }
+        if (!plan.scenarios(Group.LARGE_OBJECTS).isEmpty()) {
+            Results large =
+                    new LargeObjectRun(plan, writeSizes, progress)
+                            .run(machine + "; " + largeSizes());
+            files.add(large, TextTable.of(large));
         }
         return files.isComplete() ? 0 : 1;
     }
@@ -151,9 +169,8 @@ final class GatewayCommand implements Callable<Integer> {
     private GatewayPlan plan() throws IOException {
         return new GatewayPlan(
                 GatewayScenario.parseAll(scenarios),
-                runningServer(),
-                new GatewayPlan.OwnServer(
-                        ServerProgram.javaOptions(javaOptions), List.of(), directory),
+                servers.servers(),
+                servers.directory(),
                 new GatewayPlan.Client(HttpProtocol.of(http), connections, streams),
                 new GatewayPlan.Sizes(pods, watchers, watchedWrites),
                 new GatewayPlan.Times(
@@ -164,27 +181,35 @@ final class GatewayCommand implements Callable<Integer> {
                         GatewayPlan.ColdTimes.DEFAULT));
     }
 
-    private Optional<RunningServer> runningServer() throws IOException {
-        if (against != null) {
-            return Optional.of(new RunningServer(KubeconfigFile.read(against), serverIds));
-        }
-        if (!serverIds.isEmpty()) {
-            throw new IllegalArgumentException("--server-pid needs --against");
-        }
-        return Optional.empty();
-    }
-
     private String conditions(GatewayPlan plan) {
-        String server = plan.against().map(each -> each.endpoint().url() + "; ").orElse("");
-        String options = javaOptions.isBlank() ? "" : "; gateway with " + javaOptions;
         return String.format(
                 Locale.ROOT,
-                "%s%d connections with HTTP/%s, %d in flight on each%s",
-                server,
+                "%s; %d connections with HTTP/%s, %d in flight on each",
+                servers.describe(plan.servers()),
                 connections,
                 http,
-                streams,
-                options);
+                streams);
+    }
+
+    private String firstSizes() {
+        return String.format(
+                Locale.ROOT,
+                "%,d small pods, or %,d of %,d bytes; %d rounds",
+                smallPods,
+                largePods,
+                podBytes,
+                rounds);
+    }
+
+    private String largeSizes() {
+        return String.format(
+                Locale.ROOT,
+                "%,d pods of %,d bytes with %d watchers; %d rounds of %.1f s",
+                largePods,
+                podBytes,
+                patchWatchers,
+                rounds,
+                seconds);
     }
 
     private String sizes() {

@@ -31,7 +31,7 @@ import java.util.List;
 
 /// An API server within this process that does nothing: it answers every request with an object of
 /// the size of a pod.
-final class ApiCeiling implements ApiServer {
+public final class ApiCeiling implements ApiServer {
     private static final int MAX_BODY_BYTES = 1 << 20;
     private static final byte[] OBJECT =
             "{\"metadata\":{\"resourceVersion\":\"1\",\"filler\":\"%s\"}}"
@@ -47,7 +47,7 @@ final class ApiCeiling implements ApiServer {
     }
 
     /// @param parent directory for its keys
-    static ApiCeiling start(HttpProtocol protocol, Path parent) throws IOException {
+    public static ApiCeiling start(HttpProtocol protocol, Path parent) throws IOException {
         Path data = DataDirectory.create(parent);
         var keys = PkiDirectory.open(data, Clock.systemUTC(), new SecureRandom());
         return new ApiCeiling(

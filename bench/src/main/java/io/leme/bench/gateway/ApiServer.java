@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /// The API server under load.
-interface ApiServer extends AutoCloseable {
+public interface ApiServer extends AutoCloseable {
     /// Its name in the results.
     String name();
 

@@ -24,18 +24,20 @@ public final class ColdRun {
         this.progress = progress;
     }
 
+    /// @param source of the one server that is measured
     /// @param machine description above the results
     /// @throws IOException if a server can't be started or reached
-    public Results run(String machine) throws IOException, InterruptedException {
+    public Results run(ServerSource source, String machine)
+            throws IOException, InterruptedException {
         GatewayPlan.ColdTimes times = plan.times().cold();
         if (times.driverWarmUp().isPositive()) {
             warmUpDriver(times.driverWarmUp());
         }
         progress.accept("cold: start");
-        try (ApiServer server = plan.server();
+        try (ApiServer server = source.open();
                 LoadSession session =
                         LoadSession.open(server, plan.client(), results::addProblem)) {
-            results.add(server, "start", server.startFigures());
+            results.add(server, "start", 1, server.startFigures());
             measureEach(session, times.step());
             measure("mixed", session, mixed(session), times.mixed());
             measureEach(session, times.step());
@@ -49,7 +51,7 @@ public final class ColdRun {
     private void warmUpDriver(Duration length) throws IOException, InterruptedException {
         progress.accept("cold: warm-up of the driver");
         GatewayPlan.Client client = plan.client();
-        try (ApiServer ceiling = ApiCeiling.start(client.protocol(), plan.own().directory());
+        try (ApiServer ceiling = ApiCeiling.start(client.protocol(), plan.directory());
                 LoadSession session = LoadSession.open(ceiling, client, results::addProblem)) {
             var phases = new Phases(Duration.ZERO, length.dividedBy(2));
             var _ = session.load(session.pods().creating()).drive(phases, () -> {}, () -> {});

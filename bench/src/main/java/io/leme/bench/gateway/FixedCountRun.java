@@ -2,6 +2,7 @@ package io.leme.bench.gateway;
 
 import io.leme.bench.load.Load;
 import io.leme.bench.load.Measurement;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -40,6 +41,18 @@ public final class FixedCountRun {
         double seconds = (System.nanoTime() - start) / 1e9;
         return new Measurement(
                 count - failures.get(), seconds, latencies, failures.get(), firstFailure.get());
+    }
+
+    /// Runs requests that all have to succeed.
+    ///
+    /// @param what they are, for the message of a failure
+    public void require(String what) throws IOException, InterruptedException {
+        Measurement measured = run();
+        if (measured.firstFailure().isPresent()) {
+            throw new IOException(
+                    "%s: %d failed, first: %s"
+                            .formatted(what, measured.failures(), measured.firstFailure().get()));
+        }
     }
 
     private void startNext(int connection) {

@@ -11,7 +11,7 @@ import java.util.Map;
 /// [#stop]. Without the ids of the servers' processes, it measures this process only.
 ///
 /// Read by one thread, after the load that called both methods has ended.
-final class GatewayMeter {
+public final class GatewayMeter {
     private static final double MEBIBYTE = 1 << 20;
 
     private final List<Long> serverIds;
@@ -20,26 +20,31 @@ final class GatewayMeter {
 
     private record Reading(double servers, double driver) {}
 
-    GatewayMeter(ApiServer server) {
+    public GatewayMeter(ApiServer server) {
         this.serverIds = server.processIds();
     }
 
-    void start() {
+    public void start() {
         started = read();
     }
 
-    void stop() {
+    public void stop() {
         stopped = read();
     }
 
     /// Rate and latencies of a measurement, and the CPU time of one operation.
-    Map<Figure, Double> figures(Measurement measurement) {
+    public Map<Figure, Double> figures(Measurement measurement) {
+        return figures(measurement, measurement.operations());
+    }
+
+    /// @param operations all between [#start] and [#stop], which the CPU time is divided by
+    public Map<Figure, Double> figures(Measurement measurement, long operations) {
         Map<Figure, Double> figures = new EnumMap<>(Figure.class);
         figures.put(Figure.RATE, measurement.perSecond());
         figures.put(Figure.P50, measurement.latencyMillis(50));
         figures.put(Figure.P99, measurement.latencyMillis(99));
         figures.put(Figure.P999, measurement.latencyMillis(99.9));
-        long operations = measurement.operations();
+
         if (operations > 0) {
             figures.put(Figure.DRIVER_CPU, (stopped.driver - started.driver) * 1e6 / operations);
             if (!serverIds.isEmpty()) {
@@ -49,6 +54,9 @@ final class GatewayMeter {
         }
         if (!serverIds.isEmpty()) {
             figures.put(Figure.GATEWAY_MEMORY, residentMebibytes(serverIds.getFirst()));
+            figures.put(
+                    Figure.TOTAL_MEMORY,
+                    serverIds.stream().mapToDouble(GatewayMeter::residentMebibytes).sum());
         }
         return figures;
     }

@@ -2,40 +2,26 @@ package io.leme.bench.gateway;
 
 import io.leme.bench.gateway.http.HttpProtocol;
 import io.leme.bench.load.Phases;
+import io.leme.common.lifecycle.Closer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Consumer;
 
 /// Scenarios, servers, sizes and times of a run of `leme bench gateway`.
 ///
 /// @param scenarios run in this order
-/// @param against the server under load; empty to start a gateway and its store
+/// @param servers take turns in each round; the first is compared with the others
+/// @param directory for temporary files
 public record GatewayPlan(
         List<GatewayScenario> scenarios,
-        Optional<RunningServer> against,
-        OwnServer own,
+        List<ServerSource> servers,
+        Path directory,
         Client client,
         Sizes sizes,
         Times times) {
-    /// A gateway and a store that the run starts.
-    ///
-    /// @param javaOptions of the gateway
-    /// @param storeJavaOptions of the store
-    /// @param directory contains the data of both
-    public record OwnServer(
-            List<String> javaOptions, List<String> storeJavaOptions, Path directory) {
-        public OwnServer {
-            javaOptions = List.copyOf(javaOptions);
-            storeJavaOptions = List.copyOf(storeJavaOptions);
-        }
-
-        ApiServer start() throws IOException, InterruptedException {
-            return StartedServer.start(this);
-        }
-    }
-
     /// @param connections of all loads but `list` and `watch`
     /// @param streams requests in flight on each connection
     public record Client(HttpProtocol protocol, int connections, int streams) {
@@ -75,7 +61,7 @@ public record GatewayPlan(
             }
         }
 
-        Phases phases() {
+        public Phases phases() {
             return new Phases(ramp, measure);
         }
     }
@@ -91,9 +77,23 @@ public record GatewayPlan(
 
     public GatewayPlan {
         scenarios = List.copyOf(scenarios);
+        servers = List.copyOf(servers);
     }
 
-    ApiServer server() throws IOException, InterruptedException {
-        return against.isPresent() ? against.get() : own.start();
+    /// The scenarios of one group.
+    public List<GatewayScenario> scenarios(GatewayScenario.Group group) {
+        return scenarios.stream().filter(each -> each.group() == group).toList();
+    }
+
+    /// Opens all servers, and a session with each.
+    ///
+    /// @param closer ends them
+    public List<LoadSession> openSessions(Closer closer, Consumer<String> problems)
+            throws IOException, InterruptedException {
+        List<LoadSession> sessions = new ArrayList<>();
+        for (ServerSource source : servers) {
+            sessions.add(closer.add(LoadSession.open(closer.add(source.open()), client, problems)));
+        }
+        return sessions;
     }
 }

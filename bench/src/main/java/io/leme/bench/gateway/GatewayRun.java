@@ -5,13 +5,15 @@ import io.leme.bench.load.Measurement;
 import io.leme.bench.load.Phases;
 import io.leme.bench.report.Figure;
 import io.leme.bench.report.Results;
+import io.leme.common.lifecycle.Closer;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/// Runs the scenarios of `leme bench gateway` but `cold`, one after the other, on the same server.
+/// Runs the scenarios with small objects, one after the other, on the same servers.
 public final class GatewayRun {
     private static final double MEBIBYTE = 1 << 20;
     private static final double MEGABYTE = 1e6;
@@ -32,27 +34,42 @@ public final class GatewayRun {
     /// @param machine description above the results
     /// @throws IOException if a server can't be started or reached
     public Results run(String machine) throws IOException, InterruptedException {
-        try (ApiServer server = plan.server();
-                LoadSession session =
-                        LoadSession.open(server, plan.client(), results::addProblem)) {
-            measureAll(session);
+        try (var closer = new Closer()) {
+            measureAll(plan.openSessions(closer, results::addProblem));
         }
         return results.results(machine);
     }
 
-    private void measureAll(LoadSession session) throws IOException, InterruptedException {
-        warmUp(session);
-        create(session);
-        for (GatewayScenario scenario : plan.scenarios()) {
-            switch (scenario) {
-                case COLD, CREATE -> {}
-                case MEMORY -> memory(session);
-                case GET -> rounds(session, scenario, session.pods().reading());
-                case UPDATE -> rounds(session, scenario, session.pods().updating());
-                case LEASE -> rounds(session, scenario, session.leases());
-                case LIST -> list(session);
-                case WATCH -> watch(session);
+    private void measureAll(List<LoadSession> sessions) throws IOException, InterruptedException {
+        for (LoadSession session : sessions) {
+            warmUp(session);
+            create(session);
+        }
+        for (GatewayScenario scenario : plan.scenarios(GatewayScenario.Group.SMALL_OBJECTS)) {
+            int rounds = scenario == GatewayScenario.MEMORY ? 1 : plan.times().rounds();
+            for (int round = 1; round <= rounds; round++) {
+                for (LoadSession session : sessions) {
+                    measure(session, scenario, round);
+                }
             }
+        }
+    }
+
+    private void measure(LoadSession session, GatewayScenario scenario, int round)
+            throws IOException, InterruptedException {
+        if (scenario != GatewayScenario.CREATE) {
+            progress.accept(
+                    "%s: round %d of %s"
+                            .formatted(scenario.title(), round, session.server().name()));
+        }
+        switch (scenario) {
+            case COLD, FIRST_SMALL, FIRST_LARGE, CREATE, PATCH, APPLY -> {}
+            case MEMORY -> memory(session);
+            case GET -> drive(session, scenario, round, session.pods().reading());
+            case UPDATE -> drive(session, scenario, round, session.pods().updating());
+            case LEASE -> drive(session, scenario, round, session.leases());
+            case LIST -> list(session, round);
+            case WATCH -> watch(session, round);
         }
     }
 
@@ -82,67 +99,61 @@ public final class GatewayRun {
     }
 
     private void memory(LoadSession session) throws IOException, InterruptedException {
-        progress.accept("memory");
+
         Map<Figure, Double> figures = new GatewayMeter(session.server()).memory();
         long live = session.server().liveHeapBytes();
         if (live >= 0) {
             figures.put(Figure.HEAP, live / MEBIBYTE);
         }
-        results.add(session.server(), GatewayScenario.MEMORY.title(), figures);
+        results.add(session.server(), GatewayScenario.MEMORY.title(), 1, figures);
     }
 
-    private void rounds(
-            LoadSession session, GatewayScenario scenario, HttpLoad.RequestSource requests)
+    private void drive(
+            LoadSession session,
+            GatewayScenario scenario,
+            int round,
+            HttpLoad.RequestSource requests)
             throws InterruptedException {
         HttpLoad load = session.load(requests);
-        for (int round = 1; round <= plan.times().rounds(); round++) {
-            progress.accept("%s: round %d".formatted(scenario.title(), round));
-            var meter = new GatewayMeter(session.server());
-            Measurement measured = load.drive(plan.times().phases(), meter::start, meter::stop);
-            add(session, scenario, round, meter.figures(measured), measured);
-        }
+        var meter = new GatewayMeter(session.server());
+        Measurement measured = load.drive(plan.times().phases(), meter::start, meter::stop);
+        add(session, scenario, round, meter.figures(measured), measured);
     }
 
-    private void list(LoadSession session) throws IOException, InterruptedException {
+    private void list(LoadSession session, int round) throws IOException, InterruptedException {
         try (HttpConnections lister = session.connector().open(LISTERS, 1)) {
             String pods = session.namespace().pods();
             HttpLoad load = HttpLoad.of(lister, HttpMethod.GET, number -> pods);
-            for (int round = 1; round <= plan.times().rounds(); round++) {
-                progress.accept("list: round %d".formatted(round));
-                var meter = new GatewayMeter(session.server());
-                long[] bytes = new long[2];
-                Measurement measured =
-                        load.drive(
-                                plan.times().phases(),
-                                () -> {
-                                    bytes[0] = load.receivedBytes();
-                                    meter.start();
-                                },
-                                () -> {
-                                    bytes[1] = load.receivedBytes();
-                                    meter.stop();
-                                });
-                Map<Figure, Double> figures = meter.figures(measured);
-                figures.put(Figure.BYTES, (bytes[1] - bytes[0]) / MEGABYTE / measured.seconds());
-                add(session, GatewayScenario.LIST, round, figures, measured);
-            }
+            var meter = new GatewayMeter(session.server());
+            long[] bytes = new long[2];
+            Measurement measured =
+                    load.drive(
+                            plan.times().phases(),
+                            () -> {
+                                bytes[0] = load.receivedBytes();
+                                meter.start();
+                            },
+                            () -> {
+                                bytes[1] = load.receivedBytes();
+                                meter.stop();
+                            });
+            Map<Figure, Double> figures = meter.figures(measured);
+            figures.put(Figure.BYTES, (bytes[1] - bytes[0]) / MEGABYTE / measured.seconds());
+            add(session, GatewayScenario.LIST, round, figures, measured);
         }
     }
 
-    private void watch(LoadSession session) throws IOException, InterruptedException {
-        for (int round = 1; round <= plan.times().rounds(); round++) {
-            progress.accept("watch: round %d".formatted(round));
-            var meter = new GatewayMeter(session.server());
-            try (NamespaceWatchers watchers =
-                    NamespaceWatchers.open(session, plan.sizes().watchers())) {
-                Measurement measured =
-                        watchers.run(
-                                plan.sizes().watchedWrites(),
-                                plan.times().phases(),
-                                meter::start,
-                                meter::stop);
-                add(session, GatewayScenario.WATCH, round, meter.figures(measured), measured);
-            }
+    private void watch(LoadSession session, int round) throws IOException, InterruptedException {
+        var meter = new GatewayMeter(session.server());
+        try (NamespaceWatchers watchers =
+                NamespaceWatchers.open(session, plan.sizes().watchers())) {
+            Measurement measured =
+                    watchers.run(
+                            plan.sizes().watchedWrites(),
+                            plan.times().phases(),
+                            meter::start,
+                            meter::stop);
+            add(session, GatewayScenario.WATCH, round, meter.figures(measured), measured);
         }
     }
 

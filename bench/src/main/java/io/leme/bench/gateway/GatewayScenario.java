@@ -1,53 +1,76 @@
 package io.leme.bench.gateway;
 
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /// Scenarios of `leme bench gateway`, by their names on the command line.
 public enum GatewayScenario {
     /// Measures the first two minutes after the start.
-    COLD,
+    COLD(Group.COLD),
+    /// Creates the first small pods of a new server, in protobuf.
+    FIRST_SMALL(Group.FIRST_CREATES),
+    /// Creates the first large pods of a new server, in protobuf.
+    FIRST_LARGE(Group.FIRST_CREATES),
     /// Creates pods.
-    CREATE,
+    CREATE(Group.SMALL_OBJECTS),
     /// Measures the memory of both processes with all pods in the store.
-    MEMORY,
+    MEMORY(Group.SMALL_OBJECTS),
     /// Reads a pod, linearizably.
-    GET,
+    GET(Group.SMALL_OBJECTS),
     /// Replaces a pod.
-    UPDATE,
+    UPDATE(Group.SMALL_OBJECTS),
     /// Renews the lease of a node.
-    LEASE,
+    LEASE(Group.SMALL_OBJECTS),
     /// Lists all pods in one request, linearizably.
-    LIST,
+    LIST(Group.SMALL_OBJECTS),
     /// Updates watched config maps; an operation is an event at a watcher.
-    WATCH;
+    WATCH(Group.SMALL_OBJECTS),
+    /// Patches one condition in the status of a large pod that is watched in protobuf.
+    PATCH(Group.LARGE_OBJECTS),
+    /// Applies a custom object, with one field changed.
+    APPLY(Group.LARGE_OBJECTS);
 
     private static final String ALL = "all";
-    private static final Set<GatewayScenario> WARM = EnumSet.complementOf(EnumSet.of(COLD));
+
+    private final Group group;
+
+    /// Scenarios that run together. Two groups don't share the servers that a run starts.
+    public enum Group {
+        COLD,
+        FIRST_CREATES,
+        SMALL_OBJECTS,
+        LARGE_OBJECTS
+    }
+
+    GatewayScenario(Group group) {
+        this.group = group;
+    }
+
+    Group group() {
+        return group;
+    }
 
     /// The name on the command line.
     public String title() {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /// @param names those of the command line; `all` stands for all scenarios but `cold`
+    /// @param names those of the command line; `all` stands for the scenarios with small objects
     /// @throws IllegalArgumentException if there is no such scenario
     public static List<GatewayScenario> parseAll(List<String> names) {
-        return names.stream()
-                .flatMap(name -> name.equals(ALL) ? WARM.stream() : Stream.of(parse(name)))
-                .distinct()
-                .sorted()
-                .toList();
+        return names.stream().flatMap(GatewayScenario::parse).distinct().sorted().toList();
     }
 
-    private static GatewayScenario parse(String name) {
-        return Arrays.stream(values())
-                .filter(each -> each.title().equals(name))
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("no scenario " + name));
+    private static Stream<GatewayScenario> parse(String name) {
+        if (name.equals(ALL)) {
+            return Arrays.stream(values()).filter(each -> each.group == Group.SMALL_OBJECTS);
+        }
+        return Stream.of(
+                Arrays.stream(values())
+                        .filter(each -> each.title().equals(name))
+                        .findFirst()
+                        .orElseThrow(() -> new IllegalArgumentException("no scenario " + name)));
     }
 }

@@ -21,6 +21,7 @@ public final class HttpLoad implements Load {
     private final HttpConnections connections;
     private final RequestSource source;
     private final LongAdder bytes = new LongAdder();
+    private final LongAdder successes = new LongAdder();
 
     /// Creates and sends the requests.
     public interface RequestSource {
@@ -43,7 +44,8 @@ public final class HttpLoad implements Load {
     }
 
     /// A load of requests without a body.
-    static HttpLoad of(HttpConnections connections, HttpMethod method, LongFunction<String> path) {
+    public static HttpLoad of(
+            HttpConnections connections, HttpMethod method, LongFunction<String> path) {
         return new HttpLoad(
                 connections,
                 (target, slot, number, handler) ->
@@ -60,6 +62,11 @@ public final class HttpLoad implements Load {
     /// Total size of all response bodies so far.
     long receivedBytes() {
         return bytes.sum();
+    }
+
+    /// The number of requests that have succeeded so far, within a measurement or not.
+    public long successes() {
+        return successes.sum();
     }
 
     /// The number of slots, because each sends one request at a time.
@@ -105,6 +112,7 @@ public final class HttpLoad implements Load {
             if (source.readBytes() > 0) {
                 source.read(slot, number, beginning.toString());
             }
+            successes.increment();
             done.succeeded();
         }
 

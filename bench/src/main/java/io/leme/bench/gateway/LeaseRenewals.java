@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 /// response.
 ///
 /// Each lease belongs to one slot, so that its renewals don't overlap.
-final class LeaseRenewals implements HttpLoad.RequestSource {
+public final class LeaseRenewals implements HttpLoad.RequestSource {
     private static final int LEASES_PER_SLOT = 16;
     private static final int READ_BYTES = 2048;
 
@@ -19,7 +19,7 @@ final class LeaseRenewals implements HttpLoad.RequestSource {
     private final AtomicReferenceArray<String> versions;
 
     /// @param path of the leases
-    LeaseRenewals(String path, int slots) {
+    public LeaseRenewals(String path, int slots) {
         this.path = path;
         this.slots = slots;
         this.versions = new AtomicReferenceArray<>(slots * LEASES_PER_SLOT);

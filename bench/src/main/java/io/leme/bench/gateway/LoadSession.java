@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 ///
 /// @param connector opens more connections to the same server
 /// @param problems receives what failed at the end, when the results are known already
-record LoadSession(
+public record LoadSession(
         ApiServer server,
         HttpConnector connector,
         HttpConnections connections,
@@ -19,7 +19,8 @@ record LoadSession(
         LeaseRenewals leases,
         Consumer<String> problems)
         implements AutoCloseable {
-    static LoadSession open(ApiServer server, GatewayPlan.Client client, Consumer<String> problems)
+    public static LoadSession open(
+            ApiServer server, GatewayPlan.Client client, Consumer<String> problems)
             throws IOException, InterruptedException {
         var connector = new HttpConnector(server.endpoint(), client.protocol());
         HttpConnections connections = connector.open(client.connections(), client.streams());
@@ -39,7 +40,7 @@ record LoadSession(
         }
     }
 
-    HttpLoad load(HttpLoad.RequestSource source) {
+    public HttpLoad load(HttpLoad.RequestSource source) {
         return new HttpLoad(connections, source);
     }
 

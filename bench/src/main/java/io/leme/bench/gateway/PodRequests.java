@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /// Requests for the pods of one namespace. Pods are numbered in the order of their creation, across
 /// all loads.
-final class PodRequests {
+public final class PodRequests {
     /// Prime, so that consecutive requests are for pods that are far apart in the key space.
     private static final long STRIDE = 7919;
 
@@ -14,7 +14,7 @@ final class PodRequests {
     private final AtomicLong generations = new AtomicLong();
 
     /// @param path of the pods
-    PodRequests(String path) {
+    public PodRequests(String path) {
         this.path = path;
     }
 
@@ -31,7 +31,7 @@ final class PodRequests {
     }
 
     /// Each request creates the next pod.
-    HttpLoad.RequestSource creating() {
+    public HttpLoad.RequestSource creating() {
         return (connections, slot, number, handler) -> {
             byte[] pod = RequestBodies.pod(created.getAndIncrement(), 0);
             connections.send(slot, HttpMethod.POST, path, pod, handler);
@@ -39,14 +39,14 @@ final class PodRequests {
     }
 
     /// Reads the pods that exist when this method is called.
-    HttpLoad.RequestSource reading() {
+    public HttpLoad.RequestSource reading() {
         long count = existing();
         return (connections, slot, number, handler) ->
                 connections.send(slot, HttpMethod.GET, path(number * STRIDE % count), handler);
     }
 
     /// Replaces the pods that exist when this method is called.
-    HttpLoad.RequestSource updating() {
+    public HttpLoad.RequestSource updating() {
         long count = existing();
         return (connections, slot, number, handler) -> {
             long pod = number * STRIDE % count;

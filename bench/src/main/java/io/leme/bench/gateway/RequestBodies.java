@@ -37,7 +37,7 @@ public final class RequestBodies {
                 """);
     }
 
-    static String podName(long number) {
+    public static String podName(long number) {
         return "web-7d4b9c6f5d-%06d".formatted(number);
     }
 
@@ -80,12 +80,12 @@ public final class RequestBodies {
                         .formatted(configMapName(number), STAMP, sentNanos, FILLER));
     }
 
-    static String leaseName(long number) {
+    public static String leaseName(long number) {
         return "node-%06d".formatted(number);
     }
 
     /// @param version resource version of the lease to renew; empty to create it
-    static byte[] lease(long number, String version, Instant now) {
+    public static byte[] lease(long number, String version, Instant now) {
         String condition = version.isEmpty() ? "" : ",\"resourceVersion\":\"" + version + "\"";
         return bytes(
                 """

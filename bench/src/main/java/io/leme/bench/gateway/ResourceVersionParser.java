@@ -1,13 +1,13 @@
 package io.leme.bench.gateway;
 
 /// Finds the resource version in a JSON response without parsing all of it.
-final class ResourceVersionParser {
+public final class ResourceVersionParser {
     private static final String FIELD = "\"resourceVersion\":\"";
 
     private ResourceVersionParser() {}
 
     /// The first resource version; empty if there is none.
-    static String first(String json) {
+    public static String first(String json) {
         int from = json.indexOf(FIELD);
         if (from < 0) {
             return "";

@@ -6,7 +6,8 @@ import java.util.List;
 /// An API server that runs already, of any program.
 ///
 /// @param processIds empty if they are not known
-public record RunningServer(ApiEndpoint endpoint, List<Long> processIds) implements ApiServer {
+public record RunningServer(ApiEndpoint endpoint, List<Long> processIds)
+        implements ApiServer, ServerSource {
     public RunningServer {
         processIds = List.copyOf(processIds);
         for (long id : processIds) {
@@ -14,6 +15,16 @@ public record RunningServer(ApiEndpoint endpoint, List<Long> processIds) impleme
                 throw new IllegalArgumentException("there is no process " + id);
             }
         }
+    }
+
+    @Override
+    public ApiServer open() {
+        return this;
+    }
+
+    @Override
+    public boolean startsServer() {
+        return false;
     }
 
     @Override

@@ -11,11 +11,11 @@ import java.util.Optional;
 import org.HdrHistogram.Histogram;
 
 /// Collects the samples of a run. Failed requests are listed as problems.
-final class SampleCollector {
+public final class SampleCollector {
     private final List<Sample> samples = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
 
-    void add(
+    public void add(
             ApiServer server,
             String scenario,
             int round,
@@ -26,14 +26,14 @@ final class SampleCollector {
     }
 
     /// Adds figures that no load has led to; none if they are not known.
-    void add(ApiServer server, String scenario, Map<Figure, Double> figures) {
+    public void add(ApiServer server, String scenario, int round, Map<Figure, Double> figures) {
         if (!figures.isEmpty()) {
             var nothing = new Measurement(0, 1, new Histogram(1_000_000, 3), 0, Optional.empty());
-            add(server, scenario, 1, figures, nothing);
+            add(server, scenario, round, figures, nothing);
         }
     }
 
-    void addFailures(String description, Measurement measured) {
+    public void addFailures(String description, Measurement measured) {
         measured.firstFailure()
                 .ifPresent(first ->
                         addProblem(
@@ -41,11 +41,11 @@ final class SampleCollector {
                                         .formatted(description, measured.failures(), first)));
     }
 
-    void addProblem(String text) {
+    public void addProblem(String text) {
         problems.add(text);
     }
 
-    Results results(String machine) {
+    public Results results(String machine) {
         return new Results(machine, samples, problems);
     }
 }

@@ -1,82 +1,59 @@
 package io.leme.bench.gateway;
 
-import io.leme.bench.cluster.DataDirectory;
-import io.leme.bench.cluster.LocalCluster;
 import io.leme.bench.cluster.LocalGateway;
 import io.leme.bench.cluster.ProcessUsage;
-import io.leme.bench.cluster.ServerProgram;
 import io.leme.bench.gateway.http.ApiEndpoint;
-import io.leme.bench.gateway.http.KubeconfigFile;
 import io.leme.bench.report.Figure;
+import io.leme.common.lifecycle.Closer;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
-/// A gateway in front of a store with one member, which run in processes of their own until they
-/// are closed.
+/// An API server and its store, which run in processes of this run until they are closed.
 final class StartedServer implements ApiServer {
-    private final Path data;
-    private final LocalCluster store;
-    private final LocalGateway gateway;
+    private final ApiEndpoint endpoint;
+    private final List<Long> processIds;
+    private final Optional<LocalGateway> gateway;
+    private final Closer closer;
     private final Map<Figure, Double> startFigures;
 
-    private StartedServer(Path data, LocalCluster store, LocalGateway gateway, long startNanos) {
-        this.data = data;
-        this.store = store;
+    /// Called as soon as the server is ready.
+    ///
+    /// @param startNanos [System#nanoTime] before the first process was started
+    /// @param gateway empty if the server is another program
+    /// @param closer ends the processes and deletes their data
+    StartedServer(
+            ApiEndpoint endpoint,
+            List<Long> processIds,
+            long startNanos,
+            Optional<LocalGateway> gateway,
+            Closer closer) {
+        this.endpoint = endpoint;
+        this.processIds = List.copyOf(processIds);
         this.gateway = gateway;
+        this.closer = closer;
         this.startFigures =
                 Map.of(
                         Figure.READY,
                         (System.nanoTime() - startNanos) / 1e6,
                         Figure.READY_CPU,
-                        ProcessUsage.cpuSeconds(processIds()));
-    }
-
-    /// Starts the store and then the gateway, and returns when the gateway serves requests.
-    static StartedServer start(GatewayPlan.OwnServer plan)
-            throws IOException, InterruptedException {
-        Path data = DataDirectory.create(plan.directory());
-        try {
-            long start = System.nanoTime();
-            LocalCluster store =
-                    LocalCluster.start(ServerProgram.leme(plan.storeJavaOptions()), 1, data);
-            return startGateway(store, plan.javaOptions(), data, start);
-        } catch (IOException | InterruptedException | RuntimeException e) {
-            DataDirectory.delete(data);
-            throw e;
-        }
-    }
-
-    private static StartedServer startGateway(
-            LocalCluster store, List<String> javaOptions, Path data, long start)
-            throws IOException, InterruptedException {
-        try {
-            LocalGateway gateway =
-                    LocalGateway.start(store.target().endpoints().getFirst(), data, javaOptions);
-            return new StartedServer(data, store, gateway, start);
-        } catch (IOException | InterruptedException | RuntimeException e) {
-            store.close();
-            throw e;
-        }
+                        ProcessUsage.cpuSeconds(processIds));
     }
 
     @Override
     public String name() {
-        return "leme";
+        return endpoint.name();
     }
 
     @Override
-    public ApiEndpoint endpoint() throws IOException {
-        return KubeconfigFile.read(gateway.kubeconfig());
+    public ApiEndpoint endpoint() {
+        return endpoint;
     }
 
     @Override
     public List<Long> processIds() {
-        List<Long> ids = new ArrayList<>(List.of(gateway.processId()));
-        ids.addAll(store.processIds());
-        return ids;
+        return processIds;
     }
 
     @Override
@@ -86,7 +63,7 @@ final class StartedServer implements ApiServer {
 
     @Override
     public long liveHeapBytes() throws IOException, InterruptedException {
-        return gateway.liveHeapBytes();
+        return gateway.isPresent() ? gateway.get().liveHeapBytes() : -1;
     }
 
     @Override
@@ -95,9 +72,7 @@ final class StartedServer implements ApiServer {
     }
 
     @Override
-    public void close() throws IOException {
-        gateway.close();
-        store.close();
-        DataDirectory.delete(data);
+    public void close() {
+        closer.close();
     }
 }

@@ -3,10 +3,15 @@ package io.leme.bench.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.bench.ShortLivedJvm;
+import io.leme.bench.gateway.body.ReplicaSetPods;
 import io.leme.bench.gateway.http.BlockingResponse;
 import io.leme.bench.gateway.http.HttpConnections;
 import io.leme.bench.gateway.http.HttpConnector;
 import io.leme.bench.gateway.http.HttpProtocol;
+import io.leme.bench.gateway.train.GatewayTraining;
+import io.leme.bench.gateway.write.FirstCreatesRun;
+import io.leme.bench.gateway.write.LargeObjectRun;
+import io.leme.bench.gateway.write.WriteSizes;
 import io.leme.bench.report.Figure;
 import io.leme.bench.report.Results;
 import io.leme.bench.report.Sample;
@@ -15,7 +20,6 @@ import io.netty.handler.codec.http.HttpMethod;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,14 +34,20 @@ class GatewayRunTest {
         LongTests.require();
     }
 
-    /// Two runs share a server, because its start takes most of the time.
+    /// The runs share a server, because its start takes most of the time.
     @Test
     void everyScenarioIsMeasuredAndARunningServerKeepsNothing() throws Exception {
-        try (ApiServer running = own().start()) {
+        try (ApiServer running = own().open()) {
             measureEveryScenario(new RunningServer(running.endpoint(), running.processIds()));
             measureWithoutProcesses(new RunningServer(running.endpoint(), List.of()));
+            measureWrites(new RunningServer(running.endpoint(), running.processIds()));
 
-            assertThat(namespaces(running)).contains("kube-system").doesNotContain("leme-bench");
+            assertThat(get(running, "/api/v1/namespaces"))
+                    .contains("kube-system")
+                    .doesNotContain("leme-bench");
+            assertThat(get(running, "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"))
+                    .doesNotContain("widgets");
+            GatewayTraining.run(running.endpoint(), 40);
             assertThat(running.liveHeapBytes()).isPositive();
         }
         assertThat(directory).as("data of ended servers").isEmptyDirectory();
@@ -45,10 +55,7 @@ class GatewayRunTest {
 
     private void measureEveryScenario(RunningServer server) throws Exception {
         GatewayPlan plan =
-                plan(
-                        GatewayScenario.parseAll(List.of("all")),
-                        HttpProtocol.HTTP_1_1,
-                        Optional.of(server));
+                plan(GatewayScenario.parseAll(List.of("all")), HttpProtocol.HTTP_1_1, server);
 
         Results results = new GatewayRun(plan, text -> {}).run("a test");
 
@@ -62,10 +69,9 @@ class GatewayRunTest {
 
     @Test
     void aNewServerIsMeasuredFromItsStart() throws Exception {
-        GatewayPlan plan =
-                plan(List.of(GatewayScenario.COLD), HttpProtocol.HTTP_2, Optional.empty());
+        GatewayPlan plan = plan(List.of(GatewayScenario.COLD), HttpProtocol.HTTP_2, own());
 
-        Results results = new ColdRun(plan, text -> {}).run("a test");
+        Results results = new ColdRun(plan, text -> {}).run(plan.servers().getFirst(), "a test");
 
         assertThat(results.problems()).isEmpty();
         assertThat(results.scenarios())
@@ -93,7 +99,7 @@ class GatewayRunTest {
                 plan(
                         GatewayScenario.parseAll(List.of("memory", "lease", "watch")),
                         HttpProtocol.HTTP_2,
-                        Optional.of(against));
+                        against);
 
         Results results = new GatewayRun(plan, text -> {}).run("a test");
 
@@ -104,31 +110,65 @@ class GatewayRunTest {
                 .doesNotContainKeys(Figure.CPU, Figure.GATEWAY_MEMORY);
     }
 
-    private GatewayPlan.OwnServer own() {
-        return new GatewayPlan.OwnServer(
-                ShortLivedJvm.options(), ShortLivedJvm.options(), directory);
+    private void measureWrites(RunningServer server) throws Exception {
+        var plan =
+                new GatewayPlan(
+                        GatewayScenario.parseAll(List.of("first-large", "patch", "apply")),
+                        List.of(server),
+                        directory,
+                        new GatewayPlan.Client(HttpProtocol.HTTP_2, 2, 1),
+                        new GatewayPlan.Sizes(1, 1, 1),
+                        new GatewayPlan.Times(
+                                2,
+                                Duration.ZERO,
+                                Duration.ZERO,
+                                Duration.ofMillis(100),
+                                GatewayPlan.ColdTimes.DEFAULT));
+        var sizes = new WriteSizes(1, 5, ReplicaSetPods.LARGE_BYTES, 2, 3);
+
+        Results first = new FirstCreatesRun(plan, sizes, text -> {}).run("a test");
+        Results large = new LargeObjectRun(plan, sizes, text -> {}).run("a test");
+
+        assertThat(first.problems()).isEmpty();
+        assertThat(first.samples())
+                .as("a running server is new once")
+                .map(each -> each.measurement().operations())
+                .containsExactly(5L);
+        assertThat(large.problems()).isEmpty();
+        assertThat(large.samples())
+                .map(Sample::scenario)
+                .containsExactly("patch", "patch", "apply", "apply");
+        assertThat(large.samples().getFirst().figures())
+                .containsEntry(Figure.ENDED_WATCHES, 0.0)
+                .containsKeys(Figure.CPU, Figure.TOTAL_MEMORY);
     }
 
-    private static String namespaces(ApiServer server) throws Exception {
+    private OwnServer own() {
+        return new OwnServer(
+                OwnServer.Layout.GATEWAY,
+                ShortLivedJvm.options(),
+                ShortLivedJvm.options(),
+                directory);
+    }
+
+    private static String get(ApiServer server, String path) throws Exception {
         var connector = new HttpConnector(server.endpoint(), HttpProtocol.HTTP_2);
         try (HttpConnections connections = connector.open(1, 1)) {
             var listed = new BlockingResponse();
-            connections.send(0, HttpMethod.GET, "/api/v1/namespaces", listed);
+            connections.send(0, HttpMethod.GET, path, listed);
             return listed.await(200);
         }
     }
 
     private GatewayPlan plan(
-            List<GatewayScenario> scenarios,
-            HttpProtocol protocol,
-            Optional<RunningServer> against) {
+            List<GatewayScenario> scenarios, HttpProtocol protocol, ServerSource server) {
         var cold =
                 new GatewayPlan.ColdTimes(
                         Duration.ofSeconds(2), Duration.ofSeconds(1), Duration.ofSeconds(2));
         return new GatewayPlan(
                 scenarios,
-                against,
-                own(),
+                List.of(server),
+                directory,
                 new GatewayPlan.Client(protocol, 2, 1),
                 new GatewayPlan.Sizes(20, 3, 20),
                 new GatewayPlan.Times(

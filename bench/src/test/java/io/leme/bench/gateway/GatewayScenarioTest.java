@@ -8,12 +8,19 @@ import org.junit.jupiter.api.Test;
 
 class GatewayScenarioTest {
     @Test
-    void allIsEveryScenarioButCold() {
-        assertThat(GatewayScenario.parseAll(List.of("all")))
-                .hasSize(GatewayScenario.values().length - 1)
-                .doesNotContain(GatewayScenario.COLD);
-        assertThat(GatewayScenario.parseAll(List.of("all", "get", "cold")))
-                .containsExactly(GatewayScenario.values());
+    void allIsEveryScenarioWithSmallObjects() {
+        assertThat(GatewayScenario.parseAll(List.of("patch", "all", "get", "first-small")))
+                .map(GatewayScenario::title)
+                .containsExactly(
+                        "first-small",
+                        "create",
+                        "memory",
+                        "get",
+                        "update",
+                        "lease",
+                        "list",
+                        "watch",
+                        "patch");
     }
 
     @Test

@@ -39,6 +39,8 @@ public final class ReplicaSetPods {
     private final String replicaSet;
     private final BodyTemplate json;
     private final BodyTemplate protobuf;
+    private final BodyTemplate unnamed;
+    private final BodyTemplate unscheduled;
     private final BodyTemplate status;
 
     /// @param number of the Deployment, which decides its name, images and variables
@@ -51,6 +53,11 @@ public final class ReplicaSetPods {
         String pod = text.pod(ownerUid);
         this.json = BodyTemplate.json(pod, List.of(PodText.SUFFIX, PodText.NODE));
         this.protobuf = BodyTemplate.protobuf(pod, List.of(PodText.SUFFIX, PodText.NODE));
+        this.unnamed =
+                BodyTemplate.protobuf(
+                        pod.replace(replicaSet + "-" + PodText.SUFFIX, ""), List.of(PodText.NODE));
+        this.unscheduled =
+                BodyTemplate.protobuf(pod.replace(PodText.NODE, ""), List.of(PodText.SUFFIX));
         List<String> reported = new ArrayList<>(List.of(PodText.POD_IP, PodText.HOST_IP));
         IntStream.range(0, PodText.MAX_CONTAINERS)
                 .mapToObj(PodText::containerId)
@@ -84,6 +91,16 @@ public final class ReplicaSetPods {
 
     public byte[] protobuf(long pod, int node) {
         return protobuf.fill(suffix(pod), nodeName(node));
+    }
+
+    /// A pod without a node.
+    public byte[] unscheduledProtobuf(long pod) {
+        return unscheduled.fill(suffix(pod));
+    }
+
+    /// A pod whose name the server generates.
+    public byte[] unnamedProtobuf(int node) {
+        return unnamed.fill(nodeName(node));
     }
 
     /// The patch of the subresource `status` with which a kubelet reports that the pod runs.

@@ -32,6 +32,10 @@ public record ApiEndpoint(
         }
     }
 
+    public ApiEndpoint named(String otherName) {
+        return new ApiEndpoint(otherName, url, trust, client, token);
+    }
+
     String host() {
         return withoutBrackets(url.getHost());
     }

@@ -1,0 +1,73 @@
+package io.leme.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.leme.bench.gateway.OwnServer;
+import io.leme.bench.gateway.RunningServer;
+import io.leme.bench.gateway.ServerCommand;
+import io.leme.bench.gateway.ServerSource;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+class ApiServerOptionsTest {
+    private static final long OWN_ID = ProcessHandle.current().pid();
+
+    @TempDir private Path directory;
+
+    @Test
+    void aServerOfTheRunIsStartedUnlessOnlyOthersAreNamed() throws IOException {
+        assertThat(servers("--java-opts=-Xmx1g")).hasExactlyElementsOfTypes(OwnServer.class);
+        assertThat(servers("--against K")).hasExactlyElementsOfTypes(RunningServer.class);
+        assertThat(servers("--against K --start-with run --server up"))
+                .hasExactlyElementsOfTypes(OwnServer.class, ServerCommand.class);
+    }
+
+    @Test
+    void processesBelongToTheirServers() throws IOException {
+        assertThat(servers("--against K --server-pid P --server-pid P,P"))
+                .map(each -> ((RunningServer) each).processIds().size())
+                .containsExactly(3);
+        assertThat(servers("--against K --server-pid P --against K --server-pid P,P"))
+                .map(RunningServer.class::cast)
+                .map(each -> each.name() + ": " + each.processIds().size())
+                .containsExactly("other: 1", "other 2: 2");
+    }
+
+    @Test
+    void wrongOptionsAreNamed() {
+        assertThatThrownBy(() -> servers("--server-pid P"))
+                .hasMessage("--server-pid needs --against");
+        assertThatThrownBy(() -> servers("--against K --against K --start-with run"))
+                .hasMessage("--start-with is needed once for each --against");
+        assertThatThrownBy(() -> servers("--against K --server-pid P --start-with run"))
+                .hasMessage("--start-with and --server-pid exclude each other");
+        assertThatThrownBy(() -> servers("--against K --server-pid etcd"))
+                .hasMessage("--server-pid takes process ids, not etcd");
+        assertThatThrownBy(() -> servers("--server down"))
+                .hasMessage("--server is gateway or up, not down");
+    }
+
+    private List<ServerSource> servers(String line) throws IOException {
+        Path kubeconfig =
+                Files.writeString(
+                        directory.resolve("kubeconfig"),
+                        """
+                        current-context: c
+                        contexts: [{name: c, context: {cluster: other, user: u}}]
+                        clusters: [{name: other, cluster: {server: "https://127.0.0.1:6443"}}]
+                        users: [{name: u, user: {token: t}}]
+                        """);
+        String[] words =
+                Arrays.stream(line.replace("P", "" + OWN_ID).split(" "))
+                        .map(word -> word.equals("K") ? kubeconfig.toString() : word)
+                        .toArray(String[]::new);
+        return CommandLine.populateCommand(new ApiServerOptions(), words).servers();
+    }
+}
