@@ -62,7 +62,7 @@ final class DeleteOperation {
                                                 current.map(ApiObject::withTextTree)));
 
         if (outcome.effect() == UpdateOutcome.Effect.DELETED) {
-            resource.strategy().release(outcome.object().tree(), null);
+            resource.strategy().release(outcome.object().view(), null);
             return deletedResult(outcome.object());
         }
         return new DeleteResult.LastState(resource.served(outcome.object()));

@@ -6,6 +6,7 @@ import io.leme.gateway.storage.ObjectUpdate;
 import io.leme.gateway.storage.ObjectUpdate.Decision;
 import io.leme.gateway.storage.UpdateOutcome;
 import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.codec.text.LazyTree;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
@@ -50,7 +51,7 @@ final class UpdateReservations implements ObjectUpdate {
             releaseProposed();
         }
         if (before != null) {
-            strategy.release(before, gone ? null : outcome.object().tree());
+            strategy.release(before, gone ? null : LazyTree.of(outcome.object().json()));
         }
     }
 

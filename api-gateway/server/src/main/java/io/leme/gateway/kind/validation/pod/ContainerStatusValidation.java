@@ -29,7 +29,9 @@ public final class ContainerStatusValidation {
     }
 
     private static void check(ValidatedField statuses, JsonNode current, String list) {
-        if (!statuses.isNonEmpty()) {
+        ValidatedField before = statuses.with(current.path("status").path(statuses.name()));
+        // What was wrong with the stored pod already is not reported.
+        if (!statuses.isNonEmpty() || statuses.value().equals(before.value())) {
             return;
         }
         JsonNode spec = current.path("spec");
@@ -46,7 +48,6 @@ public final class ContainerStatusValidation {
                                 each -> devices(each, containers.get(status.value().path("name"))));
             }
         }
-        ValidatedField before = statuses.with(current.path("status").path(statuses.name()));
         for (ValidatedField old : revived(before, statuses.value())) {
             JsonNode container = containers.get(old.at("name").value());
             long exitCode = old.at("state").at("terminated").at("exitCode").number();
