@@ -275,7 +275,11 @@ record JsonToProtobuf(
 
     private void rawExtension(FieldDescriptor field) {
         int from = in.position();
-        in.skip();
+        if (fragments == null) {
+            in.skip();
+        } else {
+            fragments.skip();
+        }
         if (field.getMessageType().getName().equals(SCHEMA)) {
             openApiSchema(field, Arrays.copyOfRange(in.text(), from, in.position()));
             return;

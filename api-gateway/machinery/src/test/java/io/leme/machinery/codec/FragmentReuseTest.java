@@ -76,6 +76,16 @@ class FragmentReuseTest {
         for (int i = 0; i < variables; i++) {
             env.addObject().put("name", "VARIABLE_" + i).put("value", "value-" + i);
         }
+        ObjectNode owned =
+                pod.putObject("metadata")
+                        .putArray("managedFields")
+                        .addObject()
+                        .putObject("fieldsV1");
+        env.forEach(each ->
+                owned.withObjectProperty("f:env")
+                        .putObject("k:" + each)
+                        .putArray("}")
+                        .add(each.<JsonNode>deepCopy()));
         return pod;
     }
 

@@ -30,7 +30,7 @@ public final class FragmentCache {
     private static final int SMALLEST_BYTES = 96;
     private static final int ENTRY_BYTES = 96;
     private static final int SLOTS = 1 << 15;
-    private static final int SIGHTING_SLOTS = 1 << 13;
+    private static final int SIGHTING_SLOTS = 1 << 12;
     private static final int PROBES = 5;
     private static final int FIRST_WORDS = 8;
     private static final int DIFFERENCE_WORDS = 2;
@@ -40,6 +40,11 @@ public final class FragmentCache {
 
     /// A value that consists of fragments, but for less than this share, is not kept once more.
     private static final int CONVERTED_SHARE_DIVISOR = 8;
+
+    /// The field of the values that are skipped, whose protobuf is empty.
+    private static final Object SKIPPED = new Object();
+
+    private static final int DEEPEST_SKIPPED = 5;
 
     private final long limitBytes;
     private final @Nullable Fragment[] slots = new Fragment[SLOTS];
@@ -118,6 +123,30 @@ public final class FragmentCache {
                 hash = nextHash(hash, text, from, mismatch);
             }
             return false;
+        }
+
+        /// Moves behind the next value, and over its known parts at once. This is for the values
+        /// that are sent as JSON, above all managed fields.
+        public void skip() {
+            skip(0);
+        }
+
+        private void skip(int depth) {
+            byte first = in.peek();
+            int from = in.position();
+            if ((first != '{' && first != '[') || depth > DEEPEST_SKIPPED) {
+                in.skip();
+            } else if (!reuse(SKIPPED)) {
+                int reusedBefore = reusedBytes;
+                in.moveTo(from + 1);
+                while (in.nextElement()) {
+                    if (in.peek() == ':') {
+                        in.moveTo(in.position() + 1);
+                    }
+                    skip(depth + 1);
+                }
+                converted(SKIPPED, from, out.size(), reusedBefore);
+            }
         }
 
         private void write(Fragment found) {

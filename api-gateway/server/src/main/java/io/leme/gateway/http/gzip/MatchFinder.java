@@ -8,7 +8,7 @@ import java.util.Arrays;
 /// Divides bytes into literals and matches, greedily.
 ///
 /// An object of a list mostly repeats the one before it. So the distance of the last long match is
-/// tried first, then the last place with the same 24 bytes, and then that with the same six. The
+/// tried first, and then the last place with the same six bytes, or better with the same 24. The
 /// tables only propose: every match is compared.
 ///
 /// Threads: one.
@@ -80,16 +80,14 @@ final class MatchFinder {
     private int distance(byte[] window, int at) {
         long word = word(window, at);
         int near = replace(shortPlaces, (word << Short.SIZE) * MULTIPLIER, at);
-        int far = replace(longPlaces, longHash(window, at), at);
         if (isInWindow(longDistance, at) && repeatsLong(window, at, longDistance)) {
             return longDistance;
         }
-        if (isInWindow(far, at) && repeatsLong(window, at, far)) {
-            return far;
+        if (!isInWindow(near, at) || (word ^ word(window, at - near)) << Short.SIZE != 0) {
+            return 0;
         }
-        return isInWindow(near, at) && (word ^ word(window, at - near)) << Short.SIZE == 0
-                ? near
-                : 0;
+        int far = replace(longPlaces, longHash(window, at), at);
+        return isInWindow(far, at) && repeatsLong(window, at, far) ? far : near;
     }
 
     /// Records a place, and returns the distance to the one that had its slot.
