@@ -52,7 +52,7 @@ public final class MemoryBudget {
 
     /// For the histories of all kinds together.
     public long historyLimitBytes() {
-        return totalBytes / 12;
+        return totalBytes / 32;
     }
 
     /// The memory that the other parts leave, between an eighth and half of the budget.

@@ -1,9 +1,11 @@
 package io.leme.gateway.cache;
 
+import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.StoredType;
+import io.leme.gateway.storage.watch.CatchUp;
+import io.leme.gateway.storage.watch.ChangeHistory;
 import io.leme.machinery.memory.MemoryBudget;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -15,8 +17,10 @@ import java.util.function.LongSupplier;
 /// Their histories share one limit. When it is reached, old changes go first, and then those of the
 /// largest history: a busy type gets all that the others don't need, and can't displace theirs.
 ///
-/// Threads: any, but none that holds the lock of a cache may call [#trim] or [#sweep].
-final class CacheMemory {
+/// A part of that limit is for what lagging watches read back from the stores.
+///
+/// Threads: any.
+final class CacheMemory implements AutoCloseable {
     /// The store is compacted as often, so older revisions can't be listed either.
     private static final Duration LONGEST_AGE = Duration.ofMinutes(5);
 
@@ -34,17 +38,29 @@ final class CacheMemory {
     private final List<WatchCache> caches = new CopyOnWriteArrayList<>();
     private final AtomicLong historyBytes = new AtomicLong();
     private final AtomicLong watchBytes = new AtomicLong();
+    private final long limitBytes;
+    private final CatchUp catchUp;
     private long trimmedBytes;
 
     CacheMemory(MemoryBudget budget, LongSupplier nanoTime) {
         this.budget = budget;
         this.nanoTime = nanoTime;
+        this.limitBytes = budget.historyLimitBytes() / 4 * 3;
+        this.catchUp = new CatchUp(budget.historyLimitBytes() - limitBytes);
     }
 
-    WatchCache open(StoredType type, CacheSettings settings) {
-        var cache = new WatchCache(type, settings, new ChangeHistory(historyBytes), this);
+    WatchCache open(StoredType type, CacheSettings settings, ObjectStore below) {
+        var cache = new WatchCache(type, settings, below, this);
         caches.add(cache);
         return cache;
+    }
+
+    ChangeHistory newHistory() {
+        return new ChangeHistory(historyBytes);
+    }
+
+    CatchUp catchUp() {
+        return catchUp;
     }
 
     MemoryBudget budget() {
@@ -56,7 +72,7 @@ final class CacheMemory {
     }
 
     long historyBytes() {
-        return historyBytes.get();
+        return historyBytes.get() + catchUp.bytes();
     }
 
     /// @param added negative for watches that have ended
@@ -71,7 +87,7 @@ final class CacheMemory {
 
     /// To be called after each change.
     void trim() {
-        if (historyBytes() > budget.historyLimitBytes()) {
+        if (historyBytes.get() > limitBytes) {
             trimToLimit();
         }
     }
@@ -79,34 +95,40 @@ final class CacheMemory {
     /// To be called periodically.
     synchronized void sweep() {
         dropOlderThan(LONGEST_AGE);
-        limitLaggingReaders();
+        catchUp.sweep();
+        limitSnapshots();
+    }
+
+    @Override
+    public void close() {
+        catchUp.close();
     }
 
     private synchronized void trimToLimit() {
-        long limit = budget.historyLimitBytes();
-        long before = historyBytes();
+        long before = historyBytes.get();
         dropOlderThan(BOOKMARK_AGE);
-        while (historyBytes() > limit - limit / STEPS) {
-            Collections.max(caches, Comparator.comparingLong(WatchCache::historyBytes))
-                    .trimHistory(history -> history.shrinkBy(limit / STEPS));
+        while (historyBytes.get() > limitBytes - limitBytes / STEPS) {
+            caches.stream()
+                    .map(WatchCache::history)
+                    .max(Comparator.comparingLong(ChangeHistory::bytes))
+                    .orElseThrow()
+                    .shrinkBy(limitBytes / STEPS);
         }
-        trimmedBytes += Math.max(0, before - historyBytes());
-        if (trimmedBytes > limit / 4) {
-            limitLaggingReaders();
+        trimmedBytes += Math.max(0, before - historyBytes.get());
+        if (trimmedBytes > limitBytes / 4) {
+            limitSnapshots();
         }
     }
 
     private void dropOlderThan(Duration age) {
         long oldest = nanoTime() - age.toNanos();
-        caches.stream()
-                .filter(cache -> cache.historyBytes() > 0)
-                .forEach(cache -> cache.trimHistory(history -> history.dropBefore(oldest)));
+        caches.forEach(cache -> cache.history().dropBefore(oldest));
     }
 
-    private void limitLaggingReaders() {
+    private void limitSnapshots() {
         trimmedBytes = 0;
-        LaggingReader.limit(
-                caches.stream().flatMap(cache -> cache.laggingReaders().stream()).toList(),
-                budget.historyLimitBytes() / 2);
+        OpenSnapshots.limit(
+                caches.stream().flatMap(cache -> cache.snapshots().held(cache.history())),
+                budget.historyLimitBytes());
     }
 }

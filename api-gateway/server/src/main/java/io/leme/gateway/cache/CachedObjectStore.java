@@ -55,7 +55,7 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
     /// Creates the cache of a type and starts to fill it.
     static CachedObjectStore open(
             ObjectStore below, StoredType type, CacheSettings settings, CacheMemory memory) {
-        WatchCache state = memory.open(type, settings);
+        WatchCache state = memory.open(type, settings, below);
         Reflector reflector = Reflector.start(below, type, state, settings);
         return new CachedObjectStore(
                 below, settings, state, reflector, new RequestCharges(type, state, memory));

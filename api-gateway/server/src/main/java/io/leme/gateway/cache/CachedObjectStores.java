@@ -116,5 +116,6 @@ public final class CachedObjectStores implements ObjectStores, AutoCloseable {
     @Override
     public void close() {
         opened.forEach(CachedObjectStore::close);
+        memory.close();
     }
 }

@@ -1,35 +1,37 @@
 package io.leme.gateway.cache;
 
+import io.leme.gateway.cache.objects.StoredTexts;
 import io.leme.gateway.storage.ObjectPage;
+import io.leme.gateway.storage.ObjectStore;
+import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.gateway.storage.StoredType;
 import io.leme.gateway.storage.WatchQuery;
 import io.leme.gateway.storage.WatchSignal;
-import io.leme.gateway.storage.watch.BufferedWatch;
+import io.leme.gateway.storage.watch.ChangeHistory;
+import io.leme.gateway.storage.watch.CursorWatch;
 import io.leme.gateway.storage.watch.ObjectChange;
+import io.leme.gateway.storage.watch.OpenWatches;
+import io.leme.gateway.storage.watch.WatchedType;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.meta.status.ApiErrors;
-import io.leme.machinery.meta.status.ApiStatus;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /// The cached state of one type: the objects, their revision, the latest changes and the open
 /// watches.
 ///
-/// Threads: one lock guards everything. Watches have their own locks, which are acquired while this
-/// one is held. Only the reflector changes objects and revision.
+/// Threads: one lock guards the objects, and keeps them at the revision of the history. Only the
+/// reflector changes them. Watches read the history without this lock.
 final class WatchCache {
-    private final StoredType type;
+    private final ObjectStore below;
     private final int historyLimit;
     private final CacheMemory memory;
 
@@ -39,19 +41,24 @@ final class WatchCache {
     private final ChangeHistory history;
     private final OpenSnapshots snapshots = new OpenSnapshots();
 
-    /// The open watches. A watch removes itself when it ends, possibly while a change is delivered
-    /// to it, and without the lock, because an event loop may end it.
-    private final Set<BufferedWatch> watches = ConcurrentHashMap.newKeySet();
+    private final OpenWatches watches;
 
-    /// 0 until the first list has been read.
-    private long revision;
-
-    WatchCache(StoredType type, CacheSettings settings, ChangeHistory history, CacheMemory memory) {
-        this.type = type;
+    WatchCache(StoredType type, CacheSettings settings, ObjectStore below, CacheMemory memory) {
+        this.below = below;
         this.historyLimit = settings.historyLimit();
         this.objects = new CachedObjects(type, memory.budget());
-        this.history = history;
+        this.history = memory.newHistory();
         this.memory = memory;
+        this.watches =
+                new OpenWatches(
+                        new WatchedType(
+                                type,
+                                history,
+                                below,
+                                objects::compact,
+                                new StoredTexts(below)::load,
+                                memory.catchUp()),
+                        memory::countWatches);
     }
 
     /// Objects of a scope at one revision.
@@ -59,54 +66,72 @@ final class WatchCache {
     /// @param position of the history at that revision
     record Snapshot(long revision, long position, List<ApiObject> objects) {}
 
-    /// Replaces the state by a new list. Open watches may have missed changes, so they end with
-    /// 410.
     void reset(ObjectPage page) {
+        reset(page.resourceVersion(), () -> objects.replaceBy(page.items()));
+    }
+
+    /// Replaces the objects by those of a new list. Open watches read the changes that the cache
+    /// has missed from the store. They end with 410 where those changes would not lead to the list:
+    /// if the store went back in time, or values are or were unreadable.
+    void reset(long revision, Runnable replaceObjects) {
+        // Only progress tells a watch that it has reached a revision without a change.
+        boolean follows = revision() > 0 && revision >= revision() && below.supportsProgress();
         lock.lock();
         try {
-            ApiStatus expired =
-                    ApiErrors.tooOldResourceVersion(revision, page.resourceVersion()).status();
-            watches.forEach(watch -> watch.fail(expired));
-            watches.clear();
-            history.reset(page.resourceVersion(), objects.bytes());
-            objects.replaceBy(page.items());
-            revision = page.resourceVersion();
+            boolean wasReadable = unreadable().isEmpty();
+            history.countReplaced(objects.bytes());
+            replaceObjects.run();
+            if (follows && wasReadable && unreadable().isEmpty()) {
+                watches.skipTo(revision);
+            } else {
+                watches.restartAt(revision);
+            }
             advanced.signalAll();
         } finally {
             lock.unlock();
         }
     }
 
-    /// Applies all changes of a revision and delivers them to all watches. No reader sees a part of
+    /// Applies all changes of a revision and offers them to the watches. No reader sees a part of
     /// them, because a watch after its list would skip the rest.
-    void apply(List<WatchSignal.Changed> changes) {
+    void apply(List<WatchSignal.Changed> signals) {
         lock.lock();
         try {
-            changes.forEach(this::applyChange);
-            advanced.signalAll();
+            List<ObjectChange> changes = new ArrayList<>(signals.size());
+            for (WatchSignal.Changed signal : signals) {
+                ObjectChange change = objects.apply(signal);
+                if (change != null) {
+                    changes.add(change);
+                }
+            }
+            if (!changes.isEmpty()) {
+                watches.publish(List.copyOf(changes), memory.nanoTime());
+                history.shrinkTo(historyLimit);
+                advanced.signalAll();
+            }
         } finally {
             lock.unlock();
         }
         memory.trim();
     }
 
-    private void applyChange(WatchSignal.Changed signal) {
-        ObjectChange change = objects.apply(signal);
-        if (change == null) {
-            return;
-        }
-        history.add(change, memory.nanoTime(), historyLimit);
-        watches.forEach(watch -> watch.offer(change));
-        revision = Math.max(revision, change.revision());
-    }
-
-    boolean hasUnreadable(String namespace) {
+    /// Reads under the lock, at one revision.
+    <T> T read(LongFunction<T> reader) {
         lock.lock();
         try {
-            return objects.unreadable().hasAnyIn(namespace);
+            return reader.apply(revision());
         } finally {
             lock.unlock();
         }
+    }
+
+    /// See [ChangeHistory#position].
+    long position() {
+        return history.position();
+    }
+
+    boolean hasUnreadable(String namespace) {
+        return read(_ -> objects.unreadable().hasAnyIn(namespace));
     }
 
     /// For its methods that need no lock.
@@ -122,23 +147,16 @@ final class WatchCache {
     void advance(long reached) {
         lock.lock();
         try {
-            if (reached > revision) {
-                revision = reached;
-                watches.forEach(watch -> watch.advance(reached));
-                advanced.signalAll();
-            }
+            watches.advance(reached);
+            advanced.signalAll();
         } finally {
             lock.unlock();
         }
     }
 
+    /// 0 until the first list has been read.
     long revision() {
-        lock.lock();
-        try {
-            return revision;
-        } finally {
-            lock.unlock();
-        }
+        return history.revision();
     }
 
     /// Waits until the cache has reached a revision.
@@ -157,7 +175,7 @@ final class WatchCache {
             requestProgress.run();
             lock.lock();
             try {
-                if (revision < atLeast) {
+                if (revision() < atLeast) {
                     advanced.await(Math.min(left, interval.toNanos()), TimeUnit.NANOSECONDS);
                 }
             } finally {
@@ -169,12 +187,7 @@ final class WatchCache {
 
     /// @return a placeholder if the object can't be read
     Optional<ApiObject> find(NamespacedName name) {
-        lock.lock();
-        try {
-            return objects.find(name);
-        } finally {
-            lock.unlock();
-        }
+        return read(_ -> objects.find(name));
     }
 
     Snapshot snapshot(SelectionPredicate selection) {
@@ -184,7 +197,7 @@ final class WatchCache {
         lock.lock();
         try {
             selected = objects.select(selection);
-            at = revision;
+            at = revision();
             position = history.position();
         } finally {
             lock.unlock();
@@ -192,76 +205,37 @@ final class WatchCache {
         return new Snapshot(at, position, selected.get());
     }
 
-    /// Opens a watch for changes after a revision; it fails with 410 when the history does not
-    /// reach back that far.
-    BufferedWatch watchAfter(WatchQuery query, long after) {
-        lock.lock();
-        try {
-            return watch(query, List.of(), after);
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private BufferedWatch watch(WatchQuery query, List<ApiObject> initial, long after) {
-        BufferedWatch watch = BufferedWatch.open(query, type.fields(), initial, after);
-        if (after < history.start()) {
-            watch.fail(ApiErrors.tooOldResourceVersion(after, history.start()).status());
-            return watch;
-        }
-        history.after(after).forEach(watch::replay);
-        watch.advance(revision);
-        register(watch);
-        return watch;
-    }
-
-    /// Opens a watch that begins with a list read from the store, which may be ahead of the cache.
-    BufferedWatch watchAfterState(WatchQuery query, ObjectPage page) {
-        lock.lock();
-        try {
-            return watch(query, page.items(), page.resourceVersion());
-        } finally {
-            lock.unlock();
-        }
+    /// Opens a watch for changes after a revision. As in kube-apiserver, it fails with 410 if that
+    /// is before the first list of the cache.
+    ObjectWatch watchAfter(WatchQuery query, long after) {
+        return read(_ -> watches.open(query, List.of(), after));
     }
 
     /// Opens a watch for changes from now on.
-    BufferedWatch watchNow(WatchQuery query) {
-        lock.lock();
-        try {
-            return watchAfter(query, revision);
-        } finally {
-            lock.unlock();
-        }
+    ObjectWatch watchNow(WatchQuery query) {
+        return read(revision -> watches.open(query, List.of(), revision));
+    }
+
+    /// Opens a watch that begins with a list read from the store, which may be ahead of the cache.
+    ObjectWatch watchAfterState(WatchQuery query, ObjectPage page) {
+        return watch(
+                query, new Snapshot(page.resourceVersion(), OpenSnapshots.UNSHARED, page.items()));
     }
 
     /// Opens a watch that begins with the current state.
-    BufferedWatch watchWithState(WatchQuery query) {
-        SelectionPredicate selection = query.stateSelection();
-        if (!selection.isWholeScope()) {
-            // Objects remember their labels and fields, so they are not parsed under the lock
-            // below.
-            var _ = snapshot(selection);
-        }
-        lock.lock();
-        try {
-            List<ApiObject> state = objects.select(selection).get();
-            BufferedWatch watch = BufferedWatch.open(query, type.fields(), state, revision);
-            snapshots.add(state, history.position(), watch::hasState, watch::evict);
-            register(watch);
-            return watch;
-        } finally {
-            lock.unlock();
-        }
+    ObjectWatch watchWithState(WatchQuery query) {
+        return watch(query, snapshot(query.stateSelection()));
+    }
+
+    private ObjectWatch watch(WatchQuery query, Snapshot state) {
+        CursorWatch watch = read(_ -> watches.open(query, state.objects(), state.revision()));
+        snapshots.add(
+                state.objects(), state.position(), watch::holdsSnapshot, watch::releaseSnapshot);
+        return watch;
     }
 
     int size() {
-        lock.lock();
-        try {
-            return objects.size();
-        } finally {
-            lock.unlock();
-        }
+        return read(_ -> objects.size());
     }
 
     /// The memory of the current objects.
@@ -269,58 +243,21 @@ final class WatchCache {
         return objects.bytes();
     }
 
-    long historyBytes() {
-        return history.bytes();
+    ChangeHistory history() {
+        return history;
     }
 
     OpenSnapshots snapshots() {
         return snapshots;
     }
 
-    void trimHistory(Consumer<ChangeHistory> trim) {
-        lock.lock();
-        try {
-            trim.accept(history);
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    List<LaggingReader> laggingReaders() {
-        lock.lock();
-        try {
-            return Stream.concat(
-                            snapshots.lagging(history),
-                            watches.stream()
-                                    .map(watch ->
-                                            new LaggingReader(
-                                                    watch.bufferedUpTo(history.start()),
-                                                    0,
-                                                    watch::evict))
-                                    .filter(reader -> !reader.buffered().isEmpty()))
-                    .toList();
-        } finally {
-            lock.unlock();
-        }
-    }
-
     /// Ends all watches.
     void close() {
         lock.lock();
         try {
-            watches.forEach(BufferedWatch::close);
-            watches.clear();
+            watches.close();
         } finally {
             lock.unlock();
         }
-    }
-
-    private void register(BufferedWatch watch) {
-        watches.add(watch);
-        memory.countWatches(1);
-        watch.onEnd(() -> {
-            watches.remove(watch);
-            memory.countWatches(-1);
-        });
     }
 }

@@ -25,7 +25,7 @@ public sealed interface WatchSignal {
     /// The watch has failed; the client receives the status as an ERROR event. No signal follows.
     record Failed(ApiStatus status) implements WatchSignal {}
 
-    /// The watch has ended without an error: its lifetime is over, it was closed, or its reader was
-    /// too slow. No signal follows.
+    /// The watch has ended without an error: its lifetime is over, or it was closed. No signal
+    /// follows.
     record Ended() implements WatchSignal {}
 }

@@ -6,12 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.storage.ObjectPage;
+import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.ObjectUpdate;
+import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.gateway.storage.StoredType;
 import io.leme.gateway.storage.WatchQuery;
 import io.leme.gateway.storage.WatchSignal;
-import io.leme.gateway.storage.watch.BufferedWatch;
+import io.leme.gateway.storage.keyed.HeapKeySpace;
+import io.leme.gateway.storage.keyed.KeyObjectStore;
+import io.leme.gateway.storage.watch.CursorWatch;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.memory.RequestMemory;
@@ -24,7 +28,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class CacheMemoryTest {
@@ -42,70 +45,65 @@ class CacheMemoryTest {
                     false,
                     Duration.ofHours(1));
 
-    /// The history has room for 20 objects.
+    /// The history has room for five objects.
     private final MemoryBudget budget = new MemoryBudget(12 << 20);
 
     private final AtomicLong nanos = new AtomicLong();
     private final CacheMemory memory = new CacheMemory(budget, nanos::get);
-    private final WatchCache busy = memory.open(TYPE, CacheSettings.STANDARD);
-    private final WatchCache quiet = memory.open(TYPE, CacheSettings.STANDARD);
+    private final ObjectStore below = new KeyObjectStore(new HeapKeySpace(), TYPE);
+    private final WatchCache busy = memory.open(TYPE, CacheSettings.STANDARD, below);
+    private final WatchCache quiet = memory.open(TYPE, CacheSettings.STANDARD, below);
     private long revision;
 
     @Test
     void aBusyTypeGetsTheHistoryThatOthersDoNotNeed() {
-        write(quiet, 1, 4);
-        write(busy, 1, 100);
+        write(quiet, 1, 2);
+        long ofQuiet = quiet.history().bytes();
+        write(busy, 1, 30);
 
         assertThat(memory.historyBytes()).isLessThanOrEqualTo(budget.historyLimitBytes());
-        assertThat(quiet.watchAfter(ALL, 1).poll()).isInstanceOf(WatchSignal.Changed.class);
-        assertThat(busy.watchAfter(ALL, revision - 15).poll())
-                .isInstanceOf(WatchSignal.Changed.class);
-        assertThat(busy.watchAfter(ALL, revision - 20).poll())
-                .isInstanceOf(WatchSignal.Failed.class);
+        assertThat(quiet.history().bytes()).isEqualTo(ofQuiet);
+        assertThat(busy.history().bytes()).isGreaterThan(ofQuiet);
     }
 
     @Test
     void oldChangesAgeOutAndABookmarkStaysValid() {
         write(quiet, 1, 4);
-        nanos.addAndGet(Duration.ofMinutes(6).toNanos());
 
+        nanos.addAndGet(Duration.ofMinutes(6).toNanos());
         memory.sweep();
 
         assertThat(memory.historyBytes()).isZero();
-        assertThat(quiet.watchAfter(ALL, revision).poll()).isNull();
-        assertThat(quiet.watchAfter(ALL, revision - 1).poll())
-                .isInstanceOf(WatchSignal.Failed.class);
+        ObjectWatch resumed = quiet.watchAfter(ALL, revision);
+        write(quiet, 1, 1);
+        assertThat(resumed.poll()).isInstanceOf(WatchSignal.Changed.class);
     }
 
     @Test
-    void watchesMayLagALittleBehindTheHistoryHoweverManyTheyAre() {
-        List<BufferedWatch> watches = Stream.generate(() -> busy.watchNow(ALL)).limit(50).toList();
+    void aWatchIsResidentUntilItEnds() {
+        ObjectWatch watch = busy.watchNow(ALL);
+        assertThat(budget.residentBytes()).isPositive();
 
-        write(busy, 1, 25);
-        memory.sweep();
-        assertThat(watches).allMatch(each -> each.poll() instanceof WatchSignal.Changed);
-
-        write(busy, 1, 25);
-        assertThat(watches).allMatch(each -> each.poll() instanceof WatchSignal.Failed);
-        assertThat(budget.residentBytes()).isEqualTo(busy.objectBytes());
+        watch.close();
+        assertThat(budget.residentBytes()).isZero();
     }
 
     @Test
-    void readersOfAStateThatWasReplacedLongAgoAreEnded() {
-        write(busy, 40, 1);
-        BufferedWatch watch = busy.watchWithState(ALL);
+    void readersLetGoOfAStateThatWasReplacedLongAgo() {
+        write(busy, 20, 1);
+        var watch = (CursorWatch) busy.watchWithState(ALL);
         var disconnected = new AtomicBoolean();
         WatchCache.Snapshot list = busy.snapshot(SelectionPredicate.EVERYTHING);
         busy.snapshots()
                 .add(list.objects(), list.position(), () -> true, () -> disconnected.set(true));
 
-        write(busy, 15, 1);
         memory.sweep();
         assertThat(disconnected).isFalse();
+        assertThat(watch.holdsSnapshot()).isTrue();
 
-        write(busy, 40, 1);
+        write(busy, 20, 1);
         assertThat(disconnected).isTrue();
-        assertThat(watch.poll()).isInstanceOf(WatchSignal.Failed.class);
+        assertThat(watch.holdsSnapshot()).isFalse();
     }
 
     @Test

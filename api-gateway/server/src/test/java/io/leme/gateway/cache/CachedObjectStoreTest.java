@@ -11,11 +11,13 @@ import io.leme.gateway.storage.ObjectStoreContract;
 import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.ReadVersion;
 import io.leme.gateway.storage.SelectionPredicate;
+import io.leme.gateway.storage.WatchQuery;
 import io.leme.gateway.storage.WatchSignal;
 import io.leme.gateway.storage.keyed.HeapKeySpace;
 import io.leme.gateway.storage.keyed.KeyObjectStore;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.memory.MemoryBudget;
+import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -138,12 +140,19 @@ class CachedObjectStoreTest extends ObjectStoreContract {
     }
 
     @Test
-    void aWatchFromBeforeTheHistoryFailsInItsStream() throws InterruptedException {
+    void aWatchFromBeforeTheHistoryIsServedByTheStoreUntilThatCompacts()
+            throws InterruptedException {
+        eventually(stores::isReady);
         ApiObject first = create("default", "a", "red");
         for (int i = 0; i < 20; i++) {
             paint("default", "a", "red" + i);
         }
         store.list(ListQuery.mostRecent(SelectionPredicate.EVERYTHING));
+        try (ObjectWatch watch =
+                watchAfter(first.resourceVersion() + 5, SelectionPredicate.EVERYTHING)) {
+            assertThat(next(watch)).isEqualTo("MODIFIED default/a red5");
+        }
+        compact();
 
         try (ObjectWatch watch =
                 watchAfter(first.resourceVersion(), SelectionPredicate.EVERYTHING)) {
@@ -163,43 +172,63 @@ class CachedObjectStoreTest extends ObjectStoreContract {
     }
 
     @Test
-    void aCacheThatLostItsFeedReadsAnewAndSendsItsWatchersToDoTheSame()
-            throws InterruptedException {
+    void aWatchOutlivesTheFeedOfItsCache() throws InterruptedException {
         ApiObject first = create("default", "a", "red");
         store.list(ListQuery.mostRecent(SelectionPredicate.EVERYTHING));
 
         try (ObjectWatch watch =
                 watchAfter(first.resourceVersion(), SelectionPredicate.EVERYTHING)) {
-            keys.expireFeeds();
-
-            assertThat(watch.next())
-                    .isInstanceOfSatisfying(
-                            WatchSignal.Failed.class,
-                            failed -> assertThat(failed.status().reason()).isEqualTo("Expired"));
+            synchronized (keys) {
+                keys.expireFeeds();
+                create("default", "b", "red");
+                keys.touch("/registry/secrets/default/x");
+            }
+            assertThat(next(watch)).isEqualTo("ADDED default/b red");
+            paint("default", "b", "blue");
+            assertThat(next(watch)).isEqualTo("MODIFIED default/b blue");
         }
-        create("default", "b", "red");
         assertThat(names(store.list(ListQuery.mostRecent(SelectionPredicate.EVERYTHING))))
                 .containsExactly("default/a", "default/b");
     }
 
     @Test
-    void aReaderThatIsTooSlowIsCutOffAndOthersAreNot() throws InterruptedException {
+    void aReaderThatFallsBehindTheHistoryMissesNothing() throws InterruptedException {
         ApiObject first = create("default", "a", "red");
         store.list(ListQuery.mostRecent(SelectionPredicate.EVERYTHING));
         try (ObjectWatch slow = watchAfter(first.resourceVersion(), SelectionPredicate.EVERYTHING);
                 ObjectWatch quick =
                         watchAfter(first.resourceVersion(), SelectionPredicate.EVERYTHING)) {
-            int writes = 1100;
+            int writes = 100;
             for (int i = 0; i < writes; i++) {
                 paint("default", "a", "shade" + i);
                 assertThat(next(quick)).isEqualTo("MODIFIED default/a shade" + i);
             }
 
-            int told = 0;
-            while (slow.next() instanceof WatchSignal.Changed) {
-                told++;
+            for (int i = 0; i < writes; i++) {
+                assertThat(next(slow)).isEqualTo("MODIFIED default/a shade" + i);
             }
-            assertThat(told).isLessThan(writes);
+        }
+    }
+
+    @Test
+    void aWatchFromBeforeTheFirstListFailsAsInKubeApiserver() throws InterruptedException {
+        long first = create("default", "a", "red").resourceVersion();
+        long last = create("default", "b", "red").resourceVersion();
+        var query =
+                new WatchQuery(
+                        SelectionPredicate.EVERYTHING,
+                        new WatchQuery.Start.After(first),
+                        false,
+                        PATIENT);
+
+        try (CachedObjectStores later = hastyStores()) {
+            ObjectStore restarted = later.open(TYPE);
+            eventually(later::isReady);
+
+            assertThat(restarted.watch(query).next())
+                    .isEqualTo(
+                            new WatchSignal.Failed(
+                                    ApiErrors.tooOldResourceVersion(first, last).status()));
         }
     }
 

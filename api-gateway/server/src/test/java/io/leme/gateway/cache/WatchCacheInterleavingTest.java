@@ -6,10 +6,14 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.fixtures.Interleavings;
 import io.leme.gateway.storage.ObjectPage;
+import io.leme.gateway.storage.ObjectStore;
+import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.gateway.storage.StoredType;
 import io.leme.gateway.storage.WatchQuery;
 import io.leme.gateway.storage.WatchSignal;
+import io.leme.gateway.storage.keyed.HeapKeySpace;
+import io.leme.gateway.storage.keyed.KeyObjectStore;
 import io.leme.gateway.storage.watch.BufferedWatch;
 import io.leme.gateway.storage.watch.ObjectChange;
 import io.leme.machinery.codec.ApiObject;
@@ -71,9 +75,9 @@ final class WatchCacheInterleavingTest {
         private final RevisionReader signals = new RevisionReader(feed);
         private final WatchCache cache =
                 new CacheMemory(new MemoryBudget(12 << 20), () -> 0)
-                        .open(Values.type(), CacheSettings.STANDARD);
+                        .open(Values.type(), CacheSettings.STANDARD, Values.store());
         private final List<ApiObject> received = new ArrayList<>();
-        private BufferedWatch watch;
+        private ObjectWatch watch;
         private boolean woken;
 
         Cached() {
@@ -109,7 +113,7 @@ final class WatchCacheInterleavingTest {
             return read(cache.watchWithState(query));
         }
 
-        private Cached read(BufferedWatch opened) {
+        private Cached read(ObjectWatch opened) {
             watch = opened;
             watch.whenReady(() -> woken = true);
             return this;
@@ -137,6 +141,10 @@ final class WatchCacheInterleavingTest {
                     new GroupVersionKind("", "v1", "ConfigMap"),
                     "/registry/configmaps/",
                     (_, _) -> "");
+        }
+
+        static ObjectStore store() {
+            return new KeyObjectStore(new HeapKeySpace(), type());
         }
 
         static WatchQuery query() {

@@ -1,6 +1,7 @@
 package io.leme.gateway.storage.keyed;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.storage.ChangeFeed;
 import io.leme.gateway.storage.CreatePrecondition;
 import io.leme.gateway.storage.ListQuery;
 import io.leme.gateway.storage.ObjectPage;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /// An object store on a key space. Each object has one key, `prefix + namespace/name`, which is
 /// written on condition that it has not changed since it was read.
-public final class KeyObjectStore implements ObjectStore {
+public final class KeyObjectStore implements ObjectStore, ChangeFeed.Source {
     private static final String RESERVATION_LOST =
             "what was reserved for the object has been released; please try again";
 
@@ -175,6 +176,11 @@ public final class KeyObjectStore implements ObjectStore {
     @Override
     public ObjectWatch follow(long revision) {
         return errors.call("watch", () -> FeedWatch.follow(keys, type, pages, revision));
+    }
+
+    @Override
+    public ChangeFeed changesAfter(long revision) {
+        return errors.call("watch", () -> new PastChanges(keys, type, values, revision));
     }
 
     @Override

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// At least one of the two states is present. The signals for watches are created once and shared,
 /// except when threads race, so that an event is encoded once for any number of watches.
 public final class ObjectChange {
-    /// The change itself, with its signal and the fields of the old object.
-    private static final long OVERHEAD_BYTES = 300;
+    /// The change itself, its signal, its entry in the history, and an object without its text.
+    private static final long OVERHEAD_BYTES = 500;
 
     private final NamespacedName name;
     private final @Nullable ApiObject before;
@@ -49,11 +49,32 @@ public final class ObjectChange {
         return revision;
     }
 
-    /// The memory that this change needs in addition to the current objects and later changes: the
-    /// state before it, and for a deletion its copy with the new revision.
-    public long bytes() {
-        long replaced = before == null ? 0 : before.json().length;
-        return OVERHEAD_BYTES + (after == null ? 2 * replaced : replaced);
+    /// The memory of this change in a history. Each of its states is shared with the cache or with
+    /// another change of the object, so only the larger one counts.
+    long bytes() {
+        return ownBytes() + Math.max(heldBytes(before), heldBytes(after));
+    }
+
+    /// The memory of this change if it shares no state.
+    long unsharedBytes() {
+        return ownBytes() + heldBytes(before) + heldBytes(after);
+    }
+
+    /// For a deletion, with the copy of the last state that has the new revision.
+    private long ownBytes() {
+        return OVERHEAD_BYTES + (after == null && before != null ? before.jsonLength() : 0);
+    }
+
+    private static long heldBytes(@Nullable ApiObject state) {
+        return state == null ? 0 : state.heldBytes();
+    }
+
+    NamespacedName name() {
+        return name;
+    }
+
+    @Nullable ApiObject before() {
+        return before;
     }
 
     /// Null for a deletion.
