@@ -40,16 +40,23 @@ final class CustomResourceStores {
                 _ ->
                         stores.open(
                                 new StoredType(
-                                        resource,
-                                        strategy.definition().kind(),
-                                        strategy.keyPrefix(),
-                                        (object, label) -> text(resource, object, label),
-                                        DEFINITIONS + resource)));
+                                                resource,
+                                                strategy.definition().kind(),
+                                                strategy.keyPrefix(),
+                                                (object, label) -> text(resource, object, label),
+                                                DEFINITIONS + resource)
+                                        .withFieldLabels(() -> labels(resource))));
     }
 
     /// @param fields selectable fields of all versions, from now on
     void setSelectable(GroupResource resource, List<SelectableField> fields) {
         selectable.put(resource, List.copyOf(fields));
+    }
+
+    private List<String> labels(GroupResource resource) {
+        return selectable.getOrDefault(resource, List.of()).stream()
+                .map(SelectableField::label)
+                .toList();
     }
 
     private String text(GroupResource resource, ObjectNode object, String label) {
