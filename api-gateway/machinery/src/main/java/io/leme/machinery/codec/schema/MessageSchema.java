@@ -20,6 +20,7 @@ public final class MessageSchema implements ObjectSchema {
 
     private final Descriptor message;
     private final ProtobufSchemas schemas;
+    private final boolean atomic;
 
     /// Created on first use, because messages may contain themselves. Concurrent threads create
     /// equal lists.
@@ -30,6 +31,7 @@ public final class MessageSchema implements ObjectSchema {
     MessageSchema(Descriptor message, ProtobufSchemas schemas) {
         this.message = message;
         this.schemas = schemas;
+        this.atomic = schemas.isAtomic(message);
     }
 
     /// A protobuf field and its JSON form.
@@ -48,7 +50,7 @@ public final class MessageSchema implements ObjectSchema {
 
     @Override
     public boolean isAtomic() {
-        return schemas.isAtomic(message);
+        return atomic;
     }
 
     public Descriptor descriptor() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.codec.schema.ObjectSchema;
 import io.leme.machinery.codec.schema.ProtobufSchemas;
 import io.leme.machinery.meta.GroupVersionKind;
@@ -44,6 +45,29 @@ class ManagedFieldsTest {
                                         + "'f:ports':{'k:{\\'containerPort\\':80,\\'protocol\\':\\'"
                                         + "TCP\\'}':"
                                         + "{'.':{},'f:containerPort':{}}}}}}}}}"));
+    }
+
+    @Test
+    void namesAndKeysOfANewObjectAreEscaped() throws IOException {
+        ObjectNode created = tree("{}");
+        String odd = "a\"\\\n\u00e9\ud83d\ude00";
+        created.withObject("/metadata/labels").put(odd, "");
+        created.withObject("/spec/template/spec")
+                .putArray("containers")
+                .addObject()
+                .put("name", odd);
+
+        owners.track(null, created, writer("one", 1));
+
+        byte[] text = JsonText.compact(created);
+        ObjectNode stored = JsonText.parseStored(text);
+        assertThat(JsonText.compact(stored)).isEqualTo(text);
+        assertThat(stored.findValue("f:labels").fieldNames())
+                .toIterable()
+                .containsExactly(".", "f:" + odd);
+        assertThat(stored.findValue("f:containers").fieldNames())
+                .toIterable()
+                .containsExactly("k:" + tree("{}").put("name", odd));
     }
 
     @Test
