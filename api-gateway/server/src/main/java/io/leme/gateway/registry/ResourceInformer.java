@@ -66,6 +66,11 @@ public final class ResourceInformer implements AutoCloseable {
         /// @param object shared, not to be changed
         void put(NamespacedName name, ObjectNode object);
 
+        /// For a listener that does not need the whole tree.
+        default void put(ApiObject object) {
+            put(object.name(), object.tree());
+        }
+
         void remove(NamespacedName name);
 
         /// The listener has received every object that was read so far.
@@ -215,7 +220,7 @@ public final class ResourceInformer implements AutoCloseable {
             remove(object.name());
         } else {
             reported.add(object.name());
-            listener.put(object.name(), object.tree());
+            listener.put(object);
         }
     }
 

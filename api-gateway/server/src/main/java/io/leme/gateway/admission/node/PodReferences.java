@@ -2,8 +2,11 @@ package io.leme.gateway.admission.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.gateway.admission.plugin.PodAdmission;
+import io.leme.machinery.codec.text.JsonCursor;
+import io.leme.machinery.codec.text.SourceText;
 import io.leme.machinery.view.ContainerView;
 import io.leme.machinery.view.PodView;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -78,8 +81,28 @@ public record PodReferences(JsonNode pod) {
 
     private Stream<JsonNode> inContainers(String list, String pointer) {
         return ContainerView.all(pod.path("spec"))
-                .flatMap(container -> container.json().path(list).valueStream())
+                .map(container -> container.json().path(list))
+                .filter(PodReferences::mayRefer)
+                .flatMap(JsonNode::valueStream)
+                .filter(PodReferences::mayRefer)
                 .map(each -> each.at(pointer));
+    }
+
+    /// False if the text of a part of an environment is at hand, and has no field whose name ends
+    /// with `Ref`, with or without escapes. Most variables are never parsed that way.
+    private static boolean mayRefer(JsonNode part) {
+        SourceText source = SourceText.of(part);
+        if (source == null) {
+            return true;
+        }
+        JsonCursor start = source.cursor();
+        var text =
+                new String(
+                        start.text(),
+                        start.position(),
+                        source.length(),
+                        StandardCharsets.ISO_8859_1);
+        return text.contains("Ref\"") || text.contains("\\u");
     }
 
     private Stream<JsonNode> list(String field) {

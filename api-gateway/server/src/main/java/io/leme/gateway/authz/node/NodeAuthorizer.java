@@ -6,10 +6,11 @@ import io.leme.gateway.authz.Action;
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.Decision;
 import io.leme.gateway.authz.Rule;
-import io.leme.gateway.authz.node.NodeGraph.Edge;
+import io.leme.gateway.authz.node.NodeGraph.Use;
 import io.leme.gateway.authz.node.NodeGraph.Vertex;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceInformer;
+import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.User;
@@ -19,7 +20,7 @@ import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.GoText;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -45,11 +46,17 @@ public final class NodeAuthorizer implements Authorizer, AutoCloseable {
 
     /// Starts to watch the objects from which the graph follows.
     public void follow(ResourceCatalog catalog) {
+        BiFunction<String, JsonNode, Optional<Use>> assigned =
+                (_, object) -> NodeEdges.ofAssigned(object);
         watch(catalog, "", "pods", NodeEdges::ofPod);
-        watch(catalog, "", "persistentvolumes", NodeEdges::ofPersistentVolume);
-        watch(catalog, "storage.k8s.io", "volumeattachments", NodeEdges::ofAssigned);
-        watch(catalog, "resource.k8s.io", "resourceslices", NodeEdges::ofAssigned);
-        watch(catalog, "certificates.k8s.io", "podcertificaterequests", NodeEdges::ofAssigned);
+        watch(
+                catalog,
+                "",
+                "persistentvolumes",
+                (_, volume) -> NodeEdges.ofPersistentVolume(volume));
+        watch(catalog, "storage.k8s.io", "volumeattachments", assigned);
+        watch(catalog, "resource.k8s.io", "resourceslices", assigned);
+        watch(catalog, "certificates.k8s.io", "podcertificaterequests", assigned);
     }
 
     /// Like [#follow], but only from the first decision that needs the graph. Simulated nodes cause
@@ -94,7 +101,7 @@ public final class NodeAuthorizer implements Authorizer, AutoCloseable {
             ResourceCatalog catalog,
             String group,
             String resource,
-            BiFunction<Vertex, JsonNode, Set<Edge>> edges) {
+            BiFunction<String, JsonNode, Optional<Use>> edges) {
         catalog.find(new GroupVersionResource(group, "v1", resource))
                 .map(served ->
                         ResourceInformer.start(served, new GraphUpdater(graph, resource, edges)))
@@ -155,17 +162,23 @@ public final class NodeAuthorizer implements Authorizer, AutoCloseable {
     }
 
     private record GraphUpdater(
-            NodeGraph graph, String resource, BiFunction<Vertex, JsonNode, Set<Edge>> edges)
+            NodeGraph graph, String resource, BiFunction<String, JsonNode, Optional<Use>> edges)
             implements ResourceInformer.Listener {
+        /// Little of a pod is looked at, and nothing of its tree is kept.
+        @Override
+        public void put(ApiObject object) {
+            put(object.name(), object.withTextTree().tree());
+        }
+
         @Override
         public void put(NamespacedName name, ObjectNode object) {
             var source = new Vertex(resource, name.namespace(), name.name());
-            graph.set(source, edges.apply(source, object));
+            graph.set(source, edges.apply(name.namespace(), object));
         }
 
         @Override
         public void remove(NamespacedName name) {
-            graph.set(new Vertex(resource, name.namespace(), name.name()), Set.of());
+            graph.set(new Vertex(resource, name.namespace(), name.name()), Optional.empty());
         }
     }
 }

@@ -2,11 +2,12 @@ package io.leme.gateway.authz.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.gateway.admission.node.PodReferences;
-import io.leme.gateway.authz.node.NodeGraph.Edge;
+import io.leme.gateway.authz.node.NodeGraph.Use;
 import io.leme.gateway.authz.node.NodeGraph.Vertex;
 import io.leme.machinery.view.PodView;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// Finds the edges of the [NodeGraph] that follow from one object.
@@ -32,50 +33,45 @@ final class NodeEdges {
                     "/csi/nodeStageSecretRef",
                     "/storageos/secretRef");
 
-    private final Set<Edge> edges = new HashSet<>();
-    private final Vertex user;
+    private final Set<Vertex> named = new HashSet<>();
 
-    private NodeEdges(Vertex source, Vertex user) {
-        this.user = user;
-        edges.add(new Edge(source, user));
-    }
+    private NodeEdges() {}
 
     /// The edge of an object that names its node in `spec.nodeName`.
-    static Set<Edge> ofAssigned(Vertex source, JsonNode object) {
+    static Optional<Use> ofAssigned(JsonNode object) {
         Vertex node = node(object);
-        return node.name().isEmpty() ? Set.of() : Set.of(new Edge(source, node));
+        return node.name().isEmpty() ? Optional.empty() : Optional.of(new Use(node, Set.of()));
     }
 
-    static Set<Edge> ofPod(Vertex source, JsonNode pod) {
+    static Optional<Use> ofPod(String namespace, JsonNode pod) {
         Vertex node = node(pod);
         var references = new PodReferences(pod);
         if (node.name().isEmpty() || references.isMirrorPod()) {
-            return ofAssigned(source, pod);
+            return ofAssigned(pod);
         }
-        var found = new NodeEdges(source, node);
-        String namespace = source.namespace();
+        var found = new NodeEdges();
         found.add("serviceaccounts", namespace, new PodView(pod).serviceAccountName());
         references.secrets().forEach(name -> found.add(SECRETS, namespace, name));
         references.configMaps().forEach(name -> found.add("configmaps", namespace, name));
         references.volumeClaims().forEach(name -> found.add(CLAIMS, namespace, name));
         references.resourceClaims().forEach(name -> found.add("resourceclaims", namespace, name));
-        return Set.copyOf(found.edges);
+        return Optional.of(new Use(node, found.named));
     }
 
-    static Set<Edge> ofPersistentVolume(Vertex source, JsonNode volume) {
+    static Optional<Use> ofPersistentVolume(JsonNode volume) {
         JsonNode spec = volume.path("spec");
         String namespace = spec.at("/claimRef/namespace").asText("");
         var claim = new Vertex(CLAIMS, namespace, spec.at("/claimRef/name").asText(""));
         if (claim.name().isEmpty()) {
-            return Set.of();
+            return Optional.empty();
         }
-        var found = new NodeEdges(source, claim);
+        var found = new NodeEdges();
         SECRETS_NEAR_CLAIM.forEach(
                 each -> found.addSecret(spec.at(each), "namespace", "name", namespace));
         SECRETS_WITH_NAMESPACE.forEach(
                 each -> found.addSecret(spec.at(each), "namespace", "name", ""));
         found.addSecret(spec.path("azureFile"), "secretNamespace", "secretName", namespace);
-        return Set.copyOf(found.edges);
+        return Optional.of(new Use(claim, found.named));
     }
 
     private static Vertex node(JsonNode object) {
@@ -84,16 +80,16 @@ final class NodeEdges {
 
     private void addSecret(
             JsonNode reference, String namespaceField, String nameField, String defaultNamespace) {
-        String named = reference.path(namespaceField).asText("");
+        String given = reference.path(namespaceField).asText("");
         add(
                 SECRETS,
-                named.isEmpty() ? defaultNamespace : named,
+                given.isEmpty() ? defaultNamespace : given,
                 reference.path(nameField).asText(""));
     }
 
     private void add(String resource, String namespace, String name) {
         if (!name.isEmpty()) {
-            edges.add(new Edge(new Vertex(resource, namespace, name), user));
+            named.add(new Vertex(resource, namespace, name));
         }
     }
 }

@@ -1,8 +1,10 @@
 package io.leme.gateway.authz.node;
 
-import java.util.HashMap;
+import java.lang.ref.WeakReference;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// Which nodes use which objects. Edges are counted, because several pods of a node can use the
@@ -12,9 +14,14 @@ import java.util.concurrent.ConcurrentHashMap;
 final class NodeGraph {
     static final String NODES = "nodes";
 
-    private final Map<Vertex, Set<Edge>> bySource = new HashMap<>();
+    private final Map<Vertex, Use> bySource = new ConcurrentHashMap<>();
     private final Map<Vertex, Map<Vertex, Integer>> toNodes = new ConcurrentHashMap<>();
     private final Map<Vertex, Map<Vertex, Integer>> toClaims = new ConcurrentHashMap<>();
+
+    /// The pods of a node share their user, and those of an owner what they use.
+    private final Map<Vertex, WeakReference<Vertex>> sharedUsers = new WeakHashMap<>();
+
+    private final Map<Set<Vertex>, WeakReference<Set<Vertex>>> sharedUsed = new WeakHashMap<>();
 
     /// An object, which need not exist.
     record Vertex(String resource, String namespace, String name) {
@@ -23,37 +30,70 @@ final class NodeGraph {
         }
     }
 
+    /// The edges that follow from an object: one from the object itself to its user, and one from
+    /// each object that it names.
+    ///
     /// @param user a node or a persistent volume claim
-    record Edge(Vertex used, Vertex user) {}
-
-    /// Replaces the edges that follow from an object. New ones are added first, so that readers
-    /// never miss one that stays.
-    synchronized void set(Vertex source, Set<Edge> edges) {
-        Set<Edge> before = edges.isEmpty() ? bySource.remove(source) : bySource.put(source, edges);
-        if (edges.equals(before)) {
-            return;
-        }
-        edges.forEach(each -> count(each, 1));
-        if (before != null) {
-            before.forEach(each -> count(each, -1));
+    record Use(Vertex user, Set<Vertex> named) {
+        Use {
+            named = Set.copyOf(named);
         }
     }
 
-    private void count(Edge edge, int change) {
-        var index = edge.user().resource().equals(NODES) ? toNodes : toClaims;
-        Map<Vertex, Integer> users =
-                index.computeIfAbsent(edge.used(), _ -> new ConcurrentHashMap<>(1));
-        users.merge(edge.user(), change, Integer::sum);
-        users.remove(edge.user(), 0);
-        if (users.isEmpty()) {
-            index.remove(edge.used());
+    /// Replaces the edges that follow from an object. New ones are added first, so that readers
+    /// never miss one that stays.
+    synchronized void set(Vertex source, Optional<Use> use) {
+        Use before = bySource.get(source);
+        if (use.equals(Optional.ofNullable(before))) {
+            return;
+        }
+        if (use.isPresent()) {
+            var shared =
+                    new Use(
+                            shared(sharedUsers, use.get().user()),
+                            shared(sharedUsed, use.get().named()));
+            count(shared, 1);
+            bySource.put(source, shared);
+        } else {
+            bySource.remove(source);
+        }
+        if (before != null) {
+            count(before, -1);
+        }
+    }
+
+    private static <T> T shared(Map<T, WeakReference<T>> known, T value) {
+        WeakReference<T> weak = known.get(value);
+        T equal = weak == null ? null : weak.get();
+        if (equal == null) {
+            known.put(value, new WeakReference<>(value));
+        }
+        return equal == null ? value : equal;
+    }
+
+    private void count(Use use, int change) {
+        var index = use.user().resource().equals(NODES) ? toNodes : toClaims;
+        for (Vertex named : use.named()) {
+            Map<Vertex, Integer> users =
+                    index.computeIfAbsent(named, _ -> new ConcurrentHashMap<>(1));
+            users.merge(use.user(), change, Integer::sum);
+            users.remove(use.user(), 0);
+            if (users.isEmpty()) {
+                index.remove(named);
+            }
         }
     }
 
     /// Whether the node uses the object, directly or through a claim.
     boolean uses(String node, Vertex object) {
-        return toNodes.getOrDefault(object, Map.of()).containsKey(Vertex.node(node))
+        Use own = bySource.get(object);
+        return (own != null && isOrIsUsedBy(node, own.user()))
+                || toNodes.getOrDefault(object, Map.of()).containsKey(Vertex.node(node))
                 || toClaims.getOrDefault(object, Map.of()).keySet().stream()
                         .anyMatch(claim -> uses(node, claim));
+    }
+
+    private boolean isOrIsUsedBy(String node, Vertex user) {
+        return user.resource().equals(NODES) ? user.name().equals(node) : uses(node, user);
     }
 }

@@ -136,7 +136,7 @@ public final class GarbageCollector implements AutoCloseable {
     }
 
     private synchronized void enqueue(String uid) {
-        if (graph.find(uid).filter(OwnerGraphNode::isCandidate).isPresent()) {
+        if (graph.find(uid).filter(node -> !graph.isSettled(node)).isPresent()) {
             queue.add(uid);
         }
     }

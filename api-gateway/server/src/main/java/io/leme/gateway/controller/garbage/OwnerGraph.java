@@ -3,6 +3,7 @@ package io.leme.gateway.controller.garbage;
 import io.leme.gateway.registry.Resource;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,12 +23,35 @@ final class OwnerGraph {
             Map<OwnerGraphNode.Owner, OwnerGraphNode> owners,
             List<OwnerGraphNode> dependents) {}
 
-    void put(OwnerGraphNode node) {
+    void put(OwnerGraphNode changed) {
+        OwnerGraphNode node = withSharedOwners(changed);
         remove(node.uid());
         nodes.put(node.uid(), node);
         for (OwnerGraphNode.Owner owner : node.owners()) {
-            dependents.computeIfAbsent(owner.uid(), _ -> new HashSet<>()).add(node.uid());
+            dependents.computeIfAbsent(owner.uid(), _ -> new LinkedHashSet<>()).add(node.uid());
         }
+    }
+
+    /// The dependents of an owner mostly have equal references, which are most of a node's memory.
+    private OwnerGraphNode withSharedOwners(OwnerGraphNode node) {
+        Set<String> siblings =
+                node.owners().isEmpty() ? null : dependents.get(node.owners().getFirst().uid());
+        OwnerGraphNode sibling = siblings == null ? null : nodes.get(siblings.iterator().next());
+        return sibling != null && sibling.owners().equals(node.owners())
+                ? node.sharing(sibling.owners())
+                : node;
+    }
+
+    /// Whether the collector has nothing to do for an object: it holds no finalizer of it, and all
+    /// its owners exist and don't wait for it. A later change of an owner queues it again.
+    boolean isSettled(OwnerGraphNode node) {
+        for (OwnerGraphNode.Owner owner : node.owners()) {
+            OwnerGraphNode known = nodes.get(owner.uid());
+            if (known == null || !known.matches(owner, node) || known.isForegroundDeleting()) {
+                return false;
+            }
+        }
+        return node.collectorFinalizers().isEmpty();
     }
 
     Optional<OwnerGraphNode> remove(String uid) {
@@ -63,7 +87,7 @@ final class OwnerGraph {
     }
 
     List<OwnerGraphNode> candidates() {
-        return nodes.values().stream().filter(OwnerGraphNode::isCandidate).toList();
+        return nodes.values().stream().filter(node -> !isSettled(node)).toList();
     }
 
     /// The uids of a resource's objects.

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.ObjectMeta;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -38,8 +39,9 @@ record OwnerGraphNode(
     record Owner(String uid, String apiVersion, String kind, String name, boolean blocks) {}
 
     static OwnerGraphNode of(Resource resource, ApiObject object) {
+        ObjectMeta meta = object.meta();
         List<Owner> owners = new ArrayList<>();
-        for (JsonNode each : object.meta().metadata().path("ownerReferences")) {
+        for (JsonNode each : meta.metadata().path("ownerReferences")) {
             owners.add(
                     new Owner(
                             each.path("uid").asText(""),
@@ -49,17 +51,22 @@ record OwnerGraphNode(
                             each.path("blockOwnerDeletion").asBoolean(false)));
         }
         List<String> collectorFinalizers = new ArrayList<>();
-        if (object.meta().isTerminating()) {
-            collectorFinalizers.addAll(object.meta().finalizers());
+        if (meta.isTerminating()) {
+            collectorFinalizers.addAll(meta.finalizers());
             collectorFinalizers.retainAll(List.of(ORPHAN, FOREGROUND));
         }
         return new OwnerGraphNode(
                 resource,
                 object.name(),
-                object.meta().uid(),
+                meta.uid(),
                 object.resourceVersion(),
                 owners,
                 collectorFinalizers);
+    }
+
+    /// The same node with an equal list of owners.
+    OwnerGraphNode sharing(List<Owner> equal) {
+        return new OwnerGraphNode(resource, name, uid, resourceVersion, equal, collectorFinalizers);
     }
 
     /// Whether this is the owner that a dependent refers to. Owners in another namespace don't
@@ -69,11 +76,6 @@ record OwnerGraphNode(
         return resource.definition().kind().kind().equals(owner.kind())
                 && name.name().equals(owner.name())
                 && (cluster || name.namespace().equals(dependent.name().namespace()));
-    }
-
-    /// Whether the collector may have to act on it: it has owners, or its finalizers hold it.
-    boolean isCandidate() {
-        return !owners.isEmpty() || !collectorFinalizers.isEmpty();
     }
 
     boolean isForegroundDeleting() {

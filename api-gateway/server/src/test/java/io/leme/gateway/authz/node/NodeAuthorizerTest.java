@@ -15,7 +15,7 @@ import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.release.Features;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -201,9 +201,8 @@ class NodeAuthorizerTest extends EngineFixture {
     void aMirrorPodGivesAccessToItselfAlone() {
         ObjectNode pod = tree(POD);
         pod.withObject("/metadata/annotations").put("kubernetes.io/config.mirror", "");
-        var source = new NodeGraph.Vertex("pods", "default", "p");
 
-        assertThat(NodeEdges.ofPod(source, pod)).map(NodeGraph.Edge::used).containsExactly(source);
+        assertThat(NodeEdges.ofPod("default", pod).orElseThrow().named()).isEmpty();
     }
 
     @ParameterizedTest
@@ -228,19 +227,17 @@ class NodeAuthorizerTest extends EngineFixture {
                     """)
     void theSecretOfAVolumeIsFoundInItsNamespace(
             String source, @Nullable String ofPod, @Nullable String ofVolume) {
-        var vertex = new NodeGraph.Vertex("any", "home", "p");
+
         ObjectNode pod = tree("{'spec':{'nodeName':'n1','volumes':[{%s}]}}".formatted(source));
         ObjectNode volume =
                 tree("{'spec':{'claimRef':{'namespace':'home','name':'c'},%s}}".formatted(source));
 
-        assertThat(secretNamespace(NodeEdges.ofPod(vertex, pod))).isEqualTo(ofPod);
-        assertThat(secretNamespace(NodeEdges.ofPersistentVolume(vertex, volume)))
-                .isEqualTo(ofVolume);
+        assertThat(secretNamespace(NodeEdges.ofPod("home", pod))).isEqualTo(ofPod);
+        assertThat(secretNamespace(NodeEdges.ofPersistentVolume(volume))).isEqualTo(ofVolume);
     }
 
-    private static @Nullable String secretNamespace(Set<NodeGraph.Edge> edges) {
-        return edges.stream()
-                .map(NodeGraph.Edge::used)
+    private static @Nullable String secretNamespace(Optional<NodeGraph.Use> use) {
+        return use.orElseThrow().named().stream()
                 .filter(used -> used.resource().equals("secrets") && used.name().equals("s"))
                 .map(NodeGraph.Vertex::namespace)
                 .findAny()
@@ -261,9 +258,9 @@ class NodeAuthorizerTest extends EngineFixture {
                             {'name':'b'},{'name':'c','resourceClaimName':'foreign'}]}}
                         """);
 
-        assertThat(NodeEdges.ofPod(new NodeGraph.Vertex("pods", "default", "p"), pod))
-                .map(edge -> edge.used().name())
-                .containsExactlyInAnyOrder("p", "debug", "made", "extended");
+        assertThat(NodeEdges.ofPod("default", pod).orElseThrow().named())
+                .map(NodeGraph.Vertex::name)
+                .containsExactlyInAnyOrder("debug", "made", "extended");
     }
 
     private void delete(String pod) {
