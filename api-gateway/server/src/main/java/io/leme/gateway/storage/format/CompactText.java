@@ -20,28 +20,52 @@ final class CompactText {
     private static final char MALFORMED = 0xFFFD;
 
     private final byte[] text;
+    private final CheckedParts known;
+    private final CheckedParts checked;
     private int at;
 
-    private CompactText(byte[] text) {
+    private CompactText(byte[] text, CheckedParts known) {
         this.text = text;
+        this.known = known;
+        this.checked = new CheckedParts(text);
     }
 
-    static boolean fits(byte[] text, ObjectSchema schema) {
-        var in = new CompactText(text);
-        return in.value(new FieldType.Structure(schema), 0) && in.at == text.length;
+    /// Checks the texts of one schema, and skips what each has in common with the one before.
+    ///
+    /// Threads: any.
+    static final class Series {
+        private final FieldType type;
+        private volatile CheckedParts last = new CheckedParts(new byte[0]);
+
+        Series(ObjectSchema schema) {
+            this.type = new FieldType.Structure(schema);
+        }
+
+        /// @param text not to be changed any more
+        boolean fits(byte[] text) {
+            var in = new CompactText(text, last);
+            if (!in.value(type, 0) || in.at != text.length) {
+                return false;
+            }
+            if (in.checked.isWorthKeeping()) {
+                last = in.checked;
+            }
+            return true;
+        }
     }
 
     private boolean value(FieldType type, int depth) {
         if (depth > MAX_DEPTH) {
             return false;
         }
-        if (take('{')) {
-            return members(type, depth + 1);
-        }
-        if (take('[')) {
-            return type instanceof FieldType.ListOf(FieldType element)
-                    ? elements(element, depth + 1)
-                    : type instanceof FieldType.Anything && elements(type, depth + 1);
+        if (peek() == '{' || peek() == '[') {
+            int start = at;
+            at += known.lengthAt(text, at, type, depth);
+            if (at == start && !container(type, depth + 1)) {
+                return false;
+            }
+            checked.add(start, at, type, depth);
+            return true;
         }
         boolean mayBeScalar =
                 type instanceof FieldType.Scalar || type instanceof FieldType.Anything;
@@ -52,6 +76,15 @@ final class CompactText {
             case 'f' -> mayBeScalar && word("false");
             default -> mayBeScalar && number();
         };
+    }
+
+    private boolean container(FieldType type, int depth) {
+        if (text[at++] == '{') {
+            return members(type, depth);
+        }
+        return type instanceof FieldType.ListOf(FieldType element)
+                ? elements(element, depth)
+                : type instanceof FieldType.Anything && elements(type, depth);
     }
 
     private boolean members(FieldType type, int depth) {

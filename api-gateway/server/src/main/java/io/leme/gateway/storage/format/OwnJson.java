@@ -17,7 +17,7 @@ final class OwnJson {
     private static final int REMEMBERED_TEXTS = 512;
 
     private final byte[] prefix;
-    private final ObjectSchema schema;
+    private final CompactText.Series texts;
 
     /// Length and checksum of recent texts; the checksum chooses the slot.
     private final AtomicLongArray remembered = new AtomicLongArray(REMEMBERED_TEXTS);
@@ -25,7 +25,7 @@ final class OwnJson {
     /// @param prefix of all such texts
     OwnJson(String prefix, ObjectSchema schema) {
         this.prefix = prefix.getBytes(StandardCharsets.UTF_8);
-        this.schema = schema;
+        this.texts = new CompactText.Series(schema);
     }
 
     boolean recognizes(byte[] text) {
@@ -66,7 +66,7 @@ final class OwnJson {
 
     /// Whether the text is one object with known fields only, and without a resourceVersion.
     private boolean fits(byte[] text) {
-        return CompactText.fits(text, schema) && hasOwnMetadata(text);
+        return texts.fits(text) && hasOwnMetadata(text);
     }
 
     private static boolean hasOwnMetadata(byte[] text) {

@@ -6,6 +6,7 @@ import io.leme.machinery.codec.JsonText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collections;
 import org.junit.jupiter.api.Test;
 
 class CompactTextTest {
@@ -30,12 +31,30 @@ class CompactTextTest {
     }
 
     @Test
+    void aSimilarTextBeforeItChangesNoVerdict() {
+        String part = "{\"name\":\"" + "x".repeat(100) + "\",\"b\":[1,2]}";
+        String parts = String.join(",", Collections.nCopies(20, part));
+        byte[] first =
+                ("{\"a\":[" + parts + "],\"b\":" + part + "}").getBytes(StandardCharsets.UTF_8);
+        for (int i = 0; i < first.length; i += 3) {
+            for (char other : "\"}]".toCharArray()) {
+                var series = new CompactText.Series(OpenSchema.WITHOUT_FIELDS);
+                assertThat(series.fits(first)).isTrue();
+                byte[] changed = first.clone();
+                changed[i] = (byte) other;
+                assertThat(series.fits(changed)).isEqualTo(fits(changed));
+                assertThat(series.fits(Arrays.copyOf(first, i))).isFalse();
+            }
+        }
+    }
+
+    @Test
     void deepNestingIsLeftToTheParser() {
         assertThat(fits(("{\"a\":" + "[".repeat(100_000)).getBytes(StandardCharsets.UTF_8)))
                 .isFalse();
     }
 
     private static boolean fits(byte[] text) {
-        return CompactText.fits(text, OpenSchema.WITHOUT_FIELDS);
+        return new CompactText.Series(OpenSchema.WITHOUT_FIELDS).fits(text);
     }
 }
