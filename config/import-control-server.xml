@@ -208,6 +208,7 @@
 
   <!-- Decorates a store with memory. -->
   <subpackage name="cache">
+    <allow pkg="io.leme.gateway.cache"/>
     <disallow pkg="io.leme.gateway.storage.etcd"/>
     <allow pkg="io.leme.gateway.storage"/>
     <allow pkg="io.leme.gateway.telemetry"/>

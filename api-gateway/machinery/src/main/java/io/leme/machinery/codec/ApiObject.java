@@ -104,16 +104,6 @@ public final class ApiObject {
         return object;
     }
 
-    /// An object that was just written to a store.
-    ///
-    /// @param tree must not be changed by the caller any more
-    /// @param stored its compact JSON without a version
-    public static ApiObject written(ObjectNode tree, byte[] stored, long resourceVersion) {
-        ApiObject object = own(tree, resourceVersion);
-        object.text = textOf(StoredJson.withVersion(stored, resourceVersion));
-        return object;
-    }
-
     /// A placeholder for a value that can't be read, with the content of this object.
     public ApiObject unreadable(ReadError error) {
         ApiObject placeholder = withText(json());
@@ -336,21 +326,32 @@ public final class ApiObject {
     /// @param reader field reader of the object's type; its results are cached, so all readers must
     ///   agree
     public String field(String field, BiFunction<ObjectNode, String, String> reader) {
-        if (field.equals("metadata.name")) {
-            return name().name();
+        String value = knownField(field);
+        if (value != null) {
+            return value;
         }
+        value = reader.apply(view(), field).intern();
+        String[] known = fields;
+        String[] more = Arrays.copyOf(known, known.length + 2);
+        more[known.length] = field.intern();
+        more[known.length + 1] = value;
+        fields = more;
+        return value;
+    }
+
+    /// The value of a [#field] if that needs no text; else null.
+    public @Nullable String knownField(String field) {
         String[] known = fields;
         for (int i = 0; i < known.length; i += 2) {
             if (known[i].equals(field)) {
                 return known[i + 1];
             }
         }
-        String value = reader.apply(view(), field).intern();
-        String[] more = Arrays.copyOf(known, known.length + 2);
-        more[known.length] = field.intern();
-        more[known.length + 1] = value;
-        fields = more;
-        return value;
+        return switch (field) {
+            case "metadata.name" -> name().name();
+            case "metadata.namespace" -> name().namespace();
+            default -> null;
+        };
     }
 
     /// The length of [#json].

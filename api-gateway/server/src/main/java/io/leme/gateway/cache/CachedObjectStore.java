@@ -1,7 +1,7 @@
 package io.leme.gateway.cache;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.storage.ContinueToken;
+import io.leme.gateway.cache.objects.StoredTexts;
 import io.leme.gateway.storage.CreatePrecondition;
 import io.leme.gateway.storage.ListQuery;
 import io.leme.gateway.storage.ObjectPage;
@@ -21,9 +21,9 @@ import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.WriteGuard;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.StatusReason;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /// An object store that serves lists and watches from memory and forwards everything else to the
@@ -32,33 +32,51 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
     private static final ListQuery READABLE =
             ListQuery.mostRecent(SelectionPredicate.EVERYTHING.with(OnUnreadable.SKIP));
 
+    /// No namespace has this name.
+    private static final SelectionPredicate NOTHING = SelectionPredicate.namespace("-");
+
     private final ObjectStore below;
 
     private final CacheSettings settings;
     private final WatchCache state;
     private final Reflector reflector;
+    private final CachedPages pages;
     private final RequestCharges charges;
+    private final TextEviction eviction;
 
     private CachedObjectStore(
             ObjectStore below,
             CacheSettings settings,
-            WatchCache state,
             Reflector reflector,
-            RequestCharges charges) {
+            CachedPages pages,
+            TextEviction eviction) {
         this.below = below;
         this.settings = settings;
-        this.state = state;
+        this.state = pages.cache();
         this.reflector = reflector;
-        this.charges = charges;
+        this.pages = pages;
+        this.charges = pages.charges();
+        this.eviction = eviction;
     }
 
     /// Creates the cache of a type and starts to fill it.
     static CachedObjectStore open(
-            ObjectStore below, StoredType type, CacheSettings settings, CacheMemory memory) {
+            ObjectStore below,
+            StoredType type,
+            CacheSettings settings,
+            CacheMemory memory,
+            TextEviction eviction) {
         WatchCache state = memory.open(type, settings, below);
-        Reflector reflector = Reflector.start(below, type, state, settings);
-        return new CachedObjectStore(
-                below, settings, state, reflector, new RequestCharges(type, state, memory));
+        var texts = new StoredTexts(below);
+        eviction.add(state.objects(), texts);
+        Reflector reflector = Reflector.start(below, type, state, settings, eviction);
+        var pages = new CachedPages(state, texts, new RequestCharges(type, state, memory));
+        return new CachedObjectStore(below, settings, reflector, pages, eviction);
+    }
+
+    /// Lets go of the states of lists that were begun long ago.
+    void expirePages() {
+        state.objects().pages().expire(charges.memory().nanoTime());
     }
 
     /// Whether the cache has been filled.
@@ -87,7 +105,7 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
     }
 
     private ObjectPage all() {
-        return page(READABLE, 0);
+        return pages.first(READABLE.selection(), 0);
     }
 
     /// The error of a value that can't be read, if there is any.
@@ -120,7 +138,7 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
             case ReadVersion.MostRecent _, ReadVersion.Exact _ -> {
                 Optional<ApiObject> cached = state.find(name);
                 cached.ifPresent(charges::read);
-                yield cached.isPresent()
+                yield cached.filter(ApiObject::hasText).isPresent()
                         ? below.get(name, version, cached.get())
                         : below.get(name, version);
             }
@@ -134,21 +152,26 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
     }
 
     private Optional<ApiObject> find(NamespacedName name) {
-        return state.find(name).map(ReadErrors::requireReadable);
+        Optional<ApiObject> cached = state.find(name).map(ReadErrors::requireReadable);
+        return cached.isEmpty() || cached.get().hasText()
+                ? cached
+                : get(name, new ReadVersion.MostRecent());
     }
 
     @Override
     public ObjectPage list(ListQuery query) {
         if (!query.continueToken().isEmpty()) {
-            return below.list(query);
+            return pages.next(query, this::isRetained).orElseGet(() -> below.list(query));
         }
         return switch (query.version()) {
             case ReadVersion.Exact exact -> below.list(query);
             case ReadVersion.MostRecent most ->
-                    isFresh(most) ? page(query, query.limit()) : below.list(query);
+                    isFresh(most)
+                            ? pages.first(query.selection(), query.limit())
+                            : below.list(query);
             case ReadVersion.Any any -> {
                 requireReady();
-                yield page(query, 0);
+                yield pages.first(query.selection(), 0);
             }
             case ReadVersion.NotOlderThan notOlder ->
                     isFresh(notOlder) ? pageOrStored(query) : below.list(query);
@@ -173,7 +196,7 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
         return charges.write(
                 cached,
                 () ->
-                        cached.isPresent()
+                        cached.filter(ApiObject::hasText).isPresent()
                                 ? below.guaranteedUpdate(name, cached.get(), checked)
                                 : below.guaranteedUpdate(name, checked));
     }
@@ -192,7 +215,7 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
     @Override
     public ObjectStore withPrecondition(CreatePrecondition precondition) {
         return new CachedObjectStore(
-                below.withPrecondition(precondition), settings, state, reflector, charges);
+                below.withPrecondition(precondition), settings, reflector, pages, eviction);
     }
 
     @Override
@@ -228,37 +251,23 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
         state.close();
     }
 
-    /// Lists from memory if the result fits into one page, else from the store. Later pages come
-    /// from the store, which may already have compacted the revision that the cache of a quiet type
-    /// is at; so the first page has to come from there too.
+    /// Lists from memory if the result fits into one page, else from the store. Later pages may
+    /// come from the store, which may already have compacted the revision that the cache of a quiet
+    /// type is at; so the first page has to come from there too.
     private ObjectPage pageOrStored(ListQuery query) {
-        ObjectPage page = page(query, query.limit());
+        ObjectPage page = pages.first(query.selection(), query.limit());
         return page.continueToken().isEmpty() ? page : below.list(query);
     }
 
-    /// @param limit 0 for all objects
-    private ObjectPage page(ListQuery query, long limit) {
-        WatchCache.Snapshot snapshot = state.snapshot(query.selection());
-        List<ApiObject> objects = snapshot.objects();
-        if (limit == 0 || objects.size() <= limit) {
-            charges.list(objects, snapshot.position());
-            return new ObjectPage(snapshot.revision(), objects, "", OptionalLong.empty());
+    /// Whether the store has not compacted a revision. It is asked for a range without keys.
+    private boolean isRetained(long revision) {
+        try {
+            below.list(new ListQuery(NOTHING, new ReadVersion.Exact(revision), 1, ""));
+            return true;
+        } catch (ApiException failure) {
+            failure.throwUnless(StatusReason.EXPIRED);
+            return false;
         }
-
-        List<ApiObject> first = objects.subList(0, (int) limit);
-        charges.list(first, snapshot.position());
-        ContinueToken token =
-                ContinueToken.after(
-                        snapshot.revision(), pathInScope(first.getLast(), query.selection()));
-        OptionalLong remaining =
-                query.selection().isWholeScope()
-                        ? OptionalLong.of(objects.size() - limit)
-                        : OptionalLong.empty();
-        return new ObjectPage(snapshot.revision(), first, token.encode(), remaining);
-    }
-
-    private static String pathInScope(ApiObject object, SelectionPredicate selection) {
-        return selection.namespace().isEmpty() ? object.name().path() : object.name().name();
     }
 
     /// Whether the cache is as fresh as required, after a short wait if necessary. If it is not,

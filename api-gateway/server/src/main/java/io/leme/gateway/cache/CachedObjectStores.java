@@ -16,20 +16,26 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /// Opens object stores with a cache in front. `close` ends all watches; the stores below stay open.
 public final class CachedObjectStores implements ObjectStores, AutoCloseable {
+    /// A sweep makes room for the budget divided by this, at most.
+    private static final int SWEPT_SHARE = 64;
+
     private final ObjectStores below;
     private final CacheSettings settings;
     private final CacheMemory memory;
+    private final TextEviction eviction;
     private final List<CachedObjectStore> opened = new CopyOnWriteArrayList<>();
 
     public CachedObjectStores(ObjectStores below, CacheSettings settings, MemoryBudget budget) {
         this.below = below;
         this.settings = settings;
         this.memory = new CacheMemory(budget, System::nanoTime);
+        this.eviction = new TextEviction(budget);
     }
 
     @Override
     public ObjectStore open(StoredType type) {
-        CachedObjectStore store = CachedObjectStore.open(below.open(type), type, settings, memory);
+        CachedObjectStore store =
+                CachedObjectStore.open(below.open(type), type, settings, memory, eviction);
         opened.add(store);
         return store;
     }
@@ -98,9 +104,12 @@ public final class CachedObjectStores implements ObjectStores, AutoCloseable {
         return opened.stream().anyMatch(each -> each.hasUnreadable(namespace));
     }
 
-    /// Drops old changes from the histories. To be called every few seconds.
+    /// Drops old changes from the histories, and evicts texts for watches and streams that have
+    /// been opened. To be called every few seconds.
     public void sweep() {
         memory.sweep();
+        opened.forEach(CachedObjectStore::expirePages);
+        eviction.makeRoom(memory.budget().totalBytes() / SWEPT_SHARE);
     }
 
     /// The memory of the histories of all types.

@@ -1,5 +1,8 @@
 package io.leme.gateway.cache;
 
+import io.leme.gateway.cache.objects.ObjectSet;
+import io.leme.gateway.cache.objects.ObjectSnapshot;
+import io.leme.gateway.cache.objects.StoredTexts;
 import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.gateway.storage.StoredType;
 import io.leme.gateway.storage.WatchSignal;
@@ -9,107 +12,208 @@ import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.memory.TimeSlice;
 import io.leme.machinery.meta.NamespacedName;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The current objects of one type.
 ///
-/// Threads: guarded by the lock of its [WatchCache], except where a method says otherwise.
+/// Threads: changes, [#select] and [#unreadable] are guarded by the lock of its [WatchCache]; the
+/// rest needs no lock. Only the reflector changes which objects and versions there are.
 final class CachedObjects {
-    /// The memory of an object beside its text: its name, labels, and entries in maps and in the
-    /// owner graph.
-    private static final long OBJECT_BYTES = 600;
-
     private final StoredType type;
     private final MemoryBudget budget;
-    private final TreeMap<String, ApiObject> objects = new TreeMap<>(NamespacedName::comparePaths);
     private final UnreadableObjects unreadable;
-    private final AtomicLong bytes = new AtomicLong();
+    private final PageSnapshots pages;
+
+    /// The states that the changes of the next revision replace.
+    private final Map<NamespacedName, ApiObject> predecessors = new HashMap<>();
+
+    private volatile ObjectSet objects;
+    private volatile @Nullable ObjectSet filling;
 
     CachedObjects(StoredType type, MemoryBudget budget) {
         this.type = type;
         this.budget = budget;
         this.unreadable = new UnreadableObjects(type.resource());
+        this.pages = new PageSnapshots(budget);
+        this.objects = new ObjectSet(type, budget);
+    }
+
+    /// The objects of a new list, which take the place of the present ones when it is complete.
+    final class Replacement implements AutoCloseable {
+        private final ObjectSet listed = new ObjectSet(type, budget);
+        private final List<ApiObject> placeholders = new ArrayList<>();
+        private ObjectSet unused = listed;
+
+        private Replacement() {
+            filling = listed;
+        }
+
+        void add(ApiObject object) {
+            listed.put(object.textOnly());
+            if (object.readError() != null) {
+                placeholders.add(object);
+            }
+        }
+
+        void commit() {
+            unused = objects;
+            objects = listed;
+            unreadable.replaceBy(placeholders);
+            pages.clear();
+        }
+
+        @Override
+        public void close() {
+            filling = null;
+            unused.drop();
+        }
+    }
+
+    Replacement replacement() {
+        return new Replacement();
     }
 
     void replaceBy(List<ApiObject> all) {
-        objects.clear();
-        count(all.stream().mapToLong(CachedObjects::bytes).sum() - bytes.get());
-        all.forEach(object -> objects.put(object.name().path(), object));
-        unreadable.replaceBy(all);
+        try (Replacement replacement = replacement()) {
+            all.forEach(replacement::add);
+            replacement.commit();
+        }
+    }
+
+    /// Does the work for [#apply] that may wait or take long. A watch whose selection an object
+    /// leaves gets its last state, so the text of a stub is read if that can happen.
+    void prepare(List<WatchSignal.Changed> changes, StoredTexts store) {
+        predecessors.clear();
+        for (WatchSignal.Changed change : changes) {
+            ApiObject next = change.object();
+            boolean deleted = change.type() == WatchSignal.ChangeType.DELETED;
+            if (!deleted) {
+                var _ = objects.nodeOf(next);
+            }
+            ApiObject last = objects.find(next.name());
+            if (last != null && !last.hasText() && (deleted || !isSelectedAlike(last, next))) {
+                last =
+                        store.loadReplaced(
+                                last.name(), last.resourceVersion(), next.resourceVersion() - 1);
+            }
+            if (last != null) {
+                predecessors.put(next.name(), last);
+            }
+        }
+    }
+
+    private boolean isSelectedAlike(ApiObject last, ApiObject next) {
+        return next.readError() == null
+                && Arrays.equals(last.labelsJson(), next.labelsJson())
+                && type.fieldLabels().get().stream()
+                        .allMatch(label ->
+                                next.field(label, type.fields()).equals(last.knownField(label)));
     }
 
     /// @return null for the deletion of an object that is not there
     @Nullable ObjectChange apply(WatchSignal.Changed signal) {
-        ApiObject object = withLastReadableState(signal.object());
-        NamespacedName name = object.name();
-        boolean deleted = signal.type() == WatchSignal.ChangeType.DELETED;
-        ApiObject before = deleted ? objects.remove(name.path()) : objects.put(name.path(), object);
-        if (before == null && deleted) {
+        NamespacedName name = signal.object().name();
+        ApiObject prepared = predecessors.remove(name);
+        ApiObject before = prepared == null ? objects.find(name) : prepared;
+        ApiObject after = null;
+        if (signal.type() != WatchSignal.ChangeType.DELETED) {
+            after = withLastReadableState(signal.object(), before).textOnly();
+            objects.put(after);
+        } else if (before == null) {
             return null;
+        } else {
+            objects.remove(name);
         }
-        ApiObject after = deleted ? null : object;
         unreadable.update(name, after);
-        count(bytes(after) - bytes(before));
-        return new ObjectChange(name, before, after, object.resourceVersion());
+        pages.countReplaced(before == null ? 0 : before.heldBytes());
+        return new ObjectChange(name, before, after, signal.object().resourceVersion());
     }
 
     /// Watches keep the last readable state of an object, and their next event has to follow from
     /// it.
-    private ApiObject withLastReadableState(ApiObject object) {
+    private static ApiObject withLastReadableState(ApiObject object, @Nullable ApiObject last) {
         ApiObject.ReadError error = object.readError();
-        ApiObject last = error == null ? null : objects.get(object.name().path());
         return error == null || last == null
                 ? object
                 : last.at(object.resourceVersion()).unreadable(error);
     }
 
-    /// @return a placeholder if the object can't be read
+    /// @return a placeholder if the object can't be read, or a stub
     Optional<ApiObject> find(NamespacedName name) {
-        return Optional.ofNullable(objects.get(name.path()));
+        return Optional.ofNullable(objects.find(name));
     }
 
-    /// The objects that a selection matches now. They are filtered when the supplier is called,
-    /// which needs no lock.
+    /// The objects that a selection matches now, which may be stubs. They are filtered when the
+    /// supplier is called, which needs no lock.
     Supplier<List<ApiObject>> select(SelectionPredicate selection) {
-        unreadable.requireNoneIn(selection);
         List<ApiObject> scope = scope(selection);
-        return selection.isWholeScope() && unreadable.isEmpty()
-                ? () -> scope
-                : () -> selected(scope, selection);
+        return matchesWholeScope(selection) ? () -> scope : () -> matching(scope, selection, 0);
     }
 
-    private List<ApiObject> selected(List<ApiObject> all, SelectionPredicate selection) {
+    /// A view of the objects that a selection may match now.
+    ///
+    /// @throws io.leme.machinery.meta.status.ApiException StorageReadError if a list has to fail
+    List<ApiObject> scope(SelectionPredicate selection) {
+        unreadable.requireNoneIn(selection);
+        return objects.candidates(selection).scope(selection, "");
+    }
+
+    boolean matchesWholeScope(SelectionPredicate selection) {
+        return selection.isWholeScope() && unreadable.isEmpty();
+    }
+
+    /// @param limit 0 for all
+    List<ApiObject> matching(List<ApiObject> scope, SelectionPredicate selection, long limit) {
         var slice = new TimeSlice();
         List<ApiObject> selected = new ArrayList<>();
-        for (ApiObject object : all) {
+        for (ApiObject object : scope) {
             slice.check();
             if (selection.matches(object, type.fields())) {
                 selected.add(object);
+                if (selected.size() == limit) {
+                    break;
+                }
             }
         }
         return selected;
     }
 
-    private List<ApiObject> scope(SelectionPredicate selection) {
-        String namespace = selection.namespace();
-        if (namespace.isEmpty()) {
-            return new ArrayList<>(objects.values());
-        }
-        if (selection.name().isPresent()) {
-            ApiObject only = objects.get(namespace + "/" + selection.name().get());
-            return only == null ? List.of() : List.of(only);
-        }
-        return new ArrayList<>(objects.subMap(namespace + "/", namespace + "0").values());
+    ObjectSnapshot all() {
+        return objects.all();
     }
 
-    /// Lets a state that the cache does not have share a base of the cache; needs no lock.
+    PageSnapshots pages() {
+        return pages;
+    }
+
+    /// Lets a state that the cache does not have share a base of the cache.
     ApiObject compact(ApiObject object) {
-        return object.textOnly();
+        ApiObject text = object.textOnly();
+        objects.compact(text);
+        return text;
+    }
+
+    /// Replaces a few objects by stubs, and returns the memory that this frees.
+    long evict(StoredTexts store) {
+        long freed = largerSet().evict(store);
+        pages.countReplaced(freed);
+        return freed;
+    }
+
+    long evictableBytes() {
+        return largerSet().evictableBytes();
+    }
+
+    private ObjectSet largerSet() {
+        ObjectSet next = filling;
+        ObjectSet present = objects;
+        return next != null && next.evictableBytes() > present.evictableBytes() ? next : present;
     }
 
     UnreadableObjects unreadable() {
@@ -120,17 +224,8 @@ final class CachedObjects {
         return objects.size();
     }
 
-    /// The memory of the objects; needs no lock.
+    /// The memory of the objects.
     long bytes() {
-        return bytes.get();
-    }
-
-    private void count(long added) {
-        bytes.addAndGet(added);
-        budget.addResident(added);
-    }
-
-    private static long bytes(@Nullable ApiObject object) {
-        return object == null ? 0 : object.heldBytes() + OBJECT_BYTES;
+        return objects.bytes();
     }
 }

@@ -1,18 +1,21 @@
 package io.leme.gateway.cache;
 
+import io.leme.gateway.cache.objects.StoredTexts;
 import io.leme.gateway.storage.ListQuery;
 import io.leme.gateway.storage.ObjectPage;
 import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.OnUnreadable;
+import io.leme.gateway.storage.ReadVersion;
 import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.gateway.storage.StoredType;
-import io.leme.gateway.storage.WatchQuery;
 import io.leme.gateway.storage.WatchSignal;
+import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.workqueue.Backoff;
-import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,16 +27,28 @@ import org.slf4j.LoggerFactory;
 final class Reflector implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Reflector.class);
 
-    /// Effectively unlimited.
-    private static final Duration FOREVER = Duration.ofDays(36_500);
+    /// The objects in the first page of a list, and in any page. Later ones are sized by their
+    /// texts.
+    private static final int FIRST_PAGE = 64;
+
+    private static final int LARGEST_PAGE = 500;
 
     private static final SelectionPredicate ALL =
             SelectionPredicate.EVERYTHING.with(OnUnreadable.REPORT);
+
+    private static final List<StatusReason> PASSING =
+            List.of(
+                    StatusReason.TOO_MANY_REQUESTS,
+                    StatusReason.SERVICE_UNAVAILABLE,
+                    StatusReason.SERVER_TIMEOUT,
+                    StatusReason.TIMEOUT);
 
     private final ObjectStore store;
     private final StoredType type;
     private final WatchCache state;
     private final CacheSettings settings;
+    private final StoredTexts texts;
+    private final TextEviction eviction;
     private final Thread thread;
 
     private volatile @Nullable ObjectWatch watch;
@@ -43,8 +58,14 @@ final class Reflector implements AutoCloseable {
     private volatile boolean keysChanged;
 
     private Reflector(
-            ObjectStore store, StoredType type, WatchCache state, CacheSettings settings) {
+            ObjectStore store,
+            StoredType type,
+            WatchCache state,
+            CacheSettings settings,
+            TextEviction eviction) {
         this.store = store;
+        this.texts = new StoredTexts(store);
+        this.eviction = eviction;
         this.type = type;
         this.state = state;
         this.settings = settings;
@@ -52,8 +73,12 @@ final class Reflector implements AutoCloseable {
     }
 
     static Reflector start(
-            ObjectStore store, StoredType type, WatchCache state, CacheSettings settings) {
-        Reflector feeder = new Reflector(store, type, state, settings);
+            ObjectStore store,
+            StoredType type,
+            WatchCache state,
+            CacheSettings settings,
+            TextEviction eviction) {
+        Reflector feeder = new Reflector(store, type, state, settings, eviction);
         feeder.thread.start();
         return feeder;
     }
@@ -110,12 +135,7 @@ final class Reflector implements AutoCloseable {
     private void listAndWatch() throws InterruptedException {
         try {
             keysChanged = false;
-            ObjectPage page = store.list(ListQuery.mostRecent(ALL));
-            state.reset(page);
-            WatchQuery query =
-                    new WatchQuery(
-                            ALL, new WatchQuery.Start.After(page.resourceVersion()), true, FOREVER);
-            try (ObjectWatch open = store.watch(query)) {
+            try (ObjectWatch open = store.follow(fill())) {
                 watch = open;
                 applyChanges(open);
             } finally {
@@ -130,11 +150,66 @@ final class Reflector implements AutoCloseable {
         }
     }
 
+    /// Replaces the objects by a new list, and returns its revision. The next page is read while
+    /// the last one is made compact, and no more than these two are whole at a time.
+    private long fill() {
+        try (CachedObjects.Replacement replacement = state.objects().replacement()) {
+            ObjectPage page = list(FIRST_PAGE, "");
+            while (!page.continueToken().isEmpty()) {
+                ObjectPage last = page;
+                Future<ObjectPage> next = StoredTexts.start(() -> listAfter(last));
+                add(last, replacement);
+                page = StoredTexts.await(next);
+            }
+            add(page, replacement);
+            state.reset(page.resourceVersion(), replacement::commit);
+            return page.resourceVersion();
+        }
+    }
+
+    private ObjectPage listAfter(ObjectPage page) {
+        long bytes = 1 + page.items().stream().mapToLong(ApiObject::jsonLength).sum();
+        long fitting = (long) StoredTexts.BATCH_BYTES * page.items().size() / bytes;
+        return list(Math.clamp(fitting, 1, LARGEST_PAGE), page.continueToken());
+    }
+
+    private ObjectPage list(int limit, String token) {
+        return store.list(new ListQuery(ALL, new ReadVersion.MostRecent(), limit, token));
+    }
+
+    private void add(ObjectPage page, CachedObjects.Replacement replacement) {
+        page.items().forEach(replacement::add);
+        eviction.makeRoom(page.items());
+    }
+
+    private void apply(List<WatchSignal.Changed> changes) throws InterruptedException {
+        prepare(changes);
+        state.apply(changes);
+        eviction.makeRoom(changes.stream().map(WatchSignal.Changed::object).toList());
+    }
+
+    /// Waits for a store that is busy or away, because a new list would end all watches.
+    private void prepare(List<WatchSignal.Changed> changes) throws InterruptedException {
+        var backoff = new Backoff(settings.shortestPause(), settings.longestPause());
+        for (int attempt = 1; ; attempt++) {
+            try {
+                state.objects().prepare(changes, texts);
+                return;
+            } catch (ApiException failure) {
+                if (PASSING.stream().noneMatch(failure::is)) {
+                    throw failure;
+                }
+                logFailure(failure.status().reason(), failure.status().message());
+                Thread.sleep(backoff.after(attempt));
+            }
+        }
+    }
+
     private void applyChanges(ObjectWatch open) throws InterruptedException {
         var signals = new RevisionReader(open);
         while (!closed && !mayHeal()) {
             switch (signals.next()) {
-                case WatchSignal.Changed first -> state.apply(signals.revisionOf(first));
+                case WatchSignal.Changed first -> apply(signals.revisionOf(first));
                 case WatchSignal.Bookmark(long revision, boolean end) -> state.advance(revision);
                 case WatchSignal.Failed(var status) -> {
                     logFailure(status.reason(), status.message());

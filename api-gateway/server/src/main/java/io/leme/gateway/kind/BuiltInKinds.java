@@ -202,6 +202,8 @@ public final class BuiltInKinds {
                                         strategy.keyPrefix(),
                                         (object, label) ->
                                                 SelectableField.text(fields, object, label))
+                                .withFieldLabels(
+                                        () -> fields.stream().map(SelectableField::label).toList())
                                 .withForms(StorageVersions.of(strategy, dependencies.schemas())));
         opened.put(definition.kind(), objects);
         return objects;

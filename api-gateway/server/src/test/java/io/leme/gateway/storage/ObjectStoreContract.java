@@ -349,8 +349,10 @@ public abstract class ObjectStoreContract extends CreatePreconditionContract {
     void pagesOfLargeObjectsEndEarlyAndLoseNothing() {
         List<String> all = IntStream.range(10, 34).mapToObj(i -> "n" + i).toList();
         all.forEach(name -> create("default", name, "x".repeat(450_000)));
+        // A cache has no such limit for the pages that it serves itself.
+        var exact = new ReadVersion.Exact(store().currentRevision());
 
-        ObjectPage first = store().list(page(1, ""));
+        ObjectPage first = store().list(new ListQuery(SelectionPredicate.EVERYTHING, exact, 1, ""));
         ObjectPage second = store().list(page(500, first.continueToken()));
         ObjectPage third = store().list(page(500, second.continueToken()));
 

@@ -57,7 +57,7 @@ public final class StoredTexts {
         List<ApiObject> batch = new ArrayList<>(objects.subList(0, batchSize(objects)));
         if (contiguous && stubsOf(batch).size() > Math.max(1, batch.size() / DENSITY)) {
             Map<NamespacedName, ApiObject> newest = new HashMap<>();
-            await(start(() -> range(batch.getFirst(), batch.size(), ContinueToken.NEWEST)))
+            await(start(() -> range(batch.getFirst().name(), batch.size(), ContinueToken.NEWEST)))
                     .forEach(each -> newest.put(each.name(), each));
             batch.replaceAll(each -> {
                 ApiObject stored = newest.get(each.name());
@@ -69,14 +69,14 @@ public final class StoredTexts {
             Map<Integer, Future<ApiObject>> reads = new HashMap<>();
             for (int index : stubs.subList(from, Math.min(stubs.size(), from + CONCURRENT_READS))) {
                 ApiObject stub = batch.get(index);
-                reads.put(index, start(() -> load(stub, revision)));
+                reads.put(index, start(() -> load(stub.name(), stub.resourceVersion(), revision)));
             }
             reads.forEach((index, read) -> batch.set(index, await(read)));
         }
         return batch;
     }
 
-    static int batchSize(List<ApiObject> objects) {
+    private static int batchSize(List<ApiObject> objects) {
         int size = 0;
         long bytes = 0;
         while (size < Math.min(objects.size(), BATCH_OBJECTS) && bytes < BATCH_BYTES) {
@@ -92,48 +92,63 @@ public final class StoredTexts {
                 .toList();
     }
 
-    ApiObject load(ApiObject stub, long revision) {
-        return store.get(stub.name(), new ReadVersion.MostRecent())
-                .filter(newest -> isStateOf(stub, newest))
-                .orElseGet(() -> loadReplaced(stub, revision));
+    /// The same list for a single reader, whose texts are read a batch at a time as it goes on. The
+    /// first batch is read at once, so a short list fails before its response has begun.
+    public List<ApiObject> lazily(List<ApiObject> objects, long revision, boolean contiguous) {
+        return new ListedTexts(objects, rest -> load(rest, revision, contiguous)).objects();
     }
 
-    /// The object of a stub that is not the newest state any more.
+    /// A stub of an object. Its text can be read as long as the store has that version.
+    ApiObject stubOf(ApiObject object) {
+        NamespacedName name = object.name();
+        long version = object.resourceVersion();
+        return object.withText(
+                new AbsentText(
+                        object.jsonLength(),
+                        object.labelsJson(),
+                        () -> load(name, version, version).json()));
+    }
+
+    private ApiObject load(NamespacedName name, long version, long revision) {
+        return store.get(name, new ReadVersion.MostRecent())
+                .filter(newest -> newest.resourceVersion() == version)
+                .orElseGet(() -> loadReplaced(name, version, revision));
+    }
+
+    /// A version of an object that is not the newest any more.
     ///
     /// @param revision at which it was
     /// @throws ApiException Expired if the revision is compacted
-    public ApiObject loadReplaced(ApiObject stub, long revision) {
+    public ApiObject loadReplaced(NamespacedName name, long version, long revision) {
         List<ApiObject> found = List.of();
         try {
-            found = range(stub, 1, revision);
+            found = range(name, 1, revision);
         } catch (ApiException failure) {
             // Its text is about a continue token, which the client has not sent.
             failure.throwUnless(StatusReason.EXPIRED);
         }
         return found.stream()
                 .map(ReadErrors::requireReadable)
-                .filter(each -> isStateOf(stub, each))
+                .filter(each -> each.resourceVersion() == version && each.name().equals(name))
                 .findFirst()
                 .orElseThrow(() ->
                         ApiErrors.expired(
                                 "the store no longer has %s at resource version %d"
-                                        .formatted(stub.name(), revision)));
+                                        .formatted(name, revision)));
     }
 
-    private List<ApiObject> range(ApiObject first, int count, long revision) {
-        String token = new ContinueToken(revision, first.name().path()).encode();
+    private List<ApiObject> range(NamespacedName first, int count, long revision) {
+        String token = new ContinueToken(revision, first.path()).encode();
         return store.list(new ListQuery(ALL, new ReadVersion.MostRecent(), count, token)).items();
     }
 
     private static boolean isStateOf(ApiObject stub, ApiObject stored) {
-        return stored.resourceVersion() == stub.resourceVersion()
-                && stored.name().equals(stub.name())
-                && stored.readError() == null;
+        return stored.resourceVersion() == stub.resourceVersion() && stored.readError() == null;
     }
 
     /// On a thread of its own, a read is not charged to the request, which holds only one batch at
     /// a time.
-    private static <T> Future<T> start(Supplier<T> read) {
+    public static <T> Future<T> start(Supplier<T> read) {
         var task = new FutureTask<>(read::get);
         Thread.ofVirtual().name("cache-read").start(task);
         return task;

@@ -37,7 +37,9 @@ final class ChunkedRange {
         return revision;
     }
 
-    KeySpace.Found next() {
+    /// @param mostKeys positive
+    KeySpace.Found next(long mostKeys) {
+        count = (int) Math.min(count, mostKeys);
         RequestMemory.requireWorkspace(2L * count * valueBytes);
         KeySpace.Found found = read();
         revision = revision == 0 ? found.revision() : revision;

@@ -35,10 +35,17 @@ final class PageContent {
                 unreadable.add(error);
             }
         } else if (selection.matches(object, type.fields())) {
-            RequestMemory.charge(object.json().length);
-            bytes += object.json().length;
+            RequestMemory.charge(object.jsonLength());
+            bytes += object.jsonLength();
             items.add(object);
         }
+    }
+
+    /// The most keys that can still be needed.
+    long wantedKeys() {
+        return query.limit() > 0 && query.selection().isWholeScope()
+                ? query.limit() - items.size()
+                : Long.MAX_VALUE;
     }
 
     boolean isFull() {

@@ -98,7 +98,7 @@ final class PageReader {
                         revision,
                         largest == 0 ? UNKNOWN_VALUE_BYTES : largest);
         while (true) {
-            KeySpace.Found found = range.next();
+            KeySpace.Found found = range.next(page.wantedKeys());
             long pinned = range.revision();
             int seen = 0;
             for (KeySpace.Entry entry : found.entries()) {
