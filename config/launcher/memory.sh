@@ -71,8 +71,8 @@ find_own_heap() {
   ((own_initial > 0)) || own_initial=$(((ram > 0 ? ram : memory) * initial_percent / 100))
 }
 
-# size_server MAIN-CLASS YOUNG: adds to `words` the sizes that fit into `memory`. YOUNG is the largest
-# young generation.
+# size_server MAIN-CLASS YOUNG: adds to `words` the sizes that fit into `memory`. YOUNG is the usual
+# limit of the young generation.
 size_server() {
   local young=$2 own_heap own_initial own_young heap half rest
   # Classes, compiled code, compilers, threads, and the pages of programs that are in use.
@@ -92,6 +92,10 @@ size_server() {
       || say "a heap of $heap MB does not fit beside the JVM into the $memory MB of this machine or" \
         "container: the kernel may kill the server"
   fi
+  # A gateway with enough memory collects less often.
+  local gateway=0
+  [[ $1 != *GatewayMain && $1 != *LemeMain ]] || gateway=1
+  ((!gateway || heap < 768)) || young=$((young * 3 / 2))
   words+=("-XX:MaxHeapSize=${heap}m" "-XX:MaxNewSize=${young}m")
   # The JVM would begin with a 64th of the memory, which on a large machine is the whole heap.
   ((own_initial > 0 || own_young > 0)) || words+=("-XX:InitialHeapSize=$((heap < 80 ? heap : 80))m")
@@ -100,6 +104,11 @@ size_server() {
   # move them to the old generation.
   if [[ $1 == *StoreMain ]] && ((own_initial == 0 && own_young == 0 && young >= 64 && heap >= 192)); then
     words+=(-XX:NewSize=64m)
+  fi
+
+  # Those of a gateway keep their first size, a sixth of the largest young generation, while eden grows.
+  if ((gateway && own_initial == 0 && own_young == 0 && heap >= 80)); then
+    words+=("-XX:NewSize=$((young / 2))m" -XX:InitialSurvivorRatio=3)
   fi
 
   # NativeBudget divides the rest among network buffers and RocksDB.

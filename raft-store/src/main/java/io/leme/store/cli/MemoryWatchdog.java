@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /// Ends a process that is out of memory with exit code 3, where `-XX:+ExitOnOutOfMemoryError` does
 /// not: that option misses direct memory, threads, and a collector that thrashes. Also runs the
-/// [HeapShrinker] and the [HeapGrower].
+/// [HeapShrinker], the [HeapGrower] and the [OldGarbageLimit].
 public final class MemoryWatchdog {
     private static final int OUT_OF_MEMORY = 3;
     private static final long TICK_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -77,6 +77,7 @@ public final class MemoryWatchdog {
         var system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
         GarbageCollectorMXBean full = fullCollector();
         var detector = new ThrashingDetector();
+        OldGarbageLimit garbage = OldGarbageLimit.ofProcess();
         long origin =
                 System.nanoTime()
                         - TimeUnit.MILLISECONDS.toNanos(
@@ -97,6 +98,7 @@ public final class MemoryWatchdog {
             if (!shrinker.isQuiet()) {
                 grower.observe(millis);
             }
+            garbage.observe(millis);
             LockSupport.parkNanos(TICK_NANOS);
         }
     }

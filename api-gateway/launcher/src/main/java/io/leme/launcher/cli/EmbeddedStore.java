@@ -107,6 +107,8 @@ public final class EmbeddedStore {
                 "--writer-identity=" + UpCertificates.GATEWAY_NAME,
                 // While the gateway loads its classes, a call can exceed the default of 300 ms.
                 "--warning-unary-request-duration=1s",
+                // No other member needs old entries, and a start reads all that are kept.
+                "--snapshot-catchup-entries=0",
                 "--unsafe-no-fsync=" + settings.inMemory());
     }
 

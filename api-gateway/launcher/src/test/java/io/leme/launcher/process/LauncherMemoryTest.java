@@ -24,7 +24,7 @@ class LauncherMemoryTest {
     @CsvSource({
         "Leme, 384, MaxHeapSize=168m MaxNewSize=56m InitialHeapSize=80m nativeMegabytes=56",
         "Leme, 512, MaxHeapSize=224m MaxNewSize=64m InitialHeapSize=80m nativeMegabytes=128",
-        "Leme, 2926, MaxHeapSize=1280m MaxNewSize=64m InitialHeapSize=80m nativeMegabytes=1486",
+        "Leme, 2926, MaxHeapSize=1280m MaxNewSize=96m InitialHeapSize=80m nativeMegabytes=1486",
         "Store, 192, MaxHeapSize=64m MaxNewSize=21m InitialHeapSize=64m nativeMegabytes=0",
         "Store, 512, MaxHeapSize=176m MaxNewSize=58m InitialHeapSize=80m nativeMegabytes=176",
         "Store, 1024, MaxHeapSize=432m MaxNewSize=144m InitialHeapSize=80m nativeMegabytes=432",
@@ -63,6 +63,14 @@ class LauncherMemoryTest {
     void aMemberWithEnoughMemoryHasALowerLimitOfItsYoungGeneration(
             String main, int memory, String variables, boolean limited) throws Exception {
         assertThat(words(main, memory, variables).contains("-XX:NewSize=64m")).isEqualTo(limited);
+    }
+
+    @Test
+    void aGatewayFixesItsSurvivorSpacesUnlessTheUserSizesItsHeap() throws Exception {
+        assertThat(words("Leme", 4096, "")).contains("-XX:NewSize=48m", "InitialSurvivorRatio");
+        assertThat(words("Gateway", 4096, "LEME_JAVA_OPTS=-Xmx256m")).contains("-XX:NewSize=32m");
+        assertThat(words("Leme", 4096, "LEME_JAVA_OPTS=-Xms1g"))
+                .doesNotContain("InitialSurvivorRatio");
     }
 
     @Test

@@ -6,6 +6,9 @@
 /// served version and given its defaults. kube-apiserver ends its JSON with a line feed, and so
 /// does the gateway when a value needs those steps.
 ///
+/// A value that this gateway has just written is not decoded when its event arrives: the cache gets
+/// the object that the writer got ([OwnWrites]).
+///
 /// Invariants: an update keeps the fields that no schema has, and clients never see them. A value
 /// that can't be read becomes a placeholder, whose error has nothing of the content.
 ///

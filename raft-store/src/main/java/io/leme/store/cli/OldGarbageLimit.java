@@ -1,0 +1,62 @@
+package io.leme.store.cli;
+
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/// Decides when a gateway collects its old generation, where replaced objects and their history
+/// die. The parallel collector would wait until they fill the largest heap, all of which is then
+/// resident, however little of it is alive.
+final class OldGarbageLimit {
+    static final long MIN_GARBAGE_BYTES = 48L << 20;
+
+    /// More than a start leaves behind, which is not to be paused.
+    static final long MIN_USED_BYTES = 96L << 20;
+
+    /// After a collection, the process runs this many times as long as it was paused.
+    static final int RUN_FACTOR = 30;
+
+    private final LongSupplier oldBytes;
+    private final LongSupplier collect;
+
+    private long liveBytes;
+    private long nextMillis = Long.MIN_VALUE;
+
+    /// @param oldBytes what is used of the old generation
+    /// @param collect returns the milliseconds that it has taken
+    OldGarbageLimit(LongSupplier oldBytes, LongSupplier collect) {
+        this.oldBytes = oldBytes;
+        this.collect = collect;
+        liveBytes = oldBytes.getAsLong();
+    }
+
+    /// Returns a limit that does nothing unless the JVM uses the parallel collector.
+    static OldGarbageLimit ofProcess() {
+        for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
+            if (pool.getName().equals("PS Old Gen")) {
+                return new OldGarbageLimit(
+                        () -> pool.getUsage().getUsed(), OldGarbageLimit::collect);
+            }
+        }
+        return new OldGarbageLimit(() -> 0, () -> 0);
+    }
+
+    private static long collect() {
+        long startNanos = System.nanoTime();
+        System.gc();
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+    }
+
+    /// Called regularly. Collects when the generation has grown by half since the last collection.
+    void observe(long millis) {
+        long used = oldBytes.getAsLong();
+        liveBytes = Math.min(liveBytes, used);
+        long limit =
+                Math.max(MIN_USED_BYTES, liveBytes + Math.max(MIN_GARBAGE_BYTES, liveBytes / 2));
+        if (used > limit && millis >= nextMillis) {
+            nextMillis = millis + (1 + RUN_FACTOR) * collect.getAsLong();
+            liveBytes = oldBytes.getAsLong();
+        }
+    }
+}
