@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 /// @param client shared by everything that reads or writes objects
 /// @param probedKey read to find out whether the store answers
 record StoreConnection(LemeClient client, ByteSequence probedKey) implements AutoCloseable {
+    /// For each watch of the store, which keeps further events in its history.
+    private static final long WATCH_BUFFER_BYTES = 2 << 20;
+
     /// Creates the client; connections are opened on first use.
     ///
     /// @throws LaunchException if an endpoint or a file is invalid
@@ -39,6 +42,7 @@ record StoreConnection(LemeClient client, ByteSequence probedKey) implements Aut
                 LemeClient.builder()
                         .endpoints(access.endpoints().toArray(String[]::new))
                         .policy(EndpointPolicy.STICKY)
+                        .watchBufferBytes(WATCH_BUFFER_BYTES)
                         .userAgent("leme-gateway");
         boolean secure = access.endpoints().stream().anyMatch(each -> each.startsWith("https:"));
         if (secure) {
