@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.store.consensus.EntryLog.Outcome;
 import io.leme.store.consensus.Leadership;
+import io.leme.store.ratis.config.RatisSettings.Retention;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.apache.ratis.util.AutoCloseableLock;
 import org.junit.jupiter.api.Tag;
@@ -92,6 +94,35 @@ class ReplicationTest {
             }
 
             assertThat(get(answer)).isEqualTo(new Outcome.Committed());
+        }
+    }
+
+    /// An entry that is read from disk is another object.
+    @Test
+    @SuppressWarnings("ReferenceEquality")
+    void aSingleMemberDropsAFullSegmentFromMemory() throws Exception {
+        try (Cluster cluster = Cluster.start(directory, 1)) {
+            Cluster.Node only = cluster.leader();
+            RaftLog log = only.log().division().getRaftLog();
+            get(only.submit("a"));
+            long index = log.getLastCommittedIndex();
+            Object cached = log.get(index);
+
+            String large = "x".repeat(1 << 20);
+            for (int i = 0; i < 2 + Retention.DEFAULT.segmentBytes() / large.length(); i++) {
+                get(only.submit(large));
+            }
+
+            eventually("it is read from disk", () -> entryAt(log, index) != cached);
+            assertThat(log.get(index)).isEqualTo(cached);
+        }
+    }
+
+    private static Object entryAt(RaftLog log, long index) {
+        try {
+            return log.get(index);
+        } catch (IOException unreadable) {
+            throw new AssertionError(unreadable);
         }
     }
 

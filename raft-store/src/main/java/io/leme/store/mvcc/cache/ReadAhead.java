@@ -94,7 +94,7 @@ public final class ReadAhead implements AutoCloseable {
         }
     }
 
-    /// @param missing receives keys, each with whether its separate value is needed too.
+    /// @param missing receives keys, each with whether its separate value is needed too
     private void collect(Command command, boolean withPrevious, Map<Bytes, Boolean> missing) {
         switch (command) {
             case TxnOperation operation -> collect(operation, withPrevious, missing);
