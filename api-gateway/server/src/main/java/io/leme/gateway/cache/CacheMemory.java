@@ -28,7 +28,7 @@ final class CacheMemory implements AutoCloseable {
     private static final Duration BOOKMARK_AGE = Duration.ofSeconds(75);
 
     /// An open watch with its request, and its share of the buffers of a connection.
-    private static final long WATCH_BYTES = 16 * 1024;
+    private static final long WATCH_BYTES = 8 * 1024;
 
     /// The history is trimmed in steps of its limit divided by this.
     private static final int STEPS = 64;

@@ -18,12 +18,6 @@ public interface ChangeFeed extends AutoCloseable {
     /// @param changes empty if the type has not changed up to this revision
     record Revision(long number, List<Change> changes) {}
 
-    /// A store that has a history of its own.
-    interface Source {
-        /// Opens a feed of the changes after a revision.
-        ChangeFeed changesAfter(long revision);
-    }
-
     /// Waits for the first revision after another one.
     ///
     /// @param after at least the revision that was returned last

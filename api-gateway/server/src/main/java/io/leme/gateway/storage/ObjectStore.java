@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.WriteGuard;
+import io.leme.machinery.meta.status.ApiErrors;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -87,6 +88,13 @@ public interface ObjectStore {
     /// Opens a watch that returns objects in their stored version, without conversion.
     default ObjectWatch watchStored(WatchQuery query) {
         return watch(query);
+    }
+
+    /// Opens a feed of the changes after a revision, for watches that have fallen behind a cache.
+    ///
+    /// @throws io.leme.machinery.meta.status.ApiException Expired if this store has no history
+    default ChangeFeed changesAfter(long revision) {
+        throw ApiErrors.expired("no changes are kept after revision " + revision);
     }
 
     /// Whether requested bookmarks are reliable: see [ObjectWatch#requestProgress()].

@@ -32,12 +32,15 @@ import org.junit.jupiter.api.Test;
 
 class CacheMemoryTest {
     private static final int OBJECT_BYTES = 50_000;
+
+    /// Its texts are not shared, so each takes its length.
     private static final StoredType TYPE =
             new StoredType(
-                    new GroupResource("", "configmaps"),
-                    new GroupVersionKind("", "v1", "ConfigMap"),
-                    "/registry/configmaps/",
+                    new GroupResource("", "secrets"),
+                    new GroupVersionKind("", "v1", "Secret"),
+                    "/registry/secrets/",
                     (_, _) -> "");
+
     private static final WatchQuery ALL =
             new WatchQuery(
                     SelectionPredicate.EVERYTHING,
@@ -112,7 +115,7 @@ class CacheMemoryTest {
         ApiObject stored = object("0", OBJECT_BYTES);
 
         assertThatThrownBy(() -> decide(busy, Optional.empty(), 1))
-                .hasMessageContaining("no memory for more configmaps");
+                .hasMessageContaining("no memory for more secrets");
         assertThatThrownBy(() -> decide(busy, Optional.of(stored), 2 * OBJECT_BYTES))
                 .isInstanceOf(ApiException.class);
         assertThat(decide(busy, Optional.of(stored), OBJECT_BYTES)).isNotNull();

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /// An object store on a key space. Each object has one key, `prefix + namespace/name`, which is
 /// written on condition that it has not changed since it was read.
-public final class KeyObjectStore implements ObjectStore, ChangeFeed.Source {
+public final class KeyObjectStore implements ObjectStore {
     private static final String RESERVATION_LOST =
             "what was reserved for the object has been released; please try again";
 

@@ -145,7 +145,7 @@ public final class CatchUp implements AutoCloseable {
             feed =
                     feeds.take(history, after)
                             .orElseGet(
-                                    () -> ((ChangeFeed.Source) source.store()).changesAfter(after));
+                                    () -> source.store().changesAfter(after));
             ChangeFeed.Revision next = feed.next(position, WAIT_FOR_FIRST);
             while (next != null) {
                 List<ObjectChange> changes = changesOf(next, source.compact());

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// A key space on the heap: keeps every change since the last compaction, and answers old revisions
@@ -58,6 +59,23 @@ public final class HeapKeySpace implements KeySpace {
     /// A write without guards, for tests that prepare stored values.
     public Attempt put(String key, byte[] value, long expected) {
         return put(key, value, expected, List.of());
+    }
+
+    /// Deletes the keys below a prefix in one revision.
+    public synchronized long deleteAll(String prefix) {
+        List<Entry> present = range(prefix, KeyRanges.endOfPrefix(prefix), 0, 0).entries();
+        long next = ++revision;
+        List<Put> deletions =
+                present.stream()
+                        .map(each -> new Put(each.key(), each.value(), null, next))
+                        .toList();
+        changes.addAll(deletions);
+        feeds.forEach(feed -> feed.offer(deletions));
+        return next;
+    }
+
+    public synchronized int openFeeds() {
+        return feeds.size();
     }
 
     /// The newest revision.
@@ -163,7 +181,7 @@ public final class HeapKeySpace implements KeySpace {
                         .orElse(null);
         Put change = new Put(key, before, value, ++revision);
         changes.add(change);
-        feeds.forEach(feed -> feed.offer(change));
+        feeds.forEach(feed -> feed.offer(List.of(change)));
         return revision;
     }
 
@@ -174,7 +192,11 @@ public final class HeapKeySpace implements KeySpace {
             feed.end(new StorageFailure(StorageFailure.Kind.COMPACTED, "compacted"));
             return feed;
         }
-        changes.stream().filter(change -> change.revision() > after).forEach(feed::offer);
+        changes.stream()
+                .filter(change -> change.revision() > after)
+                .collect(Collectors.groupingBy(Put::revision, TreeMap::new, Collectors.toList()))
+                .values()
+                .forEach(feed::offer);
         feeds.add(feed);
         return feed;
     }
@@ -206,17 +228,20 @@ public final class HeapKeySpace implements KeySpace {
                             });
         }
 
-        private void offer(Put change) {
-            if (change.key().startsWith(prefix)) {
-                calls.add(listener -> {
-                    listener.onRevision(
-                            change.revision(),
-                            List.of(
+        private void offer(List<Put> ofRevision) {
+            List<KeyChange> below =
+                    ofRevision.stream()
+                            .filter(each -> each.key().startsWith(prefix))
+                            .map(each ->
                                     new KeyChange(
-                                            change.key(),
-                                            change.before(),
-                                            change.after(),
-                                            change.before() == null)));
+                                            each.key(),
+                                            each.before(),
+                                            each.after(),
+                                            each.before() == null))
+                            .toList();
+            if (!below.isEmpty()) {
+                calls.add(listener -> {
+                    listener.onRevision(ofRevision.getFirst().revision(), below);
                     return true;
                 });
             }
