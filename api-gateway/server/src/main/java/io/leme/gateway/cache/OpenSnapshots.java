@@ -22,6 +22,9 @@ final class OpenSnapshots {
 
     private static final long REFERENCE_BYTES = 4;
 
+    /// An object without its text.
+    private static final long OBJECT_BYTES = 300;
+
     private final Set<Entry> open = ConcurrentHashMap.newKeySet();
 
     private record Entry(
@@ -33,7 +36,7 @@ final class OpenSnapshots {
     /// @param position of the history when the objects were current
     /// @param release makes the reader let go of the objects
     void add(List<ApiObject> objects, long position, BooleanSupplier inUse, Runnable release) {
-        long bytes = objects.stream().mapToLong(ApiObject::heldBytes).sum();
+        long bytes = objects.stream().mapToLong(each -> OBJECT_BYTES + each.heldBytes()).sum();
         if (bytes > SMALLEST_BYTES) {
             open.add(new Entry(position, objects.size(), bytes, inUse, release));
         }

@@ -135,6 +135,9 @@ final class WatchCacheInterleavingTest {
     }
 
     private static final class Values {
+        /// The check runs on the real clock, which is far ahead of the checker's.
+        private static final Duration LIFETIME = Duration.ofDays(36_500);
+
         static StoredType type() {
             return new StoredType(
                     new GroupResource("", "configmaps"),
@@ -149,10 +152,7 @@ final class WatchCacheInterleavingTest {
 
         static WatchQuery query() {
             return new WatchQuery(
-                    SelectionPredicate.EVERYTHING,
-                    new WatchQuery.Start.Now(),
-                    false,
-                    Duration.ofHours(1));
+                    SelectionPredicate.EVERYTHING, new WatchQuery.Start.Now(), false, LIFETIME);
         }
 
         static List<ObjectChange> creations(long revision, String... names) {

@@ -142,10 +142,7 @@ public final class CatchUp implements AutoCloseable {
         long position = after;
         long bytes = 0;
         try {
-            feed =
-                    feeds.take(history, after)
-                            .orElseGet(
-                                    () -> source.store().changesAfter(after));
+            feed = feeds.take(history, after).orElseGet(() -> source.store().changesAfter(after));
             ChangeFeed.Revision next = feed.next(position, WAIT_FOR_FIRST);
             while (next != null) {
                 List<ObjectChange> changes = changesOf(next, source.compact());

@@ -70,7 +70,7 @@ public final class CursorWatch extends TimedWatch {
 
     /// Tells the watch of a change, which is in the history as a part of `entry`.
     void offer(ChangeHistory.Entry entry, ObjectChange change) {
-        if (change.signalFor(selection, source.type().fields()).isEmpty()) {
+        if (change.typeFor(selection, source.type().fields()) == null) {
             return;
         }
         lock.lock();

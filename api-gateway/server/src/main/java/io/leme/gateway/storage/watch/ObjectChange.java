@@ -7,6 +7,7 @@ import io.leme.gateway.storage.WatchSignal;
 import io.leme.gateway.storage.WatchSignal.ChangeType;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.NamespacedName;
+import java.lang.ref.WeakReference;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +25,9 @@ public final class ObjectChange {
     private final @Nullable ApiObject after;
     private final long revision;
 
-    /// Written without a lock, because concurrent threads create equal values.
-    private volatile @Nullable ApiObject deletedState;
+    /// Weak, because it is a whole text that no budget counts. Written without a lock, because
+    /// concurrent threads create equal values.
+    private volatile @Nullable WeakReference<ApiObject> deletedState;
 
     /// The signal that the last watch received, which is usually the right one for the next watch
     /// too; written without a lock.
@@ -52,17 +54,12 @@ public final class ObjectChange {
     /// The memory of this change in a history. Each of its states is shared with the cache or with
     /// another change of the object, so only the larger one counts.
     long bytes() {
-        return ownBytes() + Math.max(heldBytes(before), heldBytes(after));
+        return OVERHEAD_BYTES + Math.max(heldBytes(before), heldBytes(after));
     }
 
     /// The memory of this change if it shares no state.
     long unsharedBytes() {
-        return ownBytes() + heldBytes(before) + heldBytes(after);
-    }
-
-    /// For a deletion, with the copy of the last state that has the new revision.
-    private long ownBytes() {
-        return OVERHEAD_BYTES + (after == null && before != null ? before.jsonLength() : 0);
+        return OVERHEAD_BYTES + heldBytes(before) + heldBytes(after);
     }
 
     private static long heldBytes(@Nullable ApiObject state) {
@@ -87,17 +84,22 @@ public final class ObjectChange {
     /// matching object.
     public Optional<WatchSignal> signalFor(
             SelectionPredicate selection, BiFunction<ObjectNode, String, String> fields) {
+        return Optional.ofNullable(typeFor(selection, fields)).map(this::signal);
+    }
+
+    /// The type of [#signalFor], or null.
+    @Nullable ChangeType typeFor(
+            SelectionPredicate selection, BiFunction<ObjectNode, String, String> fields) {
         if (after != null
                 && after.readError() != null
                 && selection.onUnreadable() == OnUnreadable.FAIL) {
-            return Optional.empty();
+            return null;
         }
         boolean matched = before != null && !isFirstReadable() && selection.matches(before, fields);
-        boolean matches = after != null && selection.matches(after, fields);
-        if (matches && after != null) {
-            return Optional.of(signal(matched ? ChangeType.MODIFIED : ChangeType.ADDED, after));
+        if (after != null && selection.matches(after, fields)) {
+            return matched ? ChangeType.MODIFIED : ChangeType.ADDED;
         }
-        return matched ? Optional.of(signal(ChangeType.DELETED, lastState())) : Optional.empty();
+        return matched ? ChangeType.DELETED : null;
     }
 
     /// Whether the change replaces a placeholder that has nothing but a name.
@@ -108,10 +110,13 @@ public final class ObjectChange {
                 && before.meta().uid().isEmpty();
     }
 
-    private WatchSignal signal(ChangeType type, ApiObject object) {
+    private WatchSignal signal(ChangeType type) {
+        if (after == null || type == ChangeType.DELETED) {
+            return new WatchSignal.Changed(type, lastState());
+        }
         WatchSignal.Changed known = lastSignal;
         if (known == null || known.type() != type) {
-            known = new WatchSignal.Changed(type, object);
+            known = new WatchSignal.Changed(type, after);
             lastSignal = known;
         }
         return known;
@@ -119,13 +124,14 @@ public final class ObjectChange {
 
     /// The state before, with the revision of this change.
     private ApiObject lastState() {
-        ApiObject known = deletedState;
+        WeakReference<ApiObject> weak = deletedState;
+        ApiObject known = weak == null ? null : weak.get();
         if (known == null) {
             if (before == null) {
                 throw new IllegalStateException("no state before the change of " + name);
             }
             known = before.at(revision);
-            deletedState = known;
+            deletedState = new WeakReference<>(known);
         }
         return known;
     }
