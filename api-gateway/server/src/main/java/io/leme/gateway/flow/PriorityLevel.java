@@ -1,8 +1,6 @@
 package io.leme.gateway.flow;
 
 import java.util.ArrayDeque;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -93,7 +91,7 @@ final class PriorityLevel {
     /// Seats waiting requests, up to the limit.
     void dispatch(int limit) {
         while (queued > 0 && seats < limit) {
-            String flow = Collections.min(queues.keySet(), Comparator.comparingInt(this::seatsOf));
+            String flow = nextFlow();
             if (!trySeat(flow, limit)) {
                 return;
             }
@@ -104,6 +102,21 @@ final class PriorityLevel {
                 queues.putLast(flow, queue);
             }
         }
+    }
+
+    /// The first waiting flow of those that hold the fewest seats. Thousands of kubelets may wait,
+    /// but the search ends after at most as many flows as there are seats.
+    private String nextFlow() {
+        String next = queues.firstEntry().getKey();
+        for (String flow : queues.keySet()) {
+            if (seatsOf(next) == 0) {
+                break;
+            }
+            if (seatsOf(flow) < seatsOf(next)) {
+                next = flow;
+            }
+        }
+        return next;
     }
 
     private int seatsOf(String flow) {
