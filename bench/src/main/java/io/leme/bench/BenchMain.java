@@ -19,6 +19,7 @@ import picocli.CommandLine.Spec;
             WatchCommand.class,
             CompareCommand.class,
             GatewayCommand.class,
+            ClusterCommand.class,
             OverloadCommand.class,
             SoakCommand.class,
             VerifyCommand.class,

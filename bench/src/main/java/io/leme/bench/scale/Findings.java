@@ -1,0 +1,112 @@
+package io.leme.bench.scale;
+
+import io.leme.bench.cluster.ProcessUsage;
+import io.leme.bench.report.TextTable;
+import io.leme.bench.scale.client.ClusterCall;
+import io.leme.bench.scale.client.Observations;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.HdrHistogram.Histogram;
+
+/// The figures of one step or of the final check, in the order in which they were found.
+public final class Findings {
+
+    private static final double MEBIBYTE = 1 << 20;
+
+    private final Map<String, String> figures = new LinkedHashMap<>();
+    private final List<String> problems = new ArrayList<>();
+
+    /// By their labels, as they are printed.
+    public Map<String, String> figures() {
+        return Collections.unmodifiableMap(figures);
+    }
+
+    /// Empty if all held.
+    public List<String> problems() {
+        return Collections.unmodifiableList(problems);
+    }
+
+    void count(String label, long count) {
+        figures.put(label, String.format(Locale.ROOT, "%,d", count));
+    }
+
+    void measure(String label, double value) {
+        figures.put(label, format(value));
+    }
+
+    /// The 99th percentile, and the number of values.
+    void latency(String what, Histogram micros) {
+        if (micros.getTotalCount() > 0) {
+            figures.put(
+                    what + ", p99 ms (of)",
+                    String.format(
+                            Locale.ROOT,
+                            "%s (%,d)",
+                            format(micros.getValueAtPercentile(99) / 1e3),
+                            micros.getTotalCount()));
+        }
+    }
+
+    void add(Observations seen) {
+        for (ClusterCall kind : ClusterCall.values()) {
+            seen.latencyMicros(kind).ifPresent(micros -> latency(kind.label(), micros));
+        }
+        latency("write to watch event", seen.eventDelayMicros());
+        count("repeated after 429", seen.refusals());
+        if (seen.earlyWatches() > 0) {
+            count("new watches repeated after 403", seen.earlyWatches());
+        }
+        count("errors", seen.errors());
+        count("ended watches", seen.endedWatches());
+        count("missed events", seen.owedEvents());
+        problems.addAll(seen.problems());
+    }
+
+    /// The resident memory of processes, now and at its peak, unless they are unknown or gone.
+    void memory(String whose, List<Long> processIds) {
+        long resident =
+                processIds.stream().mapToLong(id -> ProcessUsage.of(id).residentBytes()).sum();
+        if (resident > 0) {
+            long peak = processIds.stream().mapToLong(ProcessUsage::peakResidentBytes).sum();
+            count(whose + " resident, MB", Math.round(resident / MEBIBYTE));
+            count(whose + " resident at peak, MB", Math.round(peak / MEBIBYTE));
+        }
+    }
+
+    void problem(String text) {
+        problems.add(text);
+    }
+
+    /// A table with a column for each of the findings, and their problems.
+    static String table(List<Findings> columns) {
+        List<List<String>> rows =
+                columns.stream()
+                        .flatMap(each -> each.figures.keySet().stream())
+                        .distinct()
+                        .map(label ->
+                                Stream.concat(
+                                                Stream.of("  " + label),
+                                                columns.stream()
+                                                        .map(each ->
+                                                                each.figures.getOrDefault(
+                                                                        label, "-")))
+                                        .toList())
+                        .toList();
+        return (rows.isEmpty() ? "" : TextTable.layOut(rows))
+                + columns.stream()
+                        .flatMap(each -> each.problems.stream())
+                        .map("  ! %s%n"::formatted)
+                        .collect(Collectors.joining());
+    }
+
+    private static String format(double value) {
+        return String.format(
+                Locale.ROOT, value >= 100 ? "%,.0f" : value >= 10 ? "%.1f" : "%.2f", value);
+    }
+}
