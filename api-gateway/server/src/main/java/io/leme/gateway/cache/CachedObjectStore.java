@@ -68,7 +68,7 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
             TextEviction eviction) {
         WatchCache state = memory.open(type, settings, below);
         var texts = new StoredTexts(below);
-        eviction.add(state.objects(), texts);
+        eviction.add(state, texts);
         Reflector reflector = Reflector.start(below, type, state, settings, eviction);
         var pages = new CachedPages(state, texts, new RequestCharges(type, state, memory));
         return new CachedObjectStore(below, settings, reflector, pages, eviction);

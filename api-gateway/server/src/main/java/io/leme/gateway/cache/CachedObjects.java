@@ -153,7 +153,11 @@ final class CachedObjects {
     /// supplier is called, which needs no lock.
     Supplier<List<ApiObject>> select(SelectionPredicate selection) {
         List<ApiObject> scope = scope(selection);
-        return matchesWholeScope(selection) ? () -> scope : () -> matching(scope, selection, 0);
+        if (!selection.isWholeScope() || !unreadable.isEmpty()) {
+            return () -> matching(scope, selection, 0);
+        }
+        // A view of one namespace would keep the objects of all.
+        return selection.namespace().isEmpty() ? () -> scope : () -> List.copyOf(scope);
     }
 
     /// A view of the objects that a selection may match now.
@@ -162,10 +166,6 @@ final class CachedObjects {
     List<ApiObject> scope(SelectionPredicate selection) {
         unreadable.requireNoneIn(selection);
         return objects.candidates(selection).scope(selection, "");
-    }
-
-    boolean matchesWholeScope(SelectionPredicate selection) {
-        return selection.isWholeScope() && unreadable.isEmpty();
     }
 
     /// @param limit 0 for all

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 /// Keeps the cache of one type up to date, like client-go's reflector: lists the objects, then
 /// watches for changes, and starts over when the watch fails.
 ///
-/// Threads: its own thread is the only one that changes the cache.
+/// Threads: its own thread is the only one that adds, replaces or removes versions of objects.
 final class Reflector implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Reflector.class);
 
@@ -188,7 +188,7 @@ final class Reflector implements AutoCloseable {
         eviction.makeRoom(changes.stream().map(WatchSignal.Changed::object).toList());
     }
 
-    /// Waits for a store that is busy or away, because a new list would end all watches.
+    /// Waits for a store that is busy or away, because a new list would cost it far more.
     private void prepare(List<WatchSignal.Changed> changes) throws InterruptedException {
         var backoff = new Backoff(settings.shortestPause(), settings.longestPause());
         for (int attempt = 1; ; attempt++) {

@@ -25,14 +25,25 @@ final class TextEviction {
     private final MemoryBudget budget;
     private final List<Source> sources = new CopyOnWriteArrayList<>();
 
-    private record Source(CachedObjects objects, StoredTexts store) {}
+    private record Source(WatchCache cache, StoredTexts store) {
+        long evictableBytes() {
+            return cache.objects().evictableBytes();
+        }
+
+        /// A list or a watch that is still being sent keeps the texts, like replaced objects.
+        long evict() {
+            long freed = cache.objects().evict(store);
+            cache.history().countReplaced(freed);
+            return freed;
+        }
+    }
 
     TextEviction(MemoryBudget budget) {
         this.budget = budget;
     }
 
-    void add(CachedObjects objects, StoredTexts store) {
-        sources.add(new Source(objects, store));
+    void add(WatchCache cache, StoredTexts store) {
+        sources.add(new Source(cache, store));
     }
 
     /// Evicts texts if memory is short.
@@ -44,14 +55,14 @@ final class TextEviction {
         while (budget.residentBytes() > limit && freed < FREED_PER_BYTE * takenBytes) {
             Source largest = sources.getFirst();
             for (Source each : sources) {
-                if (each.objects.evictableBytes() > largest.objects.evictableBytes()) {
+                if (each.evictableBytes() > largest.evictableBytes()) {
                     largest = each;
                 }
             }
-            if (largest.objects.evictableBytes() <= budget.totalBytes() / KEPT_SHARE) {
+            if (largest.evictableBytes() <= budget.totalBytes() / KEPT_SHARE) {
                 return;
             }
-            freed += largest.objects.evict(largest.store);
+            freed += largest.evict();
         }
     }
 

@@ -8,15 +8,19 @@
 /// Invariants: a list without resourceVersion is linearizable. It reads the store's current
 /// revision through a quorum and waits until the cache has reached it; a progress request makes the
 /// cache advance even if only other types were written. Requests that the cache can't serve (old
-/// revisions, later pages) go to the store below. When the revisions that the cache needs have been
-/// compacted, it lists the type again, and open watches end with 410 so that their clients list
-/// again too.
+/// revisions, pages of a state that it has let go of) go to the store below. When its watch of the
+/// store ends, it lists the type again; open watches go on, unless what they have missed is
+/// compacted.
+///
+/// When memory is short, objects become stubs: see [io.leme.gateway.cache.objects]. Gets and
+/// watches never return one. The items of a list may read their texts when they are used, so a list
+/// is not for event loops.
 ///
 /// A value that can't be read is cached as a placeholder, so that it fails only the requests that
 /// may need it: see [io.leme.gateway.storage.OnUnreadable].
 ///
-/// Threads: one thread per type changes the state. Readers copy references under the same lock and
-/// filter them without it.
+/// Threads: one thread per type changes the state. Readers take an immutable snapshot under the
+/// same lock, and filter it without.
 ///
 /// Used through [io.leme.gateway.storage.ObjectStore]; created by `server`.
 @NullMarked

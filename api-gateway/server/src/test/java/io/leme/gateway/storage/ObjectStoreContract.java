@@ -352,7 +352,7 @@ public abstract class ObjectStoreContract extends CreatePreconditionContract {
         // A cache has no such limit for the pages that it serves itself.
         var exact = new ReadVersion.Exact(store().currentRevision());
 
-        ObjectPage first = store().list(new ListQuery(SelectionPredicate.EVERYTHING, exact, 1, ""));
+        ObjectPage first = store().list(new ListQuery(page(1, "").selection(), exact, 1, ""));
         ObjectPage second = store().list(page(500, first.continueToken()));
         ObjectPage third = store().list(page(500, second.continueToken()));
 

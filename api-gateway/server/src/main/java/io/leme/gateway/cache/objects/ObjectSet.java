@@ -20,9 +20,10 @@ public final class ObjectSet {
     /// the graphs of owners and nodes.
     public static final long OBJECT_BYTES = 1000;
 
-    /// The most texts that one eviction frees, and the most entries that it looks at.
+    /// One eviction ends at any of these, because changes wait for it.
     private static final int EVICTED_AT_ONCE = 16;
 
+    private static final int FREED_AT_ONCE_BYTES = 256 * 1024;
     private static final int VISITED_AT_ONCE = 4096;
 
     private final StoredType type;
@@ -35,10 +36,10 @@ public final class ObjectSet {
     private volatile long bytes;
     private volatile long evictableBytes;
 
-    /// The memory of the entries' own texts, and of what stubs have in their place.
+    /// The memory of the entries' own texts that can be evicted, and of all others.
     private long textBytes;
 
-    private long stubBytes;
+    private long keptBytes;
 
     /// The rank at which eviction goes on.
     private int hand;
@@ -126,7 +127,7 @@ public final class ObjectSet {
         if (isEvictable(entry)) {
             textBytes += added;
         } else {
-            stubBytes += added;
+            keptBytes += added;
         }
     }
 
@@ -138,7 +139,7 @@ public final class ObjectSet {
 
     private void publish() {
         evictableBytes = dropped ? 0 : textBytes + shared.bytes();
-        long total = dropped ? 0 : evictableBytes + stubBytes + OBJECT_BYTES * entries.size();
+        long total = dropped ? 0 : evictableBytes + keptBytes + OBJECT_BYTES * entries.size();
         budget.addResident(total - bytes);
         bytes = total;
     }
@@ -154,8 +155,7 @@ public final class ObjectSet {
             CacheEntry entry = entries.at(hand);
             if (isEvictable(entry)) {
                 replace(entry, stubOf(entry, store));
-                if (++evicted == EVICTED_AT_ONCE
-                        || before - evictableBytes > StoredTexts.BATCH_BYTES / 8) {
+                if (++evicted == EVICTED_AT_ONCE || before - evictableBytes > FREED_AT_ONCE_BYTES) {
                     break;
                 }
             }
