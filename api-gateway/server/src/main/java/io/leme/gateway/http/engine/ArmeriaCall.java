@@ -12,11 +12,11 @@ import io.leme.machinery.memory.RequestPool;
 import io.leme.machinery.memory.Reservation;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.netty.channel.Channel;
-import io.netty.util.AsciiString;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 
 /// A request that Armeria has received, with its memory and its future response.
 record ArmeriaCall(
@@ -52,24 +52,25 @@ record ArmeriaCall(
                 RequestPath.decode(context.rawPath()),
                 query == null ? Query.EMPTY : Query.parse(query),
                 http.headers()::getAll,
-                () ->
-                        http.headers().names().stream()
-                                .map(AsciiString::toString)
-                                .collect(Collectors.toUnmodifiableSet()),
+                this::headerNames,
                 new Credentials(TlsTermination.clientCertificates(context), token()),
                 context.remoteAddress().toString(),
                 body);
     }
 
-    /// Keeps so many bytes charged until the response has been written, or the client is gone.
-    void awaitSent(long bytes) {
+    private Set<String> headerNames() {
+        Set<String> names = new HashSet<>();
+        http.headers().forEach((name, _) -> names.add(name.toString()));
+        return names;
+    }
+
+    /// Keeps so many bytes charged for the rest of the response.
+    ///
+    /// @return completes when the response has been written, or the client is gone
+    CompletableFuture<?> whenSent(long bytes) {
         memory.settle(bytes);
         memory.awaitClient();
-        try {
-            boolean _ = WriteBackpressure.await(context.log().whenComplete());
-        } catch (InterruptedException stopping) {
-            Thread.currentThread().interrupt();
-        }
+        return context.log().whenComplete();
     }
 
     private Optional<String> token() {

@@ -4,6 +4,10 @@ import com.linecorp.armeria.common.FlagsProvider;
 
 /// The settings of Armeria that only a service provider can change.
 public final class ArmeriaFlags implements FlagsProvider {
+    /// There is one route, and a path for each object. Caches of them cost more than they save, and
+    /// wake another thread for their upkeep.
+    private static final String NO_CACHE = "off";
+
     @Override
     public int priority() {
         return 0;
@@ -13,5 +17,25 @@ public final class ArmeriaFlags implements FlagsProvider {
     @Override
     public Boolean allowDoubleDotsInQueryString() {
         return true;
+    }
+
+    @Override
+    public String routeCacheSpec() {
+        return NO_CACHE;
+    }
+
+    @Override
+    public String routeDecoratorCacheSpec() {
+        return NO_CACHE;
+    }
+
+    @Override
+    public String parsedPathCacheSpec() {
+        return NO_CACHE;
+    }
+
+    @Override
+    public String headerValueCacheSpec() {
+        return NO_CACHE;
     }
 }

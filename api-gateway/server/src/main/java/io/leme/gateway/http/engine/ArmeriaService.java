@@ -45,6 +45,8 @@ final class ArmeriaService implements HttpService {
     /// A response up to this size goes into the socket's buffer, and is not waited for.
     private static final int SMALL_RESPONSE_BYTES = 16 * 1024;
 
+    private static final CompletableFuture<?> SENT = CompletableFuture.completedFuture(null);
+
     /// Served until the port closes.
     private static final List<String> PROBES = List.of("/readyz", "/livez", "/healthz", "/metrics");
 
@@ -144,49 +146,68 @@ final class ArmeriaService implements HttpService {
     /// The drain waits for a request until its reply is sent, or turns out to be a stream.
     private void answerOrFail(ArmeriaCall call) {
         boolean awaited = true;
-        try (Reservation reservation = call.memory()) {
+        CompletableFuture<?> sent = SENT;
+        try {
             Reply reply =
                     RequestMemory.with(
-                            reservation, () -> handler.handle(new Exchange(call.request())));
+                            call.memory(), () -> handler.handle(new Exchange(call.request())));
             call.body().release();
             if (reply instanceof Reply.Stream || reply instanceof Reply.Upgrade) {
                 awaited = false;
                 drain.leave();
             }
-            answer(call, reply);
+            sent = answer(call, reply);
         } catch (Throwable e) {
             call.response().completeExceptionally(e);
             throw e;
         } finally {
-            if (awaited) {
-                drain.leave();
-            }
+            releaseWhen(sent, call.memory(), awaited);
         }
     }
 
-    private void answer(ArmeriaCall call, Reply reply) {
+    /// No thread waits for a response, which would have to be woken once more.
+    private void releaseWhen(CompletableFuture<?> sent, Reservation reservation, boolean awaited) {
+        var _ =
+                sent.whenComplete((_, _) -> {
+                    reservation.close();
+                    if (awaited) {
+                        drain.leave();
+                    }
+                });
+    }
+
+    /// @return completes when the reply needs no memory any more
+    private CompletableFuture<?> answer(ArmeriaCall call, Reply reply) {
         boolean head = call.http().method() == HttpMethod.HEAD;
-        switch (reply) {
-            case Reply.Full _, Reply.Chunked _ when head ->
-                    call.response().complete(HttpResponse.of(headers(reply), HttpData.empty()));
+        return switch (reply) {
+            case Reply.Full _, Reply.Chunked _ when head -> {
+                call.response().complete(HttpResponse.of(headers(reply), HttpData.empty()));
+                yield SENT;
+            }
             case Reply.Full full -> {
                 call.response()
                         .complete(HttpResponse.of(headers(reply), HttpData.wrap(full.body())));
-                if (full.body().length > SMALL_RESPONSE_BYTES) {
-                    call.awaitSent(full.bytesWhileSent());
-                }
+                yield full.body().length > SMALL_RESPONSE_BYTES
+                        ? call.whenSent(full.bytesWhileSent())
+                        : SENT;
             }
             case Reply.Chunked chunked -> {
                 send(reply, chunked.source(), call, ArmeriaService::run);
-                call.awaitSent(Reply.Chunked.BYTES_WHILE_SENT);
+                yield call.whenSent(Reply.Chunked.BYTES_WHILE_SENT);
             }
-            case Reply.Stream stream -> answerStream(call, stream);
+            case Reply.Stream stream -> {
+                answerStream(call, stream);
+                yield SENT;
+            }
             case Reply.Upgrade upgrade -> {
                 call.memory().settle(0);
                 upgrades.run(call, upgrade)
-                        .ifPresent(refusal -> answer(call, StatusReply.json(refusal.status())));
+                        .ifPresent(refusal -> {
+                            var _ = answer(call, StatusReply.json(refusal.status()));
+                        });
+                yield SENT;
             }
-        }
+        };
     }
 
     /// The memory of an open watch is accounted for by its cache.

@@ -15,6 +15,10 @@ import java.util.stream.IntStream;
 final class WatchWriteScheduler {
     private static final int BATCHERS = 8;
 
+    /// So many streams in a row get the same batcher, so that a few watchers share a wake-up and a
+    /// buffer too.
+    private static final int STREAMS_IN_A_ROW = 16;
+
     private final List<WatchWriteBatcher> batchers;
     private final AtomicInteger opened = new AtomicInteger();
 
@@ -27,6 +31,7 @@ final class WatchWriteScheduler {
 
     /// Writes a source until it ends or the client disconnects.
     void open(Reply.NonBlockingSource source, HttpResponseWriter writer) {
-        batchers.get(Math.floorMod(opened.getAndIncrement(), BATCHERS)).open(source, writer);
+        batchers.get(Math.floorMod(opened.getAndIncrement() / STREAMS_IN_A_ROW, BATCHERS))
+                .open(source, writer);
     }
 }

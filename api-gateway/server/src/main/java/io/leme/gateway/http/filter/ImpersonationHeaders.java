@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -50,12 +51,15 @@ record ImpersonationHeaders(
 
     private static SortedMap<String, List<String>> extra(Request request) {
         SortedMap<String, List<String>> extra = new TreeMap<>();
-        for (String header : new TreeSet<>(request.headerNames().get())) {
+        Set<String> sorted = new TreeSet<>();
+        for (String header : request.headerNames().get()) {
             if (header.startsWith(EXTRA)) {
-                extra.computeIfAbsent(
-                                decoded(header.substring(EXTRA.length())), _ -> new ArrayList<>())
-                        .addAll(request.headers(header));
+                sorted.add(header);
             }
+        }
+        for (String header : sorted) {
+            extra.computeIfAbsent(decoded(header.substring(EXTRA.length())), _ -> new ArrayList<>())
+                    .addAll(request.headers(header));
         }
         return extra;
     }
