@@ -68,6 +68,6 @@ public final class EncodingCache {
 
     /// Counts the object too, because the entry may be the last to hold it.
     private static long weight(Key key, byte[] encoded) {
-        return (long) ENTRY_BYTES + key.object().json().length + encoded.length;
+        return (long) ENTRY_BYTES + key.object().jsonLength() + encoded.length;
     }
 }

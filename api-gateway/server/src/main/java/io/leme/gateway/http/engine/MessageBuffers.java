@@ -15,9 +15,14 @@ final class MessageBuffers {
 
     private MessageBuffers() {}
 
-    /// Whether messages should be sent as [#slices].
+    /// Whether messages should be sent as [#slices]. Their source limits how many they are.
     static boolean isLarge(List<Message> messages) {
-        return Message.size(messages) > 2 * SLICE_BYTES;
+        for (Message message : messages) {
+            if (message.size() > 2 * SLICE_BYTES) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// Views of the messages' own arrays. Armeria encrypts one after the other, so a client that

@@ -159,10 +159,10 @@ final class ResponseEncoder {
             return;
         }
         objects.stream()
-                .map(ApiObject::json)
-                .filter(json -> json.length > SMALL_BYTES)
-                .max(Comparator.comparingInt(json -> json.length))
-                .ifPresent(json -> RequestMemory.requireWorkspace(workspaceBytes(json)));
+                .filter(object -> object.jsonLength() > SMALL_BYTES)
+                .max(Comparator.comparingInt(ApiObject::jsonLength))
+                .ifPresent(
+                        largest -> RequestMemory.requireWorkspace(workspaceBytes(largest.json())));
     }
 
     /// A few copies of the text, and at worst one of the several trees that a write has.

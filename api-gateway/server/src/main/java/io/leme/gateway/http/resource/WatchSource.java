@@ -15,8 +15,6 @@ import java.util.Optional;
 /// Threads: written by the thread of the request, or polled by Armeria's event loop. Any thread may
 /// stop it, which closes the watch.
 final class WatchSource implements Reply.Source, Reply.NonBlockingSource {
-    /// Approximate size limit of one write.
-    private static final int ENOUGH_BYTES = 64 * 1024;
 
     private final ObjectWatch watch;
     private final WatchEventEncoder events;
@@ -49,7 +47,7 @@ final class WatchSource implements Reply.Source, Reply.NonBlockingSource {
         List<Message> messages = new ArrayList<>();
         boolean open = add(watch.next(), messages);
         int bytes = Message.size(messages);
-        while (open && bytes < ENOUGH_BYTES) {
+        while (open && bytes < pace.writeBytes()) {
             WatchSignal ready = watch.poll();
             if (ready == null) {
                 break;
@@ -63,7 +61,7 @@ final class WatchSource implements Reply.Source, Reply.NonBlockingSource {
         events.complete(messages);
         long now = System.nanoTime();
         boolean there = sink.write(messages);
-        if (open && there && bytes < ENOUGH_BYTES) {
+        if (open && there && bytes < pace.writeBytes()) {
             pace.await(now);
         } else {
             slice.check();
@@ -93,7 +91,7 @@ final class WatchSource implements Reply.Source, Reply.NonBlockingSource {
 
     private State poll(List<Message> messages) {
         int bytes = 0;
-        while (bytes < ENOUGH_BYTES) {
+        while (bytes < pace.writeBytes()) {
             WatchSignal ready = watch.poll();
             if (ready == null) {
                 return State.WAITING;

@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 
-/// The minimum interval between two writes of a watch.
+/// The minimum interval between two writes of a watch, and the size of a write.
 ///
 /// A write costs a thread wake-up, a TLS record and a system call, much more than another event in
 /// the same write. So the interval grows with the number of open watches: close to zero with a few,
@@ -26,6 +26,12 @@ final class WatchWriteInterval {
     private static final long NANOS_EACH_EVENT = 2_000;
     private static final long LONGEST_UNDER_LOAD_NANOS = 6_000_000;
     private static final long SAMPLE_NANOS = 100_000_000;
+
+    /// For one write of each open watch together, because a client that does not read holds it.
+    private static final int ALL_WRITES_BYTES = 4 * 1024 * 1024;
+
+    private static final int SMALLEST_WRITE_BYTES = 64 * 1024;
+    private static final int LARGEST_WRITE_BYTES = 256 * 1024;
 
     private final LongSupplier nanoTime;
     private final AtomicInteger open = new AtomicInteger();
@@ -49,6 +55,14 @@ final class WatchWriteInterval {
     /// Counts an event for one watch.
     void count() {
         events.increment();
+    }
+
+    /// The size at which a write takes no further event, and the next one does not wait.
+    int writeBytes() {
+        return Math.clamp(
+                ALL_WRITES_BYTES / Math.max(1, open.get()),
+                SMALLEST_WRITE_BYTES,
+                LARGEST_WRITE_BYTES);
     }
 
     /// The current interval.

@@ -10,11 +10,14 @@ import io.leme.gateway.http.body.RecentEncodings;
 import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.WatchSignal;
 import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.codec.ProtobufWriter;
+import io.leme.machinery.codec.schema.ProtobufSchemas;
 import io.leme.machinery.meta.status.ApiErrors;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -52,7 +55,7 @@ class WatchSourceTest {
     @Test
     void whatIsLargeIsWrittenInParts() throws InterruptedException {
         for (int i = 0; i < 10; i++) {
-            ready.add(change(20_000));
+            ready.add(change(80_000));
         }
 
         source().writeTo(this::take);
@@ -73,7 +76,7 @@ class WatchSourceTest {
 
     @Test
     void nothingIsWrittenToAClientThatHasLeft() throws InterruptedException {
-        ready.addAll(List.of(change(100_000), change(10)));
+        ready.addAll(List.of(change(300_000), change(10)));
 
         source().writeTo(messages -> {
             take(messages);
@@ -81,6 +84,22 @@ class WatchSourceTest {
         });
 
         assertThat(written).containsExactly(1);
+    }
+
+    @Test
+    void protobufWatchersArePolledAndShareTheBytesOfAnObject() {
+        var writer = new ProtobufWriter(ProtobufSchemas.load());
+        var recent = new RecentEncodings();
+        var content = new WatchEventObject.Metadata("v1");
+        var one = new ProtobufWatchEventEncoder(content, writer, recent);
+        var other = new ProtobufWatchEventEncoder(content, writer, recent);
+        WatchSignal.Changed change = change(10);
+
+        // A garbage collection between the two calls drops the entry.
+        assertThat(IntStream.range(0, 3))
+                .anyMatch(_ -> one.changed(change).sharesBytesWith(other.changed(change)));
+        assertThat(one.isShared()).isTrue();
+        assertThat(other.changed(change(11)).text()).contains("x".repeat(11));
     }
 
     private Reply.Source source() {
@@ -95,7 +114,7 @@ class WatchSourceTest {
         return true;
     }
 
-    private static WatchSignal change(int nameLength) {
+    private static WatchSignal.Changed change(int nameLength) {
         ObjectNode object = JsonNodeFactory.instance.objectNode();
         object.putObject("metadata").put("name", "x".repeat(nameLength));
         return new WatchSignal.Changed(WatchSignal.ChangeType.MODIFIED, ApiObject.own(object, 7));

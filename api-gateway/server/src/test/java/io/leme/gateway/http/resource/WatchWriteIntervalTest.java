@@ -19,6 +19,17 @@ class WatchWriteIntervalTest {
         assertThat(afterASecondOf(10)).isLessThan(Duration.ofNanos(100_000));
     }
 
+    @Test
+    void writesAreSmallerWithManyWatches() {
+        interval.opened();
+        assertThat(interval.writeBytes()).isEqualTo(256 * 1024);
+
+        for (int i = 0; i < 100; i++) {
+            interval.opened();
+        }
+        assertThat(interval.writeBytes()).isEqualTo(64 * 1024);
+    }
+
     private Duration afterASecondOf(int events) {
         for (int i = 0; i < events; i++) {
             interval.count();
