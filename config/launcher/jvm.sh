@@ -53,11 +53,9 @@ use_prepared_files() {
   local library folder
   if [[ ${LEME_AOT:-on} != off ]] && has_cache "$1"; then
     options+=("-XX:AOTCache=$(cache_of "$1")")
-    # A gateway compiles at once what ran often in training, and creates a third more objects in its
-    # first ten seconds. Members of a store share their processors, and would be slower at first;
-    # servers for tests, which don't optimize, would start later.
+    # Servers for tests don't optimize.
     if [[ $1 == api-gateway && ${LEME_JAVA_OPTS:-} != *TieredStopAtLevel* ]]; then
-      options+=(-XX:+UnlockExperimentalVMOptions -XX:+AOTCompileEagerly)
+      options+=("@$parts/trained.options")
     fi
   fi
   folder=$(native_folder "$1")

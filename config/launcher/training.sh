@@ -29,7 +29,8 @@ train() {
   esac
   if await_line "$ready" "$log" "${pids[0]}"; then
     [[ -z ${3:-} ]] || keep_libraries "$directory/native" "$3"
-    load_in_training "$module" >>"$log" 2>&1 || true
+    load_in_training "$module" >>"$log" 2>&1 \
+      || say "the training of $module ended early, so its first requests will be slower"
   else
     say "$module did not become ready for its training, so its first requests will be slower"
   fi
@@ -77,6 +78,9 @@ start_members_in_training() {
 
 # start_gateway_in_training CACHE: as start_members_in_training, for `leme up`.
 start_gateway_in_training() {
+  # It profiles and never optimizes, as trained.options expects. Each method waits for its compilation,
+  # so that a busy machine records as much as an idle one.
+  [[ -n ${with_nodes:-} ]] || options+=(-XX:TieredStopAtLevel=3 -XX:-BackgroundCompilation)
   LEME_JAVA_OPTS='' jvm api-gateway io.leme.launcher.LemeMain ${options[@]+"${options[@]}"} "-XX:AOTCacheOutput=$1"
   words+=(
     up --data-dir "$directory/data" --client-port "${ports[0]}"
@@ -88,7 +92,7 @@ start_gateway_in_training() {
   ready='Leme is ready'
 }
 
-# About twelve seconds of what servers do most.
+# What servers do most: a store for twelve seconds, a gateway for a fixed number of requests.
 load_in_training() {
   case $1${with_nodes:+-nodes} in
     api-gateway-nodes) run_bench workloads --against "$directory/data/kubeconfig" ;;
@@ -97,16 +101,14 @@ load_in_training() {
         --endpoints "$(printf 'https://127.0.0.1:%s,' "${ports[@]:0:3}")http://127.0.0.1:${ports[6]}"
       ;;
     api-gateway)
-      run_bench gateway --against "$directory/data/kubeconfig" --output "$directory/results" \
-        --scenarios create,get,lease,update,list,watch --pods 1000 \
-        --warm-up 0 --ramp 0 --seconds 2 --rounds 1
+      bench_options=-XX:TieredStopAtLevel=1 run_bench train-gateway --against "$directory/data/kubeconfig"
       ;;
   esac
 }
 
 run_bench() {
   local words
-  LEME_JAVA_OPTS='' jvm bench io.leme.bench.BenchMain
+  LEME_JAVA_OPTS=${bench_options:-} jvm bench io.leme.bench.BenchMain
   "${words[@]}" "$@" </dev/null
 }
 

@@ -8,8 +8,8 @@ import com.google.protobuf.WireFormat;
 import io.leme.machinery.codec.syntax.TreeMeter;
 import java.io.IOException;
 
-/// Charges the current request for the trees of a protobuf message before it is parsed. Two bytes
-/// of it can stand for an object.
+/// Charges the current request for the trees of a protobuf message before the library parses it.
+/// Two bytes of it can stand for an object.
 final class ProtobufCost {
 
     private final CodedInputStream in;

@@ -31,15 +31,15 @@ import java.util.Optional;
 public final class GatewayTraining {
     private static final GatewayPlan.Client GO = new GatewayPlan.Client(HttpProtocol.HTTP_2, 8, 2);
 
-    private static final int SMALL_PODS = 1500;
-    private static final int LARGE_PODS = 300;
-    private static final int STATUS_PATCHES = 600;
+    private static final int SMALL_PODS = 600;
+    private static final int LARGE_PODS = 100;
+    private static final int STATUS_PATCHES = 500;
     private static final int PROTOBUF_WATCHERS = 3;
     private static final int CUSTOM_OBJECTS = 50;
     private static final int LISTS = 20;
 
     /// The number of each other kind of request.
-    private static final int REQUESTS = 400;
+    private static final int REQUESTS = 300;
 
     private static final List<String> LIST_QUERIES =
             List.of(
