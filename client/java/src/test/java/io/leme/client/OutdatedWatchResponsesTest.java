@@ -37,6 +37,17 @@ class OutdatedWatchResponsesTest extends WatcherTestBase {
     }
 
     @Test
+    void theCompleteRevisionsOfAFragmentAreDeliveredAndNotAskedForAgain() throws Exception {
+        watch(ALL_A.withStartRevision(10));
+
+        etcd.watch().send(events(10, 11, 12).setFragment(true));
+        assertThat(seen.next(2)).containsExactly("put a=@10", "put a=@11");
+        etcd.watch().drop(Status.UNAVAILABLE);
+
+        assertEventually(() -> assertThat(etcd.watch().starts()).containsExactly(10L, 12L));
+    }
+
+    @Test
     void aResumedWatcherDoesNotGoBackBehindItsProgress() throws Exception {
         watch(ALL_A);
         etcd.watch().send(progress(20));

@@ -10,7 +10,8 @@ import java.util.Set;
 /// @param progressNotify receive the store's revision periodically while there are no events; the
 ///   interval is a setting of the server, 10 minutes by default
 /// @param fragment let the server split large batches into several messages, which the client joins
-///   again before it calls the listener; otherwise a batch is one message, whatever its size
+///   to complete revisions before it calls the listener; otherwise a batch is one message, whatever
+///   its size
 /// @param ownStream use a separate stream instead of the one that watchers share
 public record WatchRequest(
         KeyRange keys,

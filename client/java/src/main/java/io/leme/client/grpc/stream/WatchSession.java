@@ -114,12 +114,12 @@ final class WatchSession implements Watcher {
     /// @return whether the listener is too slow
     boolean onEvents(WatchResponse response) {
         fragments.addAll(response.getEventsList());
-        if (response.getFragment()) {
-            return false;
-        }
-        List<Event> all = fragments;
-        fragments = new ArrayList<>();
-        List<Event> fresh = all.stream().filter(this::isNew).toList();
+        List<Event> complete =
+                fragments.subList(
+                        0,
+                        response.getFragment() ? startOfLastRevision(fragments) : fragments.size());
+        List<Event> fresh = complete.stream().filter(this::isNew).toList();
+        fragments = new ArrayList<>(fragments.subList(complete.size(), fragments.size()));
         if (fresh.isEmpty()) {
             return false;
         }
@@ -128,6 +128,17 @@ final class WatchSession implements Watcher {
         long storeRevision = Math.max(lastEventRevision, response.getHeader().getRevision());
         long weight = fresh.stream().mapToLong(WatchSession::weight).sum();
         return enqueue(weight, () -> listener.onEvents(WatchConverter.batch(fresh, storeRevision)));
+    }
+
+    /// Only the last revision of a fragment can go on in the next. The others are passed on at
+    /// once, because etcd sends a thousand revisions in one batch.
+    private static int startOfLastRevision(List<Event> events) {
+        int start = events.size();
+        long last = start == 0 ? 0 : events.get(start - 1).getKv().getModRevision();
+        while (start > 0 && events.get(start - 1).getKv().getModRevision() == last) {
+            start--;
+        }
+        return start;
     }
 
     /// False for a revision that was already delivered, which a member may send twice, and for one
@@ -157,7 +168,7 @@ final class WatchSession implements Watcher {
         return enqueue(SIGNAL_BYTES, () -> listener.onProgress(revision));
     }
 
-    /// Drops the fragments of an incomplete batch, because the next call sends the whole batch
+    /// Drops the fragments of an incomplete revision, because the next call sends the whole of it
     /// again. Reports an outage once, however many attempts to reconnect fail.
     void onBroken(StoreException cause) {
         fragments = new ArrayList<>();
