@@ -99,7 +99,6 @@ public final class GatewayRun {
     }
 
     private void memory(LoadSession session) throws IOException, InterruptedException {
-
         Map<Figure, Double> figures = new GatewayMeter(session.server()).memory();
         long live = session.server().liveHeapBytes();
         if (live >= 0) {

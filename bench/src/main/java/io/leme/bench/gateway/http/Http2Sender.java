@@ -190,7 +190,10 @@ final class Http2Sender extends Http2EventAdapter implements RequestSender {
 
     @Override
     public void onStreamClosed(Http2Stream stream) {
-        fail(stream.id(), new IOException("the connection was closed", connectionError));
+        // Every stream is closed, and the stack trace of an exception is costly.
+        if (exchanges.containsKey(stream.id())) {
+            fail(stream.id(), new IOException("the connection was closed", connectionError));
+        }
     }
 
     private void fail(int stream, Throwable cause) {
