@@ -13,16 +13,22 @@ public final class WidgetConfigurations {
     public static final String PLURAL = "widgets";
 
     private static final int SETTINGS = 48;
-    private static final String NAME = BodyTemplate.placeholder('w', 6);
+
     private static final String REVISION = BodyTemplate.placeholder('r', 12);
 
     private final String group;
-    private final BodyTemplate configuration;
+    private final List<BodyTemplate> configurations;
 
     /// @param group of the resource
-    public WidgetConfigurations(String group) {
+    /// @param count of the widgets, whose settings differ
+    public WidgetConfigurations(String group, int count) {
         this.group = group;
-        var random = new RandomText(0);
+        this.configurations =
+                IntStream.range(0, count).mapToObj(widget -> template(group, widget)).toList();
+    }
+
+    private static BodyTemplate template(String group, int widget) {
+        var random = new RandomText(widget);
         String settings =
                 IntStream.range(0, SETTINGS)
                         .mapToObj(number ->
@@ -31,11 +37,11 @@ public final class WidgetConfigurations {
                         .collect(Collectors.joining(","));
         String json =
                 """
-                {"apiVersion":"%s/v1","kind":"Widget","metadata":{"name":"widget-%s"},"spec":{\
+                {"apiVersion":"%s/v1","kind":"Widget","metadata":{"name":"%s"},"spec":{\
                 "revision":"%s","replicas":3,"maxReplicas":10,"settings":[%s]}}\
                 """
-                        .formatted(group, NAME, REVISION, settings);
-        this.configuration = BodyTemplate.json(json, List.of(NAME, REVISION));
+                        .formatted(group, name(widget), REVISION, settings);
+        return BodyTemplate.json(json, List.of(REVISION));
     }
 
     /// The JSON of the CustomResourceDefinition.
@@ -55,14 +61,12 @@ public final class WidgetConfigurations {
                 .formatted(PLURAL, group);
     }
 
-    public static String name(long widget) {
-        return "widget-" + ReplicaSetPods.digits(widget, NAME.length());
+    public static String name(int widget) {
+        return "widget-" + widget;
     }
 
     /// @param revision the one field that differs between two configurations of a widget
-    public byte[] configuration(long widget, long revision) {
-        return configuration.fill(
-                ReplicaSetPods.digits(widget, NAME.length()),
-                ReplicaSetPods.digits(revision, REVISION.length()));
+    public byte[] configuration(int widget, long revision) {
+        return configurations.get(widget).fill(ReplicaSetPods.digits(revision, REVISION.length()));
     }
 }

@@ -37,7 +37,7 @@ public final class CustomApplies implements WriteLoad {
                         + namespace
                         + "/"
                         + WidgetConfigurations.PLURAL;
-        this.widgets = new WidgetConfigurations(group);
+        this.widgets = new WidgetConfigurations(group, objects);
     }
 
     /// Creates the definition and the objects.
@@ -53,7 +53,7 @@ public final class CustomApplies implements WriteLoad {
     @Override
     public OutgoingRequest next() {
         long number = applies.getAndIncrement();
-        long widget = number % objects;
+        int widget = (int) (number % objects);
         String path =
                 collection
                         + "/"
