@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 /// The latest versions of objects in one encoding, which the response to a write and the events of
 /// all watchers share. Entries are weak: they need no budget, and the collector never copies them.
 ///
-/// Threads: any. Two that miss at the same time both encode.
+/// Threads: any. The response and the event loops reach a new version at about the same time, so
+/// those that come second wait for the first.
 public final class RecentEncodings {
     private static final int SLOTS = 1024;
 
@@ -17,8 +18,21 @@ public final class RecentEncodings {
     private final AtomicReferenceArray<@Nullable WeakReference<Encoded>> slots =
             new AtomicReferenceArray<>(SLOTS);
 
-    @SuppressWarnings("ArrayRecordComponent") // Never compared.
-    private record Encoded(ApiObject object, byte[] bytes) {}
+    private static final class Encoded {
+        private final ApiObject object;
+        private byte @Nullable [] bytes;
+
+        Encoded(ApiObject object) {
+            this.object = object;
+        }
+
+        synchronized byte[] bytes(Function<ApiObject, byte[]> encode) {
+            if (bytes == null) {
+                bytes = encode.apply(object);
+            }
+            return bytes;
+        }
+    }
 
     /// @param encode the same encoding in all calls
     /// @return shared, not to be changed
@@ -28,9 +42,9 @@ public final class RecentEncodings {
         WeakReference<Encoded> weak = slots.get(slot);
         Encoded known = weak == null ? null : weak.get();
         if (known == null || known.object != object) {
-            known = new Encoded(object, encode.apply(object));
+            known = new Encoded(object);
             slots.set(slot, new WeakReference<>(known));
         }
-        return known.bytes;
+        return known.bytes(encode);
     }
 }
