@@ -2,12 +2,12 @@ package io.leme.machinery.codec;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.codec.syntax.WholeNumbers;
 import io.leme.machinery.codec.text.SettledParts;
 import java.util.Iterator;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// Puts the values of a custom kind into the form in which Kubernetes validates and stores them.
 ///
@@ -17,37 +17,48 @@ import java.util.Map;
 final class CustomValues {
     private CustomValues() {}
 
+    /// The metadata is left out, because it has the types of built-in kinds.
+    ///
+    /// @param object changed in place
+    /// @param schema OpenAPI schema
+    static void normalize(ObjectNode object, JsonNode schema, SettledParts settled) {
+        normalizeFields(object, schema, "metadata", settled);
+    }
+
     /// @param value changed in place
-    /// @param schema OpenAPI schema; a missing node for values without one
+    /// @param schema a missing node for values without one
     /// @return the value, or the integer that replaces it
-    static JsonNode normalize(JsonNode value, JsonNode schema, SettledParts settled) {
-        if (!value.isContainerNode()) {
+    private static JsonNode normalized(JsonNode value, JsonNode schema, SettledParts settled) {
+        if (!value.isContainerNode() || settled.contains(value, CustomValues.class, schema)) {
             return WholeNumbers.asInteger(value);
         }
-        if (settled.contains(value, CustomValues.class, schema)) {
-            return value;
-        }
         if (value instanceof ObjectNode object) {
-            JsonNode others = schema.path("additionalProperties");
-            Iterator<Map.Entry<String, JsonNode>> fields = object.properties().iterator();
-            while (fields.hasNext()) {
-                Map.Entry<String, JsonNode> field = fields.next();
-                JsonNode known = schema.path("properties").path(field.getKey());
-                JsonNode inner = known.isObject() ? known : others;
-                if (isDropped(field.getValue(), inner)) {
-                    fields.remove();
-                } else {
-                    field.setValue(normalize(field.getValue(), inner, settled));
-                }
-            }
+            normalizeFields(object, schema, null, settled);
         } else if (value instanceof ArrayNode list) {
-            JsonNode items = schema.has("items") ? schema.get("items") : MissingNode.getInstance();
+            JsonNode items = schema.path("items");
             for (int i = 0; i < list.size(); i++) {
-                list.set(i, normalize(list.get(i), items, settled));
+                list.set(i, normalized(list.get(i), items, settled));
             }
         }
         settled.add(value, CustomValues.class, schema);
         return value;
+    }
+
+    private static void normalizeFields(
+            ObjectNode object, JsonNode schema, @Nullable String skipped, SettledParts settled) {
+        JsonNode properties = schema.path("properties");
+        JsonNode others = schema.path("additionalProperties");
+        Iterator<Map.Entry<String, JsonNode>> fields = object.properties().iterator();
+        while (fields.hasNext()) {
+            Map.Entry<String, JsonNode> field = fields.next();
+            JsonNode known = properties.path(field.getKey());
+            JsonNode inner = known.isObject() ? known : others;
+            if (isDropped(field.getValue(), inner)) {
+                fields.remove();
+            } else if (!field.getKey().equals(skipped)) {
+                field.setValue(normalized(field.getValue(), inner, settled));
+            }
+        }
     }
 
     private static boolean isDropped(JsonNode value, JsonNode schema) {

@@ -12,6 +12,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.leme.machinery.codec.schema.FieldSchema;
 import io.leme.machinery.codec.schema.FieldType;
 import io.leme.machinery.codec.schema.ObjectSchema;
+import io.leme.machinery.codec.schema.StructureVisitor;
 import io.leme.machinery.codec.text.SettledParts;
 import io.leme.machinery.meta.format.Quantity;
 import io.leme.machinery.meta.status.ErrorLimits;
@@ -186,7 +187,9 @@ final class SchemaPruning {
         if (isCustom(type, place) && !hasShape(value, type)) {
             return value;
         }
-        if (type instanceof FieldType.Scalar || type instanceof FieldType.Anything) {
+        if (type instanceof FieldType.Scalar
+                || type instanceof FieldType.Anything
+                || !StructureVisitor.isWorthRemembering(value, type)) {
             return fitted(value, type, place);
         }
         Step step = keepsQuantities ? Step.OF_CONFIGURATION : Step.OF_OBJECT;

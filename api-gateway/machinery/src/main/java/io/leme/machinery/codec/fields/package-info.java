@@ -5,9 +5,14 @@
 /// path elements. A **manager** is a named writer; its entry records the fields it owns and whether
 /// it wrote them by `Apply` or by any other write.
 ///
-/// Invariants: field sets are computed by the schema of the stored version; entries of other
-/// versions are kept unchanged. A write removes the fields that it changes from all other managers.
-/// An apply that would change a field of another manager is a conflict, unless it is forced.
+/// Invariants: the fields of an entry are named in the version that its manager wrote. A write
+/// removes the fields that it changes from all other managers. An apply that would change a field
+/// of another manager is a conflict, unless it is forced.
+///
+/// A write costs what it changes. Field sets are read only along the changed paths, and the rest of
+/// them is passed on as it is stored. An apply skips a part of its configuration once that text is
+/// known to have no duplicates, to leave the live text as it is, and to name the fields that its
+/// manager owns already.
 ///
 /// Used by `registry`.
 @NullMarked

@@ -3,6 +3,7 @@ package io.leme.machinery.codec.schema;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.codec.text.SettledParts;
+import io.leme.machinery.codec.text.SourceText;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
@@ -66,7 +67,11 @@ public final class StructureVisitor {
     }
 
     private boolean visit(JsonNode value, FieldType type) {
-        if (!hasStructures(type) || (settled != null && settled.contains(value, this, type))) {
+        if (!hasStructures(type)) {
+            return false;
+        }
+        SettledParts known = isWorthRemembering(value, type) ? settled : null;
+        if (known != null && known.contains(value, this, type)) {
             return false;
         }
         boolean found =
@@ -77,8 +82,8 @@ public final class StructureVisitor {
                     case FieldType.MapOf(FieldType element) -> visitEach(value, element);
                     case FieldType.Scalar _, FieldType.Anything _ -> false;
                 };
-        if (!found && settled != null) {
-            settled.add(value, this, type);
+        if (!found && known != null) {
+            known.add(value, this, type);
         }
         return found;
     }
@@ -90,6 +95,18 @@ public final class StructureVisitor {
             }
         }
         return false;
+    }
+
+    /// Whether a value is an unchanged part that costs less to look up in [SettledParts] than to
+    /// visit. Metadata and its entries of managers don't: most of their text is `fieldsV1`, which
+    /// has no schema, and their times differ in each version.
+    public static boolean isWorthRemembering(JsonNode value, FieldType type) {
+        if (SourceText.of(value) == null) {
+            return false;
+        }
+        FieldType item = type instanceof FieldType.ListOf(FieldType element) ? element : type;
+        return !(item instanceof FieldType.Structure(ObjectSchema schema))
+                || (schema.field("managedFields") == null && schema.field("fieldsV1") == null);
     }
 
     private static boolean hasStructures(FieldType type) {

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /// object, and in the other objects of its owner.
 ///
 /// That a part is stored proves nothing, because it may come from a release with other rules. So a
-/// step has to have seen it, and its result must depend on nothing but the part and its type.
+/// step has to have seen it, and its result must depend on nothing but the part and its type. A
+/// step of server-side apply may work on two parts, such as a configuration and the live value.
 ///
 /// Threads: any.
 public final class SettledParts {

@@ -33,14 +33,16 @@ final class SchemaValidation {
 
     /// @param old the previous object; null on create
     static List<FieldError> check(JsonNode object, @Nullable JsonNode old, JsonNode schema) {
-        return FieldErrors.collect(errors ->
-                new SchemaValidation(errors, new SchemaLookups()).value("", object, old, schema));
+        return FieldErrors.collect(errors -> {
+            if (!object.equals(old)) {
+                new SchemaValidation(errors, new SchemaLookups()).value("", object, old, schema);
+            }
+        });
     }
 
+    /// @param old differs from the value
     private void value(String path, JsonNode value, @Nullable JsonNode old, JsonNode schema) {
-        if (old != null && old.equals(value)) {
-            return;
-        }
+
         if (value.isNull() && schema.path("nullable").asBoolean(false)) {
             return;
         }
@@ -108,7 +110,7 @@ final class SchemaValidation {
             JsonNode known = schema.path("properties").path(field.getKey());
             JsonNode inner = known.isObject() ? known : others;
             JsonNode before = old == null ? null : old.get(field.getKey());
-            if (inner.isObject()) {
+            if (inner.isObject() && !field.getValue().equals(before)) {
                 value(below(path, field.getKey()), field.getValue(), before, inner);
             }
         }
@@ -135,7 +137,9 @@ final class SchemaValidation {
         for (int i = 0; i < value.size(); i++) {
             JsonNode element = value.get(i);
             JsonNode known = before.isEmpty() ? null : before.get(key(element, schema));
-            value(path + "[" + i + "]", element, known, schema.path("items"));
+            if (!element.equals(known)) {
+                value(path + "[" + i + "]", element, known, schema.path("items"));
+            }
         }
         unique(path, value, schema);
     }
@@ -150,20 +154,32 @@ final class SchemaValidation {
     }
 
     private static String key(JsonNode element, JsonNode schema) {
-        return JsonEquality.key(keyFields(element, schema));
+        var key = new StringBuilder();
+        for (JsonNode name : schema.path(MAP_KEYS)) {
+            key.append(JsonEquality.key(element.path(name.asText(""))));
+        }
+        return key.toString();
     }
 
     /// Reports duplicate elements in lists of type `set` and `map`: the first repetition of each.
     private void unique(String path, JsonNode list, JsonNode schema) {
         String kind = schema.path("x-kubernetes-list-type").asText("");
-        if (!kind.equals("set") && !kind.equals("map")) {
+        boolean isSet = kind.equals("set");
+        if (!isSet && !kind.equals("map")) {
             return;
         }
         Map<String, Integer> seen = new HashMap<>();
         for (int i = 0; i < list.size(); i++) {
-            JsonNode key = kind.equals("set") ? list.get(i) : keyFields(list.get(i), schema);
-            if (seen.merge(JsonEquality.key(key), 1, Integer::sum) == 2) {
-                errors.add(FieldError.duplicate(path + "[" + i + "]", shown(key)));
+            JsonNode element = list.get(i);
+            if (seen.merge(
+                            isSet ? JsonEquality.key(element) : key(element, schema),
+                            1,
+                            Integer::sum)
+                    == 2) {
+                errors.add(
+                        FieldError.duplicate(
+                                path + "[" + i + "]",
+                                shown(isSet ? element : keyFields(element, schema))));
             }
         }
     }

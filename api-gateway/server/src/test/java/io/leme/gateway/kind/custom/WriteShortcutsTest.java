@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.fixtures.LongTests;
 import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.controller.SystemObjectsBootstrap;
 import io.leme.gateway.kind.BuiltInKinds;
@@ -129,6 +130,9 @@ class WriteShortcutsTest {
 
     @Test
     void pods() {
+        LongTests.require();
+        skipping.servePods();
+        parsing.servePods();
         ObjectNode pod =
                 tree(
                         """
@@ -189,6 +193,9 @@ class WriteShortcutsTest {
             this.dependencies =
                     new ResourceDependencies(
                             schemas, new AdmissionChain(List.of()), () -> now, new Random(7));
+        }
+
+        void servePods() {
             ResourceCatalog catalog =
                     BuiltInKinds.serve(dependencies, this::open, ServiceNetwork.STANDARD, Map.of())
                             .catalog();
