@@ -19,6 +19,9 @@ public final class SettledParts {
     /// A step on a shorter part costs less than its digest and its entry.
     private static final int SHORTEST_BYTES = 768;
 
+    /// A byte counts for the digest of each part around it, and a client can nest hundreds of them.
+    private static final int MAX_DEPTH = 16;
+
     /// Of each of the two generations. An entry takes about 100 bytes.
     private static final int MAX_ENTRIES = 24 * 1024;
 
@@ -106,7 +109,7 @@ public final class SettledParts {
 
     private static @Nullable Key key(JsonNode node, Object step, Object type) {
         SourceText text = SourceText.of(node);
-        return text == null || text.length() < SHORTEST_BYTES
+        return text == null || text.length() < SHORTEST_BYTES || text.depth() > MAX_DEPTH
                 ? null
                 : new Key(text.digest(), null, step, type);
     }

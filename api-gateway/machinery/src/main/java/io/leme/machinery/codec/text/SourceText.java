@@ -13,11 +13,17 @@ public final class SourceText {
     private final ContainerIndex index;
     private final int from;
     private final int to;
+    private final int depth;
 
     SourceText(ContainerIndex index, int from, int to) {
+        this(index, from, to, 0);
+    }
+
+    private SourceText(ContainerIndex index, int from, int to, int depth) {
         this.index = index;
         this.from = from;
         this.to = to;
+        this.depth = depth;
     }
 
     /// Null for a part that was changed, and for all other nodes.
@@ -48,6 +54,11 @@ public final class SourceText {
         return ByteBuffer.wrap(index.text(), from, length());
     }
 
+    /// The number of parts around this one.
+    int depth() {
+        return depth;
+    }
+
     TextDigest digest() {
         return index.digest(from, to);
     }
@@ -56,7 +67,7 @@ public final class SourceText {
     SourceText inner(JsonCursor cursor) {
         int start = cursor.position();
         index.skip(cursor);
-        return new SourceText(index, start, cursor.position());
+        return new SourceText(index, start, cursor.position(), depth + 1);
     }
 
     @Override
