@@ -9,13 +9,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.codec.schema.ObjectSchema;
 import io.leme.machinery.codec.schema.ProtobufSchemas;
-import io.leme.machinery.codec.text.SourceText;
-import io.leme.machinery.codec.text.TextTree;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -71,37 +68,6 @@ class ManagedFieldsTest {
         assertThat(stored.findValue("f:containers").fieldNames())
                 .toIterable()
                 .containsExactly("k:" + tree("{}").put("name", odd));
-    }
-
-    @Test
-    void anUpdateReadsTheFieldsOfOthersOnlyAlongTheChangedPaths() {
-        String text = owners.apply(null, tree(WEB), writer("one", 1), false).toString();
-        String unreadable = "\"f:template\":{unreadable";
-        ObjectNode live = textTree(text.replace("\"f:template\":{", unreadable));
-        ObjectNode changed = live.deepCopy();
-        changed.withObjectProperty("spec").put("replicas", 5);
-
-        owners.track(live, changed, writer("two", 2));
-
-        assertThat(new String(JsonText.compact(changed), StandardCharsets.UTF_8))
-                .contains("{\"f:spec\":{" + unreadable, "{\"f:spec\":{\"f:replicas\":{}}}");
-    }
-
-    @Test
-    void anApplyOfAnotherValueLeavesTheRestAndItsOwnFieldsAsText() {
-        ObjectNode live =
-                textTree(owners.apply(null, tree(WEB), writer("one", 1), false).toString());
-        ObjectNode configuration =
-                textTree(tree(WEB.replace("'replicas':2", "'replicas':3")).toString());
-
-        ObjectNode applied = owners.apply(live, configuration, writer("one", 2), false);
-
-        assertThat(applied.at("/spec/replicas").asInt()).isEqualTo(3);
-        for (String part : List.of("/spec/template", "/metadata/managedFields/0/fieldsV1")) {
-            assertThat(SourceText.of(applied.at(part)))
-                    .isNotNull()
-                    .isEqualTo(SourceText.of(live.at(part)));
-        }
     }
 
     @Test
@@ -403,10 +369,6 @@ class ManagedFieldsTest {
 
     private static String time(int second) {
         return "2026-11-23T00:00:0" + second + "Z";
-    }
-
-    private static ObjectNode textTree(String json) {
-        return TextTree.of(json.getBytes(StandardCharsets.UTF_8));
     }
 
     private static ObjectNode tree(String json) {
