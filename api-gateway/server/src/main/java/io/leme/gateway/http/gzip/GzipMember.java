@@ -1,111 +1,87 @@
 package io.leme.gateway.http.gzip;
 
 import io.leme.gateway.http.Message;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
-import java.util.zip.CRC32;
+import java.util.zip.Deflater;
+import java.util.zip.GZIPOutputStream;
 
-/// Compresses messages into one member of a gzip stream.
-///
-/// Before its end a member has an empty block. Without it, Go's reader would keep the last bytes
-/// until the next member begins.
+/// Compresses messages into one member of a gzip stream. It has native memory until it is closed.
 ///
 /// Threads: one.
-public final class GzipMember {
-    /// Deflate, no name and no time, the fastest level, an unknown system.
-    private static final byte[] HEADER = {0x1f, (byte) 0x8b, 8, 0, 0, 0, 0, 0, 4, (byte) 0xff};
+public final class GzipMember implements AutoCloseable {
+    private static final int BUFFER_BYTES = 8 * 1024;
 
-    private static final byte[] LAST_BLOCK = {1, 0, 0, (byte) 0xff, (byte) 0xff};
-    private static final int WINDOW_BYTES = DeflateBlocks.LARGEST_BLOCK_BYTES;
+    private final ByteArrayOutputStream compressed = new ByteArrayOutputStream(BUFFER_BYTES);
+    private final FastestGzip gzip;
 
-    private final byte[] window;
-    private final MatchFinder matches;
-    private final DeflateBlocks out = new DeflateBlocks();
-    private final CRC32 checksum = new CRC32();
+    private static final class FastestGzip extends GZIPOutputStream {
+        FastestGzip(ByteArrayOutputStream target) throws IOException {
+            super(target, BUFFER_BYTES, true);
+            def.setLevel(Deflater.BEST_SPEED);
+        }
 
-    /// The window has compressed bytes, to which matches can refer, and then new ones.
-    private int compressed;
-
-    private int filled;
-
-    /// Modulo 2^32, as the trailer has it.
-    private int plainBytes;
-
-    /// A member of any length.
-    GzipMember() {
-        this(WINDOW_BYTES);
+        void release() {
+            def.end();
+        }
     }
 
-    private GzipMember(int windowBytes) {
-        window = new byte[windowBytes];
-        matches = new MatchFinder(windowBytes);
-        out.raw(HEADER, 0, HEADER.length);
+    GzipMember() {
+        try {
+            gzip = new FastestGzip(compressed);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
     }
 
     /// A whole member.
     public static byte[] of(List<Message> messages) {
-        var member = new GzipMember(Math.min(Message.size(messages), WINDOW_BYTES));
-        member.add(messages);
-        return member.finish();
+        try (var member = new GzipMember()) {
+            member.add(messages);
+            return member.finish();
+        }
     }
 
     void add(List<Message> messages) {
-        for (Message message : messages) {
-            add(message.head());
-            add(message.body());
-            add(message.tail());
+        try {
+            for (Message message : messages) {
+                gzip.write(message.head());
+                gzip.write(message.body());
+                gzip.write(message.tail());
+            }
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
         }
     }
 
     /// The length of [#take].
     int available() {
-        return out.size();
+        return compressed.size();
     }
 
     /// Removes the compressed bytes so far.
     byte[] take() {
-        return out.take();
+        byte[] taken = compressed.toByteArray();
+        compressed.reset();
+        return taken;
     }
 
-    /// Ends the member, and returns what has not been taken.
+    /// Ends the member, and returns what has not been taken. The flush puts an empty block before
+    /// its end, without which Go's reader would keep the last bytes until the next member begins.
     byte[] finish() {
-        compress();
-        var end =
-                ByteBuffer.allocate(LAST_BLOCK.length + 2 * Integer.BYTES)
-                        .order(ByteOrder.LITTLE_ENDIAN);
-        end.put(LAST_BLOCK).putInt((int) checksum.getValue()).putInt(plainBytes);
-        out.raw(end.array(), 0, end.capacity());
-        return take();
-    }
-
-    private void add(byte[] plain) {
-        checksum.update(plain);
-        plainBytes += plain.length;
-        for (int at = 0; at < plain.length; ) {
-            if (filled == window.length) {
-                compress();
-                slide();
-            }
-            int part = Math.min(plain.length - at, window.length - filled);
-            System.arraycopy(plain, at, window, filled, part);
-            filled += part;
-            at += part;
+        try {
+            gzip.flush();
+            gzip.finish();
+            return take();
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
         }
     }
 
-    private void compress() {
-        out.begin(filled - compressed);
-        matches.write(window, compressed, filled, out);
-        out.end(window, compressed, filled);
-        compressed = filled;
-    }
-
-    private void slide() {
-        int kept = DeflateBlocks.FARTHEST_MATCH;
-        System.arraycopy(window, filled - kept, window, 0, kept);
-        matches.slide(filled - kept);
-        compressed = kept;
-        filled = kept;
+    @Override
+    public void close() {
+        gzip.release();
     }
 }

@@ -12,7 +12,12 @@ public record GzipSource(Reply.Source plain) implements Reply.Source {
 
     @Override
     public void writeTo(Reply.Sink sink) throws InterruptedException {
-        var member = new GzipMember();
+        try (var member = new GzipMember()) {
+            write(member, sink);
+        }
+    }
+
+    private void write(GzipMember member, Reply.Sink sink) throws InterruptedException {
         boolean[] open = {true};
         plain.writeTo(messages -> {
             member.add(messages);
