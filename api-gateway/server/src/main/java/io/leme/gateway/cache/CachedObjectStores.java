@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// Opens object stores with a cache in front. `close` ends all watches; the stores below stay open.
@@ -24,6 +25,7 @@ public final class CachedObjectStores implements ObjectStores, AutoCloseable {
     private final CacheMemory memory;
     private final TextEviction eviction;
     private final List<CachedObjectStore> opened = new CopyOnWriteArrayList<>();
+    private final Map<String, List<CachedObjectStore>> byGroup = new ConcurrentHashMap<>();
 
     public CachedObjectStores(ObjectStores below, CacheSettings settings, MemoryBudget budget) {
         this.below = below;
@@ -37,6 +39,8 @@ public final class CachedObjectStores implements ObjectStores, AutoCloseable {
         CachedObjectStore store =
                 CachedObjectStore.open(below.open(type), type, settings, memory, eviction);
         opened.add(store);
+        byGroup.computeIfAbsent(type.resource().group(), _ -> new CopyOnWriteArrayList<>())
+                .add(store);
         return store;
     }
 
@@ -85,11 +89,8 @@ public final class CachedObjectStores implements ObjectStores, AutoCloseable {
 
     /// The error of a value in an API group that can't be read, if there is any.
     public Optional<ApiObject.ReadError> firstReadError(String group) {
-        for (CachedObjectStore each : opened) {
-            Optional<ApiObject.ReadError> error =
-                    each.resource().group().equals(group)
-                            ? each.firstReadError()
-                            : Optional.empty();
+        for (CachedObjectStore each : byGroup.getOrDefault(group, List.of())) {
+            Optional<ApiObject.ReadError> error = each.firstReadError();
             if (error.isPresent()) {
                 return error;
             }

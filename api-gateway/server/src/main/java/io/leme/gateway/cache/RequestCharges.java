@@ -51,7 +51,7 @@ record RequestCharges(StoredType type, WatchCache cache, CacheMemory memory) {
 
     private static long treeBytes(ApiObject object) {
         return object.hasText()
-                ? TreeCost.ofJson(object.json())
+                ? TreeCost.atMostOfJson(object.json())
                 : (long) TREE_FACTOR * object.jsonLength();
     }
 
