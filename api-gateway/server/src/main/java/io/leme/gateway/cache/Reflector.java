@@ -1,6 +1,7 @@
 package io.leme.gateway.cache;
 
 import io.leme.gateway.cache.objects.StoredTexts;
+import io.leme.gateway.storage.BackgroundRead;
 import io.leme.gateway.storage.ListQuery;
 import io.leme.gateway.storage.ObjectPage;
 import io.leme.gateway.storage.ObjectStore;
@@ -15,7 +16,6 @@ import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.workqueue.Backoff;
 import java.util.List;
-import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +32,14 @@ final class Reflector implements AutoCloseable {
     private static final int FIRST_PAGE = 64;
 
     private static final int LARGEST_PAGE = 500;
+
+    /// With a large heap, a page has several chunks, so that the store reads one while the one
+    /// before is decoded.
+    private static final long PAGE_BYTES =
+            Math.clamp(
+                    Runtime.getRuntime().maxMemory() / 160,
+                    StoredTexts.BATCH_BYTES,
+                    4L * StoredTexts.BATCH_BYTES);
 
     private static final SelectionPredicate ALL =
             SelectionPredicate.EVERYTHING.with(OnUnreadable.REPORT);
@@ -157,9 +165,9 @@ final class Reflector implements AutoCloseable {
             ObjectPage page = list(FIRST_PAGE, "");
             while (!page.continueToken().isEmpty()) {
                 ObjectPage last = page;
-                Future<ObjectPage> next = StoredTexts.start(() -> listAfter(last));
+                BackgroundRead<ObjectPage> next = BackgroundRead.start(() -> listAfter(last));
                 add(last, replacement);
-                page = StoredTexts.await(next);
+                page = next.await();
             }
             add(page, replacement);
             state.reset(page.resourceVersion(), replacement::commit);
@@ -169,7 +177,7 @@ final class Reflector implements AutoCloseable {
 
     private ObjectPage listAfter(ObjectPage page) {
         long bytes = 1 + page.items().stream().mapToLong(ApiObject::jsonLength).sum();
-        long fitting = (long) StoredTexts.BATCH_BYTES * page.items().size() / bytes;
+        long fitting = PAGE_BYTES * page.items().size() / bytes;
         return list(Math.clamp(fitting, 1, LARGEST_PAGE), page.continueToken());
     }
 

@@ -1,5 +1,6 @@
 package io.leme.gateway.cache.objects;
 
+import io.leme.gateway.storage.BackgroundRead;
 import io.leme.gateway.storage.ContinueToken;
 import io.leme.gateway.storage.ListQuery;
 import io.leme.gateway.storage.ObjectStore;
@@ -16,10 +17,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /// Reads the texts of stubs from the store.
@@ -57,7 +54,9 @@ public final class StoredTexts {
         List<ApiObject> batch = new ArrayList<>(objects.subList(0, batchSize(objects)));
         if (contiguous && stubsOf(batch).size() > Math.max(1, batch.size() / DENSITY)) {
             Map<NamespacedName, ApiObject> newest = new HashMap<>();
-            await(start(() -> range(batch.getFirst().name(), batch.size(), ContinueToken.NEWEST)))
+            BackgroundRead.start(() ->
+                            range(batch.getFirst().name(), batch.size(), ContinueToken.NEWEST))
+                    .await()
                     .forEach(each -> newest.put(each.name(), each));
             batch.replaceAll(each -> {
                 ApiObject stored = newest.get(each.name());
@@ -66,12 +65,15 @@ public final class StoredTexts {
         }
         List<Integer> stubs = stubsOf(batch);
         for (int from = 0; from < stubs.size(); from += CONCURRENT_READS) {
-            Map<Integer, Future<ApiObject>> reads = new HashMap<>();
+            Map<Integer, BackgroundRead<ApiObject>> reads = new HashMap<>();
             for (int index : stubs.subList(from, Math.min(stubs.size(), from + CONCURRENT_READS))) {
                 ApiObject stub = batch.get(index);
-                reads.put(index, start(() -> load(stub.name(), stub.resourceVersion(), revision)));
+                reads.put(
+                        index,
+                        BackgroundRead.start(
+                                () -> load(stub.name(), stub.resourceVersion(), revision)));
             }
-            reads.forEach((index, read) -> batch.set(index, await(read)));
+            reads.forEach((index, read) -> batch.set(index, read.await()));
         }
         return batch;
     }
@@ -144,29 +146,5 @@ public final class StoredTexts {
 
     private static boolean isStateOf(ApiObject stub, ApiObject stored) {
         return stored.resourceVersion() == stub.resourceVersion() && stored.readError() == null;
-    }
-
-    /// On a thread of its own, a read is not charged to the request, which holds only one batch at
-    /// a time.
-    public static <T> Future<T> start(Supplier<T> read) {
-        var task = new FutureTask<>(read::get);
-        Thread.ofVirtual().name("cache-read").start(task);
-        return task;
-    }
-
-    /// The result of a read on another thread.
-    public static <T> T await(Future<T> read) {
-        try {
-            return read.get();
-        } catch (InterruptedException stopped) {
-            read.cancel(true);
-            Thread.currentThread().interrupt();
-            throw new ApiException(
-                    ApiErrors.timeout("the request was cancelled").status(), stopped);
-        } catch (ExecutionException failed) {
-            throw failed.getCause() instanceof RuntimeException cause
-                    ? cause
-                    : new IllegalStateException(failed);
-        }
     }
 }

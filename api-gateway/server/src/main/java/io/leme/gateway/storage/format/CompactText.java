@@ -19,10 +19,23 @@ final class CompactText {
     /// What malformed UTF-8 is decoded to.
     private static final char MALFORMED = 0xFFFD;
 
+    private static final String VERSION = "resourceVersion";
+
+    /// The depth of the fields of `metadata`.
+    private static final int VERSION_DEPTH = 2;
+
     private final byte[] text;
     private final CheckedParts known;
     private final CheckedParts checked;
     private int at;
+    private boolean mayHaveVersion;
+
+    enum Verdict {
+        UNFIT,
+        FITS,
+        /// No object at the top of it, such as `metadata`, has a field `resourceVersion`.
+        FITS_WITHOUT_VERSION
+    }
 
     private CompactText(byte[] text, CheckedParts known) {
         this.text = text;
@@ -42,15 +55,15 @@ final class CompactText {
         }
 
         /// @param text not to be changed any more
-        boolean fits(byte[] text) {
+        Verdict check(byte[] text) {
             var in = new CompactText(text, last);
             if (!in.value(type, 0) || in.at != text.length) {
-                return false;
+                return Verdict.UNFIT;
             }
             if (in.checked.isWorthKeeping()) {
                 last = in.checked;
             }
-            return true;
+            return in.mayHaveVersion ? Verdict.FITS : Verdict.FITS_WITHOUT_VERSION;
         }
     }
 
@@ -60,7 +73,7 @@ final class CompactText {
         }
         if (peek() == '{' || peek() == '[') {
             int start = at;
-            at += known.lengthAt(text, at, type, depth);
+            at += depth < VERSION_DEPTH ? 0 : known.lengthAt(text, at, type, depth);
             if (at == start && !container(type, depth + 1)) {
                 return false;
             }
@@ -97,6 +110,11 @@ final class CompactText {
         do {
             int start = at;
             FieldType member = string() ? memberType(type, start + 1, at - 1) : null;
+            if (member != null && depth == VERSION_DEPTH) {
+                String name =
+                        new String(text, start + 1, at - start - 2, StandardCharsets.ISO_8859_1);
+                mayHaveVersion |= name.equals(VERSION) || name.contains("\\");
+            }
             if (member == null || !take(':') || !value(member, depth)) {
                 return false;
             }

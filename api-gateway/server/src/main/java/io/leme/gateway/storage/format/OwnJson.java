@@ -66,11 +66,12 @@ final class OwnJson {
 
     /// Whether the text is one object with known fields only, and without a resourceVersion.
     private boolean fits(byte[] text) {
-        return texts.fits(text) && hasOwnMetadata(text);
-    }
-
-    private static boolean hasOwnMetadata(byte[] text) {
+        CompactText.Verdict verdict = texts.check(text);
         var cursor = new JsonCursor(text, 0);
-        return cursor.find("metadata") && cursor.peek() == '{' && !cursor.find("resourceVersion");
+        return verdict != CompactText.Verdict.UNFIT
+                && cursor.find("metadata")
+                && cursor.peek() == '{'
+                && (verdict == CompactText.Verdict.FITS_WITHOUT_VERSION
+                        || !cursor.find("resourceVersion"));
     }
 }

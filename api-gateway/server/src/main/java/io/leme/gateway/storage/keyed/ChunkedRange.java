@@ -1,14 +1,16 @@
 package io.leme.gateway.storage.keyed;
 
+import io.leme.gateway.storage.BackgroundRead;
 import io.leme.machinery.memory.RequestMemory;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Reads a range of keys in chunks of a few megabytes, all at one revision.
 ///
 /// etcd's API limits a range by keys only. So the first chunk is short, and each further one is
 /// sized by the values of the one before.
 ///
-/// Threads: one.
+/// Threads: one, which calls nothing but [#next] after [#readAhead].
 final class ChunkedRange {
     static final long CHUNK_BYTES = 2 << 20;
     private static final int MOST_KEYS = 500;
@@ -20,6 +22,7 @@ final class ChunkedRange {
     private long revision;
     private int count;
     private long valueBytes;
+    private @Nullable BackgroundRead<KeySpace.Found> ahead;
 
     /// @param revision 0 for the current one
     /// @param valueBytes expected size of a value; positive
@@ -37,8 +40,23 @@ final class ChunkedRange {
         return revision;
     }
 
+    /// Starts to read the next chunk. Clients' requests don't, because they are charged for one.
+    ///
+    /// @param mostKeys positive
+    void readAhead(long mostKeys) {
+        if (RequestMemory.current().isEmpty()) {
+            ahead = BackgroundRead.start(() -> readNext(mostKeys));
+        }
+    }
+
     /// @param mostKeys positive
     KeySpace.Found next(long mostKeys) {
+        BackgroundRead<KeySpace.Found> started = ahead;
+        ahead = null;
+        return started == null ? readNext(mostKeys) : started.await();
+    }
+
+    private KeySpace.Found readNext(long mostKeys) {
         count = (int) Math.min(count, mostKeys);
         RequestMemory.requireWorkspace(2L * count * valueBytes);
         KeySpace.Found found = read();

@@ -100,6 +100,12 @@ final class PageReader {
         while (true) {
             KeySpace.Found found = range.next(page.wantedKeys());
             long pinned = range.revision();
+            long wantedLater = page.wantedKeys() - found.entries().size();
+            if (query.selection().isWholeScope()
+                    && wantedLater > 0
+                    && found.count() > found.entries().size()) {
+                range.readAhead(wantedLater);
+            }
             int seen = 0;
             for (KeySpace.Entry entry : found.entries()) {
                 seen++;

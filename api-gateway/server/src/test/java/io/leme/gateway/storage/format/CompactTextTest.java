@@ -2,11 +2,13 @@ package io.leme.gateway.storage.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.gateway.storage.format.CompactText.Verdict;
 import io.leme.machinery.codec.JsonText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class CompactTextTest {
@@ -39,12 +41,27 @@ class CompactTextTest {
         for (int i = 0; i < first.length; i += 3) {
             for (char other : "\"}]".toCharArray()) {
                 var series = new CompactText.Series(OpenSchema.WITHOUT_FIELDS);
-                assertThat(series.fits(first)).isTrue();
+                assertThat(series.check(first)).isEqualTo(Verdict.FITS_WITHOUT_VERSION);
                 byte[] changed = first.clone();
                 changed[i] = (byte) other;
-                assertThat(series.fits(changed)).isEqualTo(fits(changed));
-                assertThat(series.fits(Arrays.copyOf(first, i))).isFalse();
+                assertThat(series.check(changed)).isEqualTo(check(changed));
+                assertThat(series.check(Arrays.copyOf(first, i))).isEqualTo(Verdict.UNFIT);
             }
+        }
+    }
+
+    @Test
+    void aVersionIsNoticedInAnySpellingAndInAPartThatWasCheckedBefore() {
+        String parts = String.join(",", Collections.nCopies(20, "[\"" + "x".repeat(100) + "\"]"));
+        for (String name : List.of("resourceVersion", "resourceVersio\\u006e")) {
+            byte[] text =
+                    "{\"metadata\":{\"%s\":\"1\",\"a\":[%s]}}"
+                            .formatted(name, parts)
+                            .getBytes(StandardCharsets.UTF_8);
+            var series = new CompactText.Series(OpenSchema.WITHOUT_FIELDS);
+
+            assertThat(series.check(text)).isEqualTo(Verdict.FITS);
+            assertThat(series.check(text)).isEqualTo(Verdict.FITS);
         }
     }
 
@@ -55,6 +72,10 @@ class CompactTextTest {
     }
 
     private static boolean fits(byte[] text) {
-        return new CompactText.Series(OpenSchema.WITHOUT_FIELDS).fits(text);
+        return check(text) != Verdict.UNFIT;
+    }
+
+    private static Verdict check(byte[] text) {
+        return new CompactText.Series(OpenSchema.WITHOUT_FIELDS).check(text);
     }
 }
