@@ -23,7 +23,8 @@ public record LoadSession(
             ApiServer server, GatewayPlan.Client client, Consumer<String> problems)
             throws IOException, InterruptedException {
         var connector = new HttpConnector(server.endpoint(), client.protocol());
-        HttpConnections connections = connector.open(client.connections(), client.streams());
+        HttpConnections connections =
+                connector.open(client.connections(), client.streams()).reconnecting(connector);
         try {
             BenchNamespace namespace = BenchNamespace.create(connections);
             return new LoadSession(

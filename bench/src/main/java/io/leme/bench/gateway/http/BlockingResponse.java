@@ -41,8 +41,10 @@ public final class BlockingResponse implements ResponseHandler {
                 throw new IOException(status + " " + body);
             }
             return body.toString();
-        } catch (ExecutionException | TimeoutException e) {
-            throw new IOException("no response", e);
+        } catch (ExecutionException e) {
+            throw new IOException("no response: " + e.getCause(), e);
+        } catch (TimeoutException e) {
+            throw new IOException("no response for " + TIMEOUT_SECONDS + " s", e);
         }
     }
 

@@ -6,6 +6,7 @@ import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 
 /// An open connection. Any thread may send requests on it.
 public final class HttpConnection {
@@ -60,6 +61,10 @@ public final class HttpConnection {
 
     public boolean isOpen() {
         return channel.isActive();
+    }
+
+    Executor eventLoop() {
+        return channel.eventLoop();
     }
 
     void stopReading() {

@@ -4,6 +4,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.handler.codec.http.HttpMethod;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /// Connections to one API server. A request names its slot, which has one request in flight and
 /// belongs to one connection.
@@ -11,11 +12,28 @@ public final class HttpConnections implements AutoCloseable {
     private final EventLoopGroup loops;
     private final List<HttpConnection> connections;
     private final int slots;
+    private final @Nullable Reconnector reconnector;
 
     HttpConnections(EventLoopGroup loops, List<HttpConnection> connections, int slotsEach) {
+        this(loops, connections, connections.size() * slotsEach, null);
+    }
+
+    private HttpConnections(
+            EventLoopGroup loops,
+            List<HttpConnection> connections,
+            int slots,
+            @Nullable Reconnector reconnector) {
         this.loops = loops;
         this.connections = List.copyOf(connections);
-        this.slots = connections.size() * slotsEach;
+        this.slots = slots;
+        this.reconnector = reconnector;
+    }
+
+    /// The same connections, of which a closed one is replaced for its next request. Requests that
+    /// were in flight on it still fail.
+    public HttpConnections reconnecting(HttpConnector connector) {
+        return new HttpConnections(
+                loops, connections, slots, new Reconnector(() -> connector.connect(loops)));
     }
 
     /// The number of slots.
@@ -35,7 +53,12 @@ public final class HttpConnections implements AutoCloseable {
     }
 
     public void send(int slot, OutgoingRequest request, ResponseHandler handler) {
-        connections.get(slot % connections.size()).send(request, handler);
+        HttpConnection connection = connections.get(slot % connections.size());
+        if (reconnector == null || connection.isOpen() || loops.isShuttingDown()) {
+            connection.send(request, handler);
+        } else {
+            reconnector.send(connection, request, handler);
+        }
     }
 
     /// Sends a request in the first slot, for a thread that waits for the response.

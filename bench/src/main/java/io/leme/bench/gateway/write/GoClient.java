@@ -18,10 +18,9 @@ public final class GoClient implements AutoCloseable {
 
     public GoClient(HttpConnector connector, GatewayPlan.Client client)
             throws IOException, InterruptedException {
+        HttpConnector withGzip = connector.withHeaders(Map.of("accept-encoding", "gzip"));
         this.connections =
-                connector
-                        .withHeaders(Map.of("accept-encoding", "gzip"))
-                        .open(client.connections(), client.streams());
+                withGzip.open(client.connections(), client.streams()).reconnecting(withGzip);
     }
 
     /// @param requests by their numbers

@@ -186,7 +186,24 @@ class HttpConnectionsTest {
             assertThatThrownBy(() -> get(connections, 0, "/close").await(200))
                     .hasRootCauseMessage("the connection was closed");
             assertThatThrownBy(() -> get(connections, 0, "/next").await(200))
-                    .hasMessage("no response");
+                    .hasMessageContainingAll("no response", "closed");
+        }
+    }
+
+    @Test
+    void aClosedConnectionIsReplacedOnceForAllItsSlots() throws Exception {
+        var connector = new HttpConnector(server.endpoint(), HttpProtocol.HTTP_2);
+        try (HttpConnections connections = connector.open(1, 2).reconnecting(connector)) {
+            for (int closes = 1; closes <= 2; closes++) {
+                assertThatThrownBy(() -> get(connections, 0, "/close").await(200))
+                        .hasRootCauseMessage("the connection was closed");
+                BlockingResponse first = get(connections, 0, "/first");
+                BlockingResponse second = get(connections, 1, "/second");
+
+                assertThat(first.await(200)).startsWith("GET /first");
+                assertThat(second.await(200)).startsWith("GET /second");
+                assertThat(accepted).hasValue(1 + closes);
+            }
         }
     }
 
