@@ -44,16 +44,18 @@ abstract class WithMembers {
         List<URI> first = List.of(URI.create("http://127.0.0.1:1"));
         long id = add(first);
 
-        assertThat(learner(id).getPeerURIs()).isEqualTo(first);
-        assertThat(learner(id).getName()).isEmpty();
+        assertThat(awaitLearner(id, first).getName()).isEmpty();
         assertThatThrownBy(() -> join(members.promoteMember(id)))
                 .hasMessageContaining("can only promote a learner member which is in sync");
         List<URI> second = List.of(URI.create("http://127.0.0.1:2"));
         join(members.updateMember(id, second));
-        assertThat(learner(id).getPeerURIs()).isEqualTo(second);
+        assertThat(awaitLearner(id, second).getName()).isEmpty();
 
         join(members.removeMember(id));
-        assertThat(join(members.listMember()).getMembers()).hasSize(endpoints.size());
+        Eventually.eventually(
+                BOUND,
+                "the learner is gone",
+                () -> join(members.listMember()).getMembers().size() == endpoints.size());
         assertThatThrownBy(() -> join(members.removeMember(id)))
                 .hasMessageContaining("member not found");
     }
@@ -73,12 +75,18 @@ abstract class WithMembers {
                 });
     }
 
-    private Member learner(long id) {
-        return join(members.listMember()).getMembers().stream()
-                .filter(Member::isLearner)
-                .filter(member -> member.getId() == id)
-                .findFirst()
-                .orElseThrow();
+    /// jetcd's list is not linearizable, and may come from a member that has not applied the
+    /// change.
+    private Member awaitLearner(long id, List<URI> peerUrls) {
+        return Eventually.poll(
+                BOUND,
+                () -> "the learner is listed with " + peerUrls,
+                () ->
+                        join(members.listMember()).getMembers().stream()
+                                .filter(Member::isLearner)
+                                .filter(member -> member.getId() == id)
+                                .filter(member -> member.getPeerURIs().equals(peerUrls))
+                                .findFirst());
     }
 
     private static <T> T join(CompletableFuture<T> future) {
