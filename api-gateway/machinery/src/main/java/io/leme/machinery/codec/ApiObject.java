@@ -233,6 +233,12 @@ public final class ApiObject {
         return known == null ? text().view() : known;
     }
 
+    /// Like [#view], for a reader of many similar objects.
+    public ObjectNode view(TextTree.Series series) {
+        ObjectNode known = parsed();
+        return known == null ? series.of(json()) : known;
+    }
+
     /// Like [#view], for readers that don't go past the metadata.
     private ObjectNode front() {
         ObjectNode known = parsed();
@@ -326,11 +332,18 @@ public final class ApiObject {
     /// @param reader field reader of the object's type; its results are cached, so all readers must
     ///   agree
     public String field(String field, BiFunction<ObjectNode, String, String> reader) {
-        String value = knownField(field);
-        if (value != null) {
-            return value;
-        }
-        value = reader.apply(view(), field).intern();
+        String known = knownField(field);
+        return known == null ? remember(field, reader.apply(view(), field).intern()) : known;
+    }
+
+    /// Like [#field(String, BiFunction)], for a reader of many similar objects.
+    public String field(
+            String field, BiFunction<ObjectNode, String, String> reader, TextTree.Series series) {
+        String known = knownField(field);
+        return known == null ? remember(field, reader.apply(view(series), field).intern()) : known;
+    }
+
+    private String remember(String field, String value) {
         String[] known = fields;
         String[] more = Arrays.copyOf(known, known.length + 2);
         more[known.length] = field.intern();

@@ -23,9 +23,10 @@ final class ContainerIndex {
     private final @Nullable TextDigest[] digests;
 
     /// @param text one object
-    ContainerIndex(byte[] text) {
+    /// @param similar an index whose entries are taken over for the parts that its text has too
+    ContainerIndex(byte[] text, @Nullable ContainerIndex similar) {
         this.text = text;
-        scan();
+        scan(similar);
         this.digests = new TextDigest[count];
     }
 
@@ -72,7 +73,7 @@ final class ContainerIndex {
     }
 
     /// While a container is open, its entry in `ends` is the slot of the container around it.
-    private void scan() {
+    private void scan(@Nullable ContainerIndex similar) {
         var cursor = new JsonCursor(text, 0);
         int open = -1;
         int at = 0;
@@ -81,7 +82,12 @@ final class ContainerIndex {
             if (next == '"') {
                 at = cursor.stringEnd(at);
             } else if (next == '{' || next == '[') {
-                open = opened(at - 1, open);
+                int end = similar == null ? -1 : takeOver(similar, at - 1);
+                if (end < 0) {
+                    open = add(at - 1, open);
+                } else {
+                    at = end;
+                }
             } else if (next == '}' || next == ']') {
                 open = closed(open, at, cursor);
             }
@@ -91,13 +97,34 @@ final class ContainerIndex {
         }
     }
 
-    private int opened(int start, int outer) {
+    /// Adds the container at a position and those in it, if the other text has the same bytes in
+    /// the same slot.
+    ///
+    /// @return the end of the container; -1 if it differs
+    private int takeOver(ContainerIndex other, int start) {
+        if (count >= other.count) {
+            return -1;
+        }
+        int from = other.starts[count];
+        int to = other.ends[count];
+        int shift = start - from;
+        if (to + shift > text.length
+                || !Arrays.equals(text, start, to + shift, other.text, from, to)) {
+            return -1;
+        }
+        while (count < other.count && other.starts[count] < to) {
+            add(other.starts[count] + shift, other.ends[count] + shift);
+        }
+        return to + shift;
+    }
+
+    private int add(int start, int end) {
         if (count == starts.length) {
             starts = Arrays.copyOf(starts, 2 * count);
             ends = Arrays.copyOf(ends, 2 * count);
         }
         starts[count] = start;
-        ends[count] = outer;
+        ends[count] = end;
         return count++;
     }
 

@@ -1,6 +1,7 @@
 package io.leme.machinery.codec.text;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.lang.ref.WeakReference;
 
 /// Makes trees that cost what is read and changed in them, whatever the size of their text.
 ///
@@ -16,7 +17,28 @@ public final class TextTree {
     /// @throws io.leme.machinery.meta.status.ApiException InternalError if the text is broken, now
     ///   or when that part of it is read
     public static ObjectNode of(byte[] text) {
-        var whole = new SourceText(new ContainerIndex(text), 0, text.length);
+        return of(new ContainerIndex(text, null));
+    }
+
+    private static ObjectNode of(ContainerIndex index) {
+        var whole = new SourceText(index, 0, index.text().length);
         return new TextObjectNode(new TextPart(whole, null));
+    }
+
+    /// Makes the trees of texts that resemble each other, such as the pods of one owner in a list.
+    /// The parts that a text has in common with the one before are compared, not scanned.
+    ///
+    /// Threads: any.
+    public static final class Series {
+
+        /// Weak, because no budget counts that text.
+        private volatile WeakReference<ContainerIndex> last = new WeakReference<>(null);
+
+        /// See [TextTree#of(byte[])].
+        public ObjectNode of(byte[] text) {
+            var index = new ContainerIndex(text, last.get());
+            last = new WeakReference<>(index);
+            return TextTree.of(index);
+        }
     }
 }

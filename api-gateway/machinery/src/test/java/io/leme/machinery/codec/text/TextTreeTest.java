@@ -47,6 +47,23 @@ class TextTreeTest {
     }
 
     @Test
+    void aTreeOfASeriesHasItsOwnTextWhateverCameBefore() throws IOException {
+        var series = new TextTree.Series();
+        for (int seed = 0; seed < 200; seed++) {
+            var random = new Random(seed);
+            ObjectNode object = object(random, 4);
+            for (int step = 0; step < 6; step++) {
+                byte[] text = JsonText.compact(object);
+
+                assertThat(JsonText.pretty(series.of(text)))
+                        .as("seed " + seed)
+                        .isEqualTo(JsonText.pretty(JsonText.parseStored(text)));
+                change(object, random);
+            }
+        }
+    }
+
+    @Test
     void aPartThatIsNotReachedIsNeitherParsedNorWritten() {
         ObjectNode tree = TextTree.of(bytes("{\"a\":{\"no\" JSON},\"b\":{\"c\":1}}"));
         ObjectNode copy = tree.deepCopy();

@@ -34,16 +34,16 @@ public record PodReferences(JsonNode pod) {
     public List<String> secrets() {
         return names(
                 list("imagePullSecrets").map(each -> each.path("name")),
-                inContainers("envFrom", "/secretRef/name"),
-                inContainers("env", "/valueFrom/secretKeyRef/name"),
+                inContainers("envFrom").map(each -> each.at("/secretRef/name")),
+                keyVariables().map(each -> each.at("/valueFrom/secretKeyRef/name")),
                 volumes().flatMap(volume -> SECRETS_OF_VOLUMES.stream().map(volume::at)),
                 projections().map(each -> each.at("/secret/name")));
     }
 
     public List<String> configMaps() {
         return names(
-                inContainers("envFrom", "/configMapRef/name"),
-                inContainers("env", "/valueFrom/configMapKeyRef/name"),
+                inContainers("envFrom").map(each -> each.at("/configMapRef/name")),
+                keyVariables().map(each -> each.at("/valueFrom/configMapKeyRef/name")),
                 volumes().map(each -> each.at("/configMap/name")),
                 projections().map(each -> each.at("/configMap/name")));
     }
@@ -79,17 +79,22 @@ public record PodReferences(JsonNode pod) {
         return volumes().flatMap(volume -> volume.at("/projected/sources").valueStream());
     }
 
-    private Stream<JsonNode> inContainers(String list, String pointer) {
+    private Stream<JsonNode> inContainers(String list) {
         return ContainerView.all(pod.path("spec"))
-                .map(container -> container.json().path(list))
+                .flatMap(container -> container.json().path(list).valueStream());
+    }
+
+    /// The variables that may take their value from a key of a secret or a config map.
+    private Stream<JsonNode> keyVariables() {
+        return ContainerView.all(pod.path("spec"))
+                .map(container -> container.json().path("env"))
                 .filter(PodReferences::mayRefer)
                 .flatMap(JsonNode::valueStream)
-                .filter(PodReferences::mayRefer)
-                .map(each -> each.at(pointer));
+                .filter(PodReferences::mayRefer);
     }
 
     /// False if the text of a part of an environment is at hand, and has no field whose name ends
-    /// with `Ref`, with or without escapes. Most variables are never parsed that way.
+    /// with `KeyRef`, with or without escapes. Most variables are never parsed that way.
     private static boolean mayRefer(JsonNode part) {
         SourceText source = SourceText.of(part);
         if (source == null) {
@@ -102,7 +107,7 @@ public record PodReferences(JsonNode pod) {
                         start.position(),
                         source.length(),
                         StandardCharsets.ISO_8859_1);
-        return text.contains("Ref\"") || text.contains("\\u");
+        return text.contains("KeyRef\"") || text.contains("\\u");
     }
 
     private Stream<JsonNode> list(String field) {

@@ -11,6 +11,7 @@ import io.leme.gateway.authz.node.NodeGraph.Vertex;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceInformer;
 import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.codec.text.TextTree;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.User;
@@ -103,8 +104,7 @@ public final class NodeAuthorizer implements Authorizer, AutoCloseable {
             String resource,
             BiFunction<String, JsonNode, Optional<Use>> edges) {
         catalog.find(new GroupVersionResource(group, "v1", resource))
-                .map(served ->
-                        ResourceInformer.start(served, new GraphUpdater(graph, resource, edges)))
+                .map(served -> ResourceInformer.start(served, new GraphUpdater(resource, edges)))
                 .ifPresent(informers::add);
     }
 
@@ -161,13 +161,21 @@ public final class NodeAuthorizer implements Authorizer, AutoCloseable {
         informers.forEach(ResourceInformer::close);
     }
 
-    private record GraphUpdater(
-            NodeGraph graph, String resource, BiFunction<String, JsonNode, Optional<Use>> edges)
-            implements ResourceInformer.Listener {
+    private final class GraphUpdater implements ResourceInformer.Listener {
+
+        private final String resource;
+        private final BiFunction<String, JsonNode, Optional<Use>> edges;
+        private final TextTree.Series series = new TextTree.Series();
+
+        GraphUpdater(String resource, BiFunction<String, JsonNode, Optional<Use>> edges) {
+            this.resource = resource;
+            this.edges = edges;
+        }
+
         /// Little of a pod is looked at, and nothing of its tree is kept.
         @Override
         public void put(ApiObject object) {
-            put(object.name(), object.withTextTree().tree());
+            put(object.name(), object.view(series));
         }
 
         @Override

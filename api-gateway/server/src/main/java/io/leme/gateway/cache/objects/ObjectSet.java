@@ -3,6 +3,7 @@ package io.leme.gateway.cache.objects;
 import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.gateway.storage.StoredType;
 import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.codec.text.TextTree;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.meta.NamespacedName;
 import java.util.Map;
@@ -31,6 +32,7 @@ public final class ObjectSet {
     private final TextPolicy policy;
     private final boolean indexesNodes;
     private final SharedTexts shared = new SharedTexts();
+    private final TextTree.Series series = new TextTree.Series();
     private final Map<String, EntryTree> byNode = new ConcurrentHashMap<>();
     private volatile EntryTree entries = EntryTree.EMPTY;
     private volatile long bytes;
@@ -58,7 +60,7 @@ public final class ObjectSet {
     /// The value by which an object is indexed. The object remembers it, so a call before [#put]
     /// takes that work out of the lock.
     public String nodeOf(ApiObject object) {
-        return indexesNodes ? object.field(NODE_NAME, type.fields()) : "";
+        return indexesNodes ? object.field(NODE_NAME, type.fields(), series) : "";
     }
 
     /// Adds or replaces an object, and makes its text compact.

@@ -39,7 +39,10 @@ record OwnerGraphNode(
     record Owner(String uid, String apiVersion, String kind, String name, boolean blocks) {}
 
     static OwnerGraphNode of(Resource resource, ApiObject object) {
-        ObjectMeta meta = object.meta();
+        return of(resource, object, object.meta());
+    }
+
+    static OwnerGraphNode of(Resource resource, ApiObject object, ObjectMeta meta) {
         List<Owner> owners = new ArrayList<>();
         for (JsonNode each : meta.metadata().path("ownerReferences")) {
             owners.add(

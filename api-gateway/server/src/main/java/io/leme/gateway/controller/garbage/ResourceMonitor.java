@@ -4,7 +4,9 @@ import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceReflector;
 import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.WatchSignal;
+import io.leme.machinery.codec.text.TextTree;
 import io.leme.machinery.meta.GroupResource;
+import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.ResourceVersionMatch;
 import io.leme.machinery.meta.selector.FieldSelector;
@@ -65,11 +67,13 @@ final class ResourceMonitor implements AutoCloseable {
 
     private void handle(ObjectWatch open) throws InterruptedException {
         Set<String> present = new HashSet<>();
+        var series = new TextTree.Series();
         boolean reading = true;
         while (true) {
             switch (open.next()) {
                 case WatchSignal.Changed(var type, var object) -> {
-                    OwnerGraphNode node = OwnerGraphNode.of(resource, object);
+                    ObjectMeta meta = reading ? ObjectMeta.of(object.view(series)) : object.meta();
+                    OwnerGraphNode node = OwnerGraphNode.of(resource, object, meta);
                     if (reading) {
                         present.add(node.uid());
                     }
