@@ -1,19 +1,14 @@
 package io.leme.gateway.authz.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.authz.Action;
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.Decision;
 import io.leme.gateway.authz.Rule;
 import io.leme.gateway.authz.node.NodeGraph.Use;
-import io.leme.gateway.authz.node.NodeGraph.Vertex;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceInformer;
-import io.leme.machinery.codec.ApiObject;
-import io.leme.machinery.codec.text.TextTree;
 import io.leme.machinery.meta.GroupVersionResource;
-import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.release.Features;
@@ -36,6 +31,7 @@ public final class NodeAuthorizer implements Authorizer, AutoCloseable {
 
     private final Features features;
     private final NodeGraph graph = new NodeGraph();
+    private final List<GraphUpdater> updaters = new CopyOnWriteArrayList<>();
     private final List<ResourceInformer> informers = new CopyOnWriteArrayList<>();
 
     /// The catalog to follow at the first decision that needs the graph; guarded by this.
@@ -103,8 +99,10 @@ public final class NodeAuthorizer implements Authorizer, AutoCloseable {
             String group,
             String resource,
             BiFunction<String, JsonNode, Optional<Use>> edges) {
+        var updater = new GraphUpdater(graph, resource, edges, Thread::startVirtualThread);
+        updaters.add(updater);
         catalog.find(new GroupVersionResource(group, "v1", resource))
-                .map(served -> ResourceInformer.start(served, new GraphUpdater(resource, edges)))
+                .map(served -> ResourceInformer.start(served, updater))
                 .ifPresent(informers::add);
     }
 
@@ -117,12 +115,14 @@ public final class NodeAuthorizer implements Authorizer, AutoCloseable {
         if (node.isEmpty()) {
             return new Decision.NoOpinion("unknown node for user " + GoText.quoted(user.name()));
         }
-        return new KubeletAction(node, asked, this::syncedGraph, features).decide();
+        return new KubeletAction(node, asked, () -> graphOf(node), features).decide();
     }
 
-    private NodeGraph syncedGraph() {
+    /// The graph, with all edges that lead to a node.
+    private NodeGraph graphOf(String node) {
         followDeferred();
         awaitSynced();
+        updaters.forEach(each -> each.complete(node));
         return graph;
     }
 
@@ -159,34 +159,5 @@ public final class NodeAuthorizer implements Authorizer, AutoCloseable {
     public synchronized void close() {
         deferred = null;
         informers.forEach(ResourceInformer::close);
-    }
-
-    private final class GraphUpdater implements ResourceInformer.Listener {
-
-        private final String resource;
-        private final BiFunction<String, JsonNode, Optional<Use>> edges;
-        private final TextTree.Series series = new TextTree.Series();
-
-        GraphUpdater(String resource, BiFunction<String, JsonNode, Optional<Use>> edges) {
-            this.resource = resource;
-            this.edges = edges;
-        }
-
-        /// Little of a pod is looked at, and nothing of its tree is kept.
-        @Override
-        public void put(ApiObject object) {
-            put(object.name(), object.view(series));
-        }
-
-        @Override
-        public void put(NamespacedName name, ObjectNode object) {
-            var source = new Vertex(resource, name.namespace(), name.name());
-            graph.set(source, edges.apply(name.namespace(), object));
-        }
-
-        @Override
-        public void remove(NamespacedName name) {
-            graph.set(new Vertex(resource, name.namespace(), name.name()), Optional.empty());
-        }
     }
 }
