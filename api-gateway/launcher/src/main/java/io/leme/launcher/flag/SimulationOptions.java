@@ -31,7 +31,14 @@ final class SimulationOptions {
                     "With --nodes: time runs this much faster while the cluster only waits, as for"
                             + " cron jobs, TTLs and backoffs.");
 
-    static final List<Option> ALL = List.of(NODES, POD_START_DELAY, TIME_SCALE);
+    private static final Option STRICT =
+            Option.ofSwitch(
+                    SimulationSettings.STRICT_FLAG,
+                    "false",
+                    "With --nodes: nothing stands in for what only a container could do, such as"
+                            + " writing a Secret or answering as a webhook.");
+
+    static final List<Option> ALL = List.of(NODES, POD_START_DELAY, TIME_SCALE, STRICT);
 
     private SimulationOptions() {}
 
@@ -52,7 +59,8 @@ final class SimulationOptions {
                         number(values, NODES, 0, MAX_NODES, problems),
                         delay,
                         number(values, TIME_SCALE, 1, SimulationSettings.MAX_TIME_SCALE, problems),
-                        Optional.empty()));
+                        Optional.empty(),
+                        values.isOn(STRICT)));
     }
 
     private static int number(

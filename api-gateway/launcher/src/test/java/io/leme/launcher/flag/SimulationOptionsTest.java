@@ -19,6 +19,8 @@ class SimulationOptionsTest {
                 .contains(new SimulationSettings(0, Duration.ZERO, 1, Optional.empty()));
         assertThat(cluster("--nodes", "3", "--pod-start-delay=1.5s", "--time-scale=60"))
                 .contains(new SimulationSettings(3, Duration.ofMillis(1500), 60, Optional.empty()));
+        assertThat(cluster("--nodes=1", "--strict-simulation"))
+                .contains(new SimulationSettings(1, Duration.ZERO, 1, Optional.empty(), true));
     }
 
     @ParameterizedTest

@@ -10,12 +10,28 @@ import java.util.Optional;
 /// @param podStartDelay from the binding of a pod until its containers start
 /// @param timeScale seconds of cluster time in an idle second of wall time
 /// @param signer the CA that signs certificate signing requests; empty to sign none
+/// @param strict whether nothing stands in for what only a container could have done, such as
+///   writing a Secret or answering as a webhook
 public record SimulationSettings(
-        int nodes, Duration podStartDelay, long timeScale, Optional<IdentityFiles> signer) {
+        int nodes,
+        Duration podStartDelay,
+        long timeScale,
+        Optional<IdentityFiles> signer,
+        boolean strict) {
+    /// The flag that sets [#strict], for the warnings and events that name it.
+    public static final String STRICT_FLAG = "--strict-simulation";
+
     /// A week in a second.
     public static final long MAX_TIME_SCALE = 604_800;
 
+    /// Settings that are not strict.
+    public SimulationSettings(
+            int nodes, Duration podStartDelay, long timeScale, Optional<IdentityFiles> signer) {
+        this(nodes, podStartDelay, timeScale, signer, false);
+    }
+
     public SimulationSettings withSigner(IdentityFiles authority) {
-        return new SimulationSettings(nodes, podStartDelay, timeScale, Optional.of(authority));
+        return new SimulationSettings(
+                nodes, podStartDelay, timeScale, Optional.of(authority), strict);
     }
 }
