@@ -24,9 +24,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// - `io.leme.client.LemeClient`, connected to an empty store with etcd's API
 /// - [Leme], for the kubeconfig and the name of the namespace
 ///
-/// All tests of the JVM share one server, which starts when it is first needed. Each test has a
-/// namespace of its own, which is the default one of its clients. Static fields and `@BeforeAll`
-/// methods have that of their class.
+/// All classes of the JVM with the same [#nodes] and [#options] share one server, which starts when
+/// it is first needed. Each test has a namespace of its own, which is the default one of its
+/// clients. Static fields and `@BeforeAll` methods have that of their class.
 ///
 /// The system property `leme.emulatedVersion`, such as `1.36`, selects an earlier release of
 /// Kubernetes.
@@ -40,4 +40,11 @@ public @interface EnableLeme {
     /// relative to the working directory, which is that of the module in Maven and Gradle. They are
     /// served before the first test of the class starts.
     String[] crds() default {};
+
+    /// The number of simulated nodes. With nodes the server also has a scheduler and the
+    /// controllers of workloads, so that pods seem to run.
+    int nodes() default 0;
+
+    /// Further options of `leme up`, such as `--time-scale=60`.
+    String[] options() default {};
 }

@@ -13,7 +13,10 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
@@ -56,6 +59,64 @@ final class KubernetesRequests {
         var unused = HttpClient.newHttpClient();
     }
 
+    /// This and the following methods throw an `IllegalStateException` with the server's message if
+    /// it refuses the request.
+    Json get(String path) {
+        return answer(send(request(path).GET()));
+    }
+
+    /// Empty if there is no such object.
+    Optional<Json> find(String path) {
+        HttpResponse<String> response = send(request(path).GET());
+        return response.statusCode() == NOT_FOUND
+                ? Optional.empty()
+                : Optional.of(answer(response));
+    }
+
+    /// @param object as [Json#write] takes it
+    Json post(String path, Map<String, ?> object) {
+        return send("POST", path, "application/json", Json.write(object));
+    }
+
+    /// Sends a JSON merge patch.
+    Json patch(String path, Map<String, ?> patch) {
+        return send("PATCH", path, "application/merge-patch+json", Json.write(patch));
+    }
+
+    /// Does nothing if there is no such object.
+    void delete(String path) {
+        HttpResponse<String> response = send(request(path).DELETE());
+        if (response.statusCode() != NOT_FOUND) {
+            answer(response);
+        }
+    }
+
+    /// Sends any request. An answer without a body has no fields.
+    Json send(String method, String path, String contentType, String body) {
+        return answer(
+                send(
+                        request(path)
+                                .header("Content-Type", contentType)
+                                .method(method, BodyPublishers.ofString(body))));
+    }
+
+    /// Asks until there is a value, for at most a minute.
+    ///
+    /// @param failure the message if there is none
+    static <T> T await(String failure, Supplier<Optional<T>> question) {
+        long start = System.nanoTime();
+        while (true) {
+            Optional<T> value = question.get();
+            if (value.isPresent()) {
+                return value.get();
+            }
+            if (System.nanoTime() - start > TIMEOUT.toNanos()) {
+                throw new IllegalStateException(failure);
+            }
+            LockSupport.parkNanos(PAUSE_NANOS);
+        }
+    }
+
     void createNamespace(String name) {
         create(
                 NAMESPACES,
@@ -84,13 +145,11 @@ final class KubernetesRequests {
         String plural = find(PLURAL, created);
         String group = find(Pattern.compile("\"name\":\"" + plural + "\\.([^\"]+)\""), created);
         String path = "/apis/" + group + "/" + find(VERSION, created) + "/" + plural;
-        long start = System.nanoTime();
-        while (send(request(path + "?limit=1").GET()).statusCode() == NOT_FOUND) {
-            if (System.nanoTime() - start > TIMEOUT.toNanos()) {
-                throw new IllegalStateException(path + " is not served");
-            }
-            LockSupport.parkNanos(PAUSE_NANOS);
-        }
+        await(
+                path + " is not served",
+                () ->
+                        Optional.of(send(request(path + "?limit=1").GET()))
+                                .filter(response -> response.statusCode() != NOT_FOUND));
     }
 
     /// Returns the created object, or an empty text if there is one with its name.
@@ -108,6 +167,20 @@ final class KubernetesRequests {
             throw new IllegalStateException("the API server refuses it: " + response.body());
         }
         return response.body();
+    }
+
+    private static Json answer(HttpResponse<String> response) {
+        String body = response.body();
+        if (response.statusCode() / 100 != 2) {
+            String message = body.startsWith("{") ? Json.parse(body).text("message") : body;
+            throw new IllegalStateException(
+                    "the API server refuses %s %s: %s"
+                            .formatted(
+                                    response.request().method(),
+                                    response.uri().getPath(),
+                                    message));
+        }
+        return Json.parse(body.isEmpty() ? "{}" : body);
     }
 
     private HttpRequest.Builder request(String path) {

@@ -49,6 +49,11 @@ final class KubernetesServer {
         return url;
     }
 
+    /// Sends requests as the administrator.
+    KubernetesRequests requests() {
+        return requests;
+    }
+
     /// The certificate that signs the server's, as PEM in Base64.
     String authority() {
         return authority;

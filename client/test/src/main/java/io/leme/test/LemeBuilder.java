@@ -26,6 +26,11 @@ public final class LemeBuilder {
         return this;
     }
 
+    /// Adds simulated nodes, a scheduler and the controllers of workloads.
+    public LemeBuilder nodes(int count) {
+        return options("--nodes=" + count);
+    }
+
     /// Adds options of `leme up`, such as `--controllers=namespace`.
     public LemeBuilder options(String... more) {
         options.addAll(List.of(more));

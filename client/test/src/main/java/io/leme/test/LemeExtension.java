@@ -3,10 +3,13 @@ package io.leme.test;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,25 +29,23 @@ public final class LemeExtension
         implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, ParameterResolver {
     private static final ExtensionContext.Namespace STORE =
             ExtensionContext.Namespace.create(LemeExtension.class);
+    private static final String VERSION = "--emulated-version";
 
     /// The servers of this JVM. They are not in the store of the root context, because Surefire
     /// gives each class a root context of its own if it reuses its forks. Nobody has to close them:
     /// they end with the JVM.
-    private static final LemeServers SERVERS = new LemeServers(null, options());
-
-    private static List<String> options() {
-        String version = System.getProperty("leme.emulatedVersion", "");
-        return version.isEmpty() ? List.of() : List.of("--emulated-version=" + version);
-    }
+    private static final Map<List<String>, LemeServers> SERVERS_BY_OPTIONS =
+            new ConcurrentHashMap<>();
 
     @Override
     public void beforeAll(ExtensionContext context) {
         Class<?> test = context.getRequiredTestClass();
-        prepare(test);
+        LemeServers servers = servers(context);
+        prepare(test, servers);
         AnnotationSupport.findAnnotation(test, EnableLeme.class)
                 .map(annotation -> Stream.of(annotation.crds()).map(Path::of).toList())
                 .filter(crds -> !crds.isEmpty())
-                .ifPresent(crds -> SERVERS.kubernetes().define(crds));
+                .ifPresent(crds -> servers.kubernetes().define(crds));
         setFields(test, null, context);
     }
 
@@ -82,9 +83,39 @@ public final class LemeExtension
         return ExtensionContextScope.TEST_METHOD;
     }
 
+    /// A nested class without nodes and options has the servers of the class around it.
+    private static LemeServers servers(ExtensionContext context) {
+        List<String> options =
+                annotations(context)
+                        .map(LemeExtension::options)
+                        .filter(each -> !each.isEmpty())
+                        .findFirst()
+                        .orElseGet(ArrayList::new);
+        String version = System.getProperty("leme.emulatedVersion", "");
+        if (!version.isEmpty() && options.stream().noneMatch(each -> each.startsWith(VERSION))) {
+            options.add(VERSION + "=" + version);
+        }
+        return SERVERS_BY_OPTIONS.computeIfAbsent(options, key -> new LemeServers(null, key));
+    }
+
+    private static List<String> options(EnableLeme annotation) {
+        List<String> options = new ArrayList<>(List.of(annotation.options()));
+        if (annotation.nodes() != 0) {
+            options.add("--nodes=" + annotation.nodes());
+        }
+        return options;
+    }
+
+    /// Those of the test's class and of the classes around it, from the inside out.
+    private static Stream<EnableLeme> annotations(ExtensionContext context) {
+        return Stream.concat(
+                AnnotationSupport.findAnnotation(context.getTestClass(), EnableLeme.class).stream(),
+                context.getParent().stream().flatMap(LemeExtension::annotations));
+    }
+
     /// Starts the server for the first class that needs it, and loads the client libraries of that
     /// class meanwhile. Both take about as long.
-    private static void prepare(Class<?> test) {
+    private static void prepare(Class<?> test, LemeServers servers) {
         Stream<Class<?>> types =
                 Stream.concat(
                         fields(test, field -> true).stream().map(Field::getType),
@@ -95,7 +126,7 @@ public final class LemeExtension
         Set<Injectable> wanted =
                 types.flatMap(type -> Injectable.of(type).stream()).collect(Collectors.toSet());
         wanted.remove(Injectable.STORE);
-        if (!wanted.isEmpty() && SERVERS.prepareKubernetes()) {
+        if (!wanted.isEmpty() && servers.prepareKubernetes()) {
             wanted.forEach(TestScope::load);
         }
     }
@@ -107,7 +138,7 @@ public final class LemeExtension
                 context.getStore(STORE)
                         .getOrComputeIfAbsent(
                                 context.getUniqueId(),
-                                id -> new TestScope(SERVERS),
+                                id -> new TestScope(servers(context)),
                                 TestScope.class));
     }
 
