@@ -25,6 +25,11 @@
     <allow pkg="io.leme.simulation.node"/>
   </subpackage>
 
+  <subpackage name="network">
+    <allow pkg="io.leme.simulation.network"/>
+    <allow pkg="io.leme.simulation.node"/>
+  </subpackage>
+
   <subpackage name="controller">
     <allow pkg="io.leme.simulation.controller"/>
 

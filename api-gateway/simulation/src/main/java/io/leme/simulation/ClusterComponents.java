@@ -22,6 +22,8 @@ import io.leme.simulation.controller.time.TimeScaleController;
 import io.leme.simulation.controller.volume.VolumeControllers;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.Informers;
+import io.leme.simulation.network.IngressAddresses;
+import io.leme.simulation.network.LoadBalancerController;
 import io.leme.simulation.node.SimulatedNodes;
 import io.leme.simulation.node.UsageMetrics;
 import io.leme.simulation.node.volume.SimulatedProvisioner;
@@ -71,6 +73,10 @@ public final class ClusterComponents implements AutoCloseable {
         Standby.register(root, shared, "kube-scheduler", Scheduler::register);
         SimulatedNodes.register(nodes, settings);
         SimulatedProvisioner.register(nodes);
+        if (!settings.strict()) {
+            LoadBalancerController.register(root);
+            IngressAddresses.register(root, shared);
+        }
         root.start();
         nodes.start();
     }
