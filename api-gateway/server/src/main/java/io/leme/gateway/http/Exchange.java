@@ -5,6 +5,7 @@ import io.leme.gateway.authz.Action;
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.Decision;
 import io.leme.gateway.http.request.RequestInfo;
+import io.leme.gateway.registry.Resource;
 import io.leme.machinery.meta.User;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// A request, with what the filters have added to it so far.
@@ -34,6 +36,7 @@ public final class Exchange {
     private @Nullable RequestInfo info;
     private User user = User.ANONYMOUS;
     private @Nullable User impersonator;
+    private @Nullable UnaryOperator<Resource> resourceDecorator;
     private boolean served;
     private boolean relayed;
     private boolean compressesWatchList;
@@ -179,6 +182,16 @@ public final class Exchange {
 
     public void setAuthorizer(Authorizer authorizer) {
         decisions = action -> authorizer.decide(user, action);
+    }
+
+    /// Lets the verbs of this request run on a resource that stands in for the requested one.
+    public void setResourceDecorator(UnaryOperator<Resource> decorator) {
+        resourceDecorator = decorator;
+    }
+
+    /// The resource on which the verbs of this request run.
+    public Resource decorated(Resource requested) {
+        return resourceDecorator == null ? requested : resourceDecorator.apply(requested);
     }
 
     public void setCreateCheck(Runnable check) {

@@ -91,7 +91,7 @@ public final class ResourceHandler implements Handler {
         if (verb == null) {
             throw RouteErrors.methodNotAllowed();
         }
-        var call = new ResourceCall(exchange, info, resource.get());
+        var call = new ResourceCall(exchange, info, exchange.decorated(resource.get()));
         ResourceAudit.deprecated(call);
         return verb.apply(call);
     }
