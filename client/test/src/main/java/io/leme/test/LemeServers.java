@@ -100,6 +100,7 @@ final class LemeServers implements AutoCloseable {
         List<String> arguments = new ArrayList<>(List.of("up"));
         arguments.addAll(FOR_TESTS);
         arguments.addAll(List.of("--gateway-port=0", "--client-port=0", "--peer-port=0"));
+        arguments.add("--simulation-api");
         arguments.addAll(options);
         LemeProcess process = start(arguments);
         KubernetesRequests.load();

@@ -14,6 +14,7 @@ import io.leme.gateway.encryption.GeneratedKeyFile;
 import io.leme.gateway.server.AdvertisedAddress;
 import io.leme.gateway.server.GatewayServer;
 import io.leme.launcher.cluster.SimulatedCluster;
+import io.leme.launcher.cluster.SimulationApi;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.machinery.pki.AtomicFiles;
 import io.leme.machinery.pki.IdentityFiles;
@@ -147,8 +148,12 @@ public final class UpCommand implements CommandRunner.Command {
 
     private static void serve(GatewayServer gateway, UpSettings settings, StartupProgress progress)
             throws IOException, InterruptedException {
-        if (settings.cluster().isEmpty()) {
+        if (!settings.simulationApi()) {
             gateway.serve();
+            return;
+        }
+        if (settings.cluster().isEmpty()) {
+            SimulationApi.servedBy(gateway);
             return;
         }
         IdentityFiles signer = SignerKeys.in(settings.data().keys()).authority();

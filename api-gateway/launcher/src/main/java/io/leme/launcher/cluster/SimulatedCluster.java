@@ -1,5 +1,6 @@
 package io.leme.launcher.cluster;
 
+import io.leme.gateway.http.RequestInterceptor;
 import io.leme.gateway.http.connect.ContainerSimulation;
 import io.leme.gateway.inprocess.ServedApi;
 import io.leme.gateway.registry.Resource;
@@ -9,11 +10,13 @@ import io.leme.machinery.clock.ClusterClock;
 import io.leme.simulation.ClusterComponents;
 import java.io.IOException;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /// The simulated cluster, as an extension of a gateway in the same process.
-public record SimulatedCluster(ClusterComponents components, ContainerSimulation simulation)
+public record SimulatedCluster(
+        ClusterComponents components, ContainerSimulation simulation, SimulationApi control)
         implements ApiExtension {
     /// Lets the gateway serve with the cluster's clock, metrics and containers, and returns when it
     /// is ready. The cluster's components are not started yet.
@@ -27,12 +30,20 @@ public record SimulatedCluster(ClusterComponents components, ContainerSimulation
         ClusterComponents.restoreTime(api, clock);
         return new SimulatedCluster(
                 new ClusterComponents(api, api.memory(), clock),
-                SimulationAdapter.of(api.catalog(), clock));
+                SimulationAdapter.of(api.catalog(), clock),
+                SimulationApi.attach(api, clock));
     }
 
     @Override
     public List<Resource> resources() {
-        return SimulatedMetrics.resources(components.usage());
+        List<Resource> resources = new ArrayList<>(SimulatedMetrics.resources(components.usage()));
+        resources.addAll(control.resources());
+        return resources;
+    }
+
+    @Override
+    public Optional<RequestInterceptor> interceptor() {
+        return control.interceptor();
     }
 
     @Override

@@ -42,6 +42,12 @@ final class UpOptions {
                     "For tests: end when standard input ends, as it does when the starting process"
                             + " dies.");
 
+    private static final Option SIMULATION_API =
+            Option.ofSwitch(
+                    "--simulation-api",
+                    "false",
+                    "For tests: serve the API group simulation.leme.io, which injects faults."
+                            + " --nodes implies it.");
     private static final Option FROM =
             new Option(
                     "--from",
@@ -71,6 +77,7 @@ final class UpOptions {
                                     PEER_PORT,
                                     IN_MEMORY,
                                     EXIT_ON_STDIN_CLOSE,
+                                    SIMULATION_API,
                                     FROM,
                                     CALL_SERVERS,
                                     StoreOptions.PREFIX,
@@ -135,6 +142,7 @@ final class UpOptions {
                 inMemory,
                 values.isOn(EXIT_ON_STDIN_CLOSE),
                 cluster,
+                cluster.isPresent() || values.isOn(SIMULATION_API),
                 from,
                 gateway,
                 notices);

@@ -27,6 +27,7 @@ import java.util.Set;
 /// @param inMemory whether the data is in memory and ends with the process
 /// @param exitsWithInput whether the process ends with its standard input
 /// @param cluster controllers, scheduler and simulated nodes; empty to run none
+/// @param simulationApi whether the group `simulation.leme.io` is served
 /// @param from backup of which the store is made; empty to go on with the data directory
 /// @param gateway its further settings
 /// @param notices lines for the log
@@ -42,6 +43,7 @@ public record UpSettings(
         boolean inMemory,
         boolean exitsWithInput,
         Optional<SimulationSettings> cluster,
+        boolean simulationApi,
         Optional<Path> from,
         Gateway gateway,
         List<String> notices) {
@@ -80,6 +82,7 @@ public record UpSettings(
                 inMemory,
                 exitsWithInput,
                 cluster,
+                simulationApi,
                 from,
                 gateway,
                 notices);

@@ -1,5 +1,6 @@
 package io.leme.gateway.server;
 
+import io.leme.gateway.http.RequestInterceptor;
 import io.leme.gateway.http.connect.ContainerSimulation;
 import io.leme.gateway.registry.Resource;
 import java.util.List;
@@ -18,6 +19,11 @@ public interface ApiExtension extends AutoCloseable {
 
     /// Containers that answer for logs, commands and ports in the place of kubelets.
     default Optional<ContainerSimulation> containers() {
+        return Optional.empty();
+    }
+
+    /// Sees the requests of the port, but not those from within the process.
+    default Optional<RequestInterceptor> interceptor() {
         return Optional.empty();
     }
 

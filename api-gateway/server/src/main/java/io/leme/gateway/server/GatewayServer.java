@@ -8,7 +8,6 @@ import io.leme.gateway.controller.flow.FlowConfigController;
 import io.leme.gateway.flow.FlowControl;
 import io.leme.gateway.flow.InFlightLimits;
 import io.leme.gateway.http.Handler;
-import io.leme.gateway.http.connect.ContainerSimulation;
 import io.leme.gateway.http.edge.BrowserHeaders;
 import io.leme.gateway.http.edge.FrontProxyHandler;
 import io.leme.gateway.http.engine.ArmeriaServer;
@@ -190,7 +189,7 @@ public final class GatewayServer implements AutoCloseable {
                         .audited(api.audit());
         E extension = closer.add(extend.apply(served));
         catalog.addComputed(extension.resources());
-        Handler chain = chain(api, flows, metrics, extension.containers());
+        Handler chain = chain(api, flows, metrics, extension);
         checks.attach(api);
         handler.set(FrontProxyHandler.around(chain, settings.trust().proxyHeaders()));
 
@@ -206,16 +205,14 @@ public final class GatewayServer implements AutoCloseable {
     }
 
     private Handler chain(
-            ApiWiring api,
-            FlowControl flows,
-            RequestMetrics metrics,
-            Optional<ContainerSimulation> containers) {
+            ApiWiring api, FlowControl flows, RequestMetrics metrics, ApiExtension extension) {
         RequestLimits limits = settings.serving().limits();
         var deadlines = closer.add(new RequestDeadlineFilter(limits));
         var writer = new ProtobufWriter(schemas.builtIn());
         Optional<String> keysUri = settings.api().tokens().keysUri();
         return HandlerChain.around(
-                GatewayRoutes.of(api, checks, metrics, keysUri, settings.kubelets(), containers),
+                GatewayRoutes.of(
+                        api, checks, metrics, keysUri, settings.kubelets(), extension.containers()),
                 new HandlerChain.Parts(
                         api.access().authenticator(),
                         api.access().authorizer(),
@@ -228,7 +225,8 @@ public final class GatewayServer implements AutoCloseable {
                         Clock.systemUTC()),
                 metrics,
                 writer,
-                schemas.features());
+                schemas.features(),
+                extension.interceptor());
     }
 
     /// The address that the gateway listens on.

@@ -88,7 +88,8 @@ final class InProcessApi implements AutoCloseable {
                                 clock),
                         new RequestMetrics(),
                         new ProtobufWriter(SCHEMAS),
-                        features);
+                        features,
+                        Optional.empty());
     }
 
     /// @param target path and query

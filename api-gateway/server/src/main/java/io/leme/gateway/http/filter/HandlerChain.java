@@ -5,6 +5,7 @@ import io.leme.gateway.authn.Authenticator;
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.flow.RequestLimiter;
 import io.leme.gateway.http.Handler;
+import io.leme.gateway.http.RequestInterceptor;
 import io.leme.gateway.http.audit.AuditFilter;
 import io.leme.gateway.http.audit.AuditIdFilter;
 import io.leme.gateway.telemetry.RequestMetrics;
@@ -13,6 +14,7 @@ import io.leme.machinery.meta.release.Features;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// All filters in the order of execution. It is the order of kube-apiserver, which clients can
 /// observe: an audit ID on every response, and 401 before 429 before 403 before 404.
@@ -40,7 +42,7 @@ public final class HandlerChain {
     /// The full chain of the newest release with its defaults.
     public static Handler around(
             Handler handler, Parts parts, RequestMetrics metrics, ProtobufWriter writer) {
-        return around(handler, parts, metrics, writer, Features.STANDARD);
+        return around(handler, parts, metrics, writer, Features.STANDARD, Optional.empty());
     }
 
     /// The full chain, which ends in the handler.
@@ -52,7 +54,8 @@ public final class HandlerChain {
             Parts parts,
             RequestMetrics metrics,
             ProtobufWriter writer,
-            Features features) {
+            Features features,
+            Optional<RequestInterceptor> interceptor) {
         List<Filter> filters = new ArrayList<>();
         filters.add(new AuditIdFilter(parts.clock())::handle);
         filters.add(new CacheControlFilter());
@@ -74,10 +77,18 @@ public final class HandlerChain {
             filters.add(AuditFilter::receive);
         }
         filters.add(new ImpersonationFilter(parts.authorizer(), features));
+        interceptor.map(HandlerChain::intercepting).ifPresent(filters::add);
         filters.add(new FlowControlFilter(parts.flows()));
         filters.add(new AuthorizationFilter(parts.authorizer()));
         filters.add(new MemoryFilter());
         return Filter.chain(filters, handler);
+    }
+
+    private static Filter intercepting(RequestInterceptor interceptor) {
+        return (exchange, next) -> {
+            interceptor.intercept(exchange);
+            return next.handle(exchange);
+        };
     }
 
     /// The chain until authentication and authorization are available, around a handler whose

@@ -1,0 +1,33 @@
+package io.leme.launcher.cluster;
+
+import io.leme.gateway.inprocess.ServedApi;
+import io.leme.gateway.registry.Resource;
+import io.leme.gateway.server.ApiExtension;
+import io.leme.gateway.server.GatewayServer;
+import java.io.IOException;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The group `simulation.leme.io`, by which tests control the cluster, as an extension of a
+/// gateway.
+public final class SimulationApi implements ApiExtension {
+    private final List<Resource> resources = new ArrayList<>();
+
+    private SimulationApi() {}
+
+    /// Lets a gateway without simulated nodes serve the group, and returns when it is ready.
+    public static void servedBy(GatewayServer gateway) throws IOException, InterruptedException {
+        InstantSource clock = InstantSource.system();
+        gateway.serve(clock, api -> attach(api, clock));
+    }
+
+    static SimulationApi attach(ServedApi api, InstantSource clock) {
+        return new SimulationApi();
+    }
+
+    @Override
+    public List<Resource> resources() {
+        return List.copyOf(resources);
+    }
+}
