@@ -95,6 +95,12 @@ public final class WorkQueue<K> implements AutoCloseable {
         failures.remove(key);
     }
 
+    /// Adds the keys that have failed, and begins their backoffs anew.
+    public synchronized void forgetFailures() {
+        failures.keySet().forEach(this::add);
+        failures.clear();
+    }
+
     /// Starts no worker until [#resume].
     public synchronized void pause() {
         paused = true;

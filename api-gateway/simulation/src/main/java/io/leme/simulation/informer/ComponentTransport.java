@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /// The transport of a component: it tells the informers of its writes, and refuses all requests
-/// once the component has stopped, so that a sync that is under way can't write any more.
+/// once the component has stopped or paused, so that a sync that is under way can't write any more.
 final class ComponentTransport implements ApiTransport {
     private final ApiTransport next;
     private final Informers informers;
@@ -46,6 +46,9 @@ final class ComponentTransport implements ApiTransport {
     private ApiTransport running() {
         if (stopped.getAsBoolean()) {
             throw ApiErrors.serviceUnavailable("the component has stopped");
+        }
+        if (informers.pause().isOn()) {
+            throw ApiErrors.serviceUnavailable("the cluster is being reset");
         }
         return next;
     }

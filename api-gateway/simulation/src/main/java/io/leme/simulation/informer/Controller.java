@@ -89,6 +89,11 @@ public final class Controller {
         queue.resume();
     }
 
+    /// Lets the keys that have failed try again at once.
+    void forgetFailures() {
+        queue.forgetFailures();
+    }
+
     void close() {
         queue.close();
         timers.cancelAll();
@@ -99,7 +104,7 @@ public final class Controller {
         public boolean process(NamespacedName key) throws InterruptedException {
             timers.cancel(key);
             try {
-                sync.accept(key);
+                context.pause().run(() -> sync.accept(key));
                 return true;
             } finally {
                 context.awaitWrites();

@@ -39,7 +39,7 @@ public final class ControllerContext implements AutoCloseable {
     public ControllerContext(Shared shared, String component) {
         this.shared = shared;
         this.component = component;
-        this.events = new EventSink(shared.clock(), shared.random());
+        this.events = new EventSink(shared.clock(), shared.random(), shared.informers().pause());
     }
 
     /// A client under a service account of `kube-system`, such as `job-controller`. Kubernetes has
@@ -114,6 +114,29 @@ public final class ControllerContext implements AutoCloseable {
         closer.add(component, action::run);
     }
 
+    /// From [#start] on, runs an action at the end of each reset of the cluster, when the informers
+    /// show the restored objects and no sync runs. It drops what the component remembers beside the
+    /// objects, and may enqueue keys. It must not block, and its cost must not follow the number of
+    /// pods.
+    public void onReset(Runnable action) {
+        subscriptions.add(() -> onStop(pause().atEnd(action)));
+    }
+
+    /// From [#start] on, tells the key of each object that a reset of the cluster changes.
+    public void onRestored(Informer informer, Consumer<NamespacedName> action) {
+        listen(
+                informer,
+                change -> {
+                    if (pause().isOn()) {
+                        action.accept(change.object().key());
+                    }
+                });
+    }
+
+    ComponentPause pause() {
+        return shared.informers().pause();
+    }
+
     public boolean isStopped() {
         return closer.isClosed();
     }
@@ -121,6 +144,8 @@ public final class ControllerContext implements AutoCloseable {
     /// Waits until the informers are filled, then calls the listeners and starts the controllers.
     public void start() throws InterruptedException {
         awaitWrites();
+        onReset(events::forget);
+        onReset(() -> controllers.forEach(Controller::forgetFailures));
         subscriptions.forEach(Runnable::run);
         controllers.forEach(Controller::start);
     }

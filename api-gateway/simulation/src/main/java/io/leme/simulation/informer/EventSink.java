@@ -54,6 +54,9 @@ final class EventSink {
     /// events of the same instant get different names.
     private long lastNameNanos;
 
+    /// The occurrences up to this number are from before the last reset of the cluster.
+    private long outdated;
+
     /// Who reports about which object.
     record Subject(String source, String host, OwnerReference object, String namespace) {}
 
@@ -63,7 +66,7 @@ final class EventSink {
 
     private record Written(NamespacedName name, int count) {}
 
-    EventSink(ClusterClock clock, RandomGenerator random) {
+    EventSink(ClusterClock clock, RandomGenerator random, ComponentPause pause) {
         this.clock = clock;
         this.random = random;
         this.queue =
@@ -71,7 +74,10 @@ final class EventSink {
                         QueueThreads.inCluster("events", clock),
                         1,
                         Backoff.upTo(REFILL),
-                        this::process);
+                        occurrence -> {
+                            pause.run(() -> write(occurrence));
+                            return true;
+                        });
     }
 
     void add(Event event, ApiClient client) {
@@ -81,15 +87,22 @@ final class EventSink {
         }
     }
 
+    /// Drops the events that wait, and the memory of those that were written. Called in a pause.
+    void forget() {
+        outdated = recorded.get();
+        written.clear();
+        refilled.clear();
+    }
+
     void close() {
         queue.close();
     }
 
     /// An event that can't be written is not retried.
-    private boolean process(Occurrence occurrence) {
+    private void write(Occurrence occurrence) {
         waiting.decrementAndGet();
         try {
-            if (isWithinRate(occurrence)) {
+            if (occurrence.number() > outdated && isWithinRate(occurrence)) {
                 Written before = written.get(occurrence.event());
                 Written after = before == null ? create(occurrence, 1) : repeat(occurrence, before);
                 remember(written, occurrence.event(), after);
@@ -99,7 +112,6 @@ final class EventSink {
         } catch (RuntimeException broken) {
             LOG.warn("An event was dropped.", broken);
         }
-        return true;
     }
 
     private boolean isWithinRate(Occurrence occurrence) {

@@ -20,12 +20,18 @@ public final class Informers implements AutoCloseable {
     private final ApiTransport transport;
     private final LongConsumer memory;
     private final Map<ApiKind, ListWatch> started = new ConcurrentHashMap<>();
+    private final ComponentPause pause = new ComponentPause();
 
     /// @param transport of a user who may list and watch all kinds
     /// @param memory is told by how many bytes the cached objects have grown or shrunk
     public Informers(ApiTransport transport, LongConsumer memory) {
         this.memory = memory;
         this.transport = transport;
+    }
+
+    /// Of all components that share these informers.
+    public ComponentPause pause() {
+        return pause;
     }
 
     Informer of(ApiKind kind) {

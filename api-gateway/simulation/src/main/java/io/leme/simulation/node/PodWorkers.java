@@ -63,6 +63,7 @@ final class PodWorkers {
     static void register(ControllerContext context, Duration startDelay) {
         var workers = new PodWorkers(context, startDelay);
         var triggers = new PodTriggers(workers.pods, workers.controller);
+        context.onRestored(workers.pods, workers.records::remove);
         context.listen(workers.pods, triggers::onPod);
         context.listen(workers.nodes, triggers::onNode);
         workers.references.informers().forEach(each -> context.listen(each, triggers::onReference));

@@ -48,6 +48,7 @@ final class FailureWriter {
         this.pods = context.informer(ApiKind.POD);
         this.events = context.events(client, Scheduler.NAME);
         this.controller = context.controller("scheduler-failures", WORKERS, this::sync);
+        context.onReset(unwritten::clear);
     }
 
     /// @param nominatedNode empty if there is none

@@ -94,6 +94,8 @@ final class PodBinder {
                 storage.volumes(), change -> recheck(plan -> plan.concerns(change.object())));
         context.listen(
                 nodes, change -> recheck(plan -> plan.node().equals(change.object().name())));
+        context.onReset(assignments::clear);
+        context.onReset(withClaims::clear);
         context.onStop(() -> assignments.values().forEach(each -> each.decided.countDown()));
     }
 

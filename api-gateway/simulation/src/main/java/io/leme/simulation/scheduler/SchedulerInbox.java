@@ -72,6 +72,13 @@ final class SchedulerInbox {
         wakeLoop.run();
     }
 
+    /// Drops the outcomes of writes.
+    void forgetWrites() {
+        synchronized (notices) {
+            notices.removeIf(each -> each instanceof WriteFailed || each instanceof VictimsDeleted);
+        }
+    }
+
     /// The oldest notice.
     @Nullable Notice poll() {
         synchronized (notices) {

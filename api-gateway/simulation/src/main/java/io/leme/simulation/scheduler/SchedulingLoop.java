@@ -61,6 +61,16 @@ final class SchedulingLoop {
         this.tracker = new PodTracker(model, queue, reservations, hints);
         this.search = new NodeSearch(context, model, storage, reservations);
         this.controller = context.controller("scheduler", 1, _ -> sync());
+        context.onReset(this::requeueAll);
+    }
+
+    /// Takes back all decisions that are not written yet.
+    private void requeueAll() {
+        inbox.forgetWrites();
+        for (NamespacedName key : queue.keys()) {
+            tracker.update(key, Optional.empty());
+            inbox.add(new SchedulerInbox.PodChanged(key));
+        }
     }
 
     /// Threads: any.

@@ -51,6 +51,10 @@ final class SchedulingQueue {
         return Optional.ofNullable(all.get(key));
     }
 
+    List<NamespacedName> keys() {
+        return List.copyOf(all.keySet());
+    }
+
     void add(PendingPod pod) {
         var queued = new QueuedPod(pod);
         all.put(pod.key(), queued);

@@ -55,6 +55,10 @@ public final class AutoscalerController {
     private void listen() {
         controller.watch(autoscalers, change -> !keepsSpec(change));
         context.listen(pods, this::podChanged);
+        context.onReset(() -> {
+            states.keySet().forEach(controller::enqueue);
+            states.clear();
+        });
         for (ApiKind kind :
                 List.of(
                         ApiKind.DEPLOYMENT,

@@ -52,6 +52,7 @@ public final class CronJobController {
     public static void register(ControllerContext context) {
         var self = new CronJobController(context);
         self.controller.watch(self.cronJobs);
+        context.onRestored(self.cronJobs, self.scheduleChanges::forget);
         context.listen(self.jobs, self::jobChanged);
     }
 

@@ -61,6 +61,7 @@ public final class DaemonSetController {
 
     private void watch() {
         controller.watch(sets);
+        context.onReset(backoffs::clear);
         ownership.watch(context, controller, sets);
         history.watch(context, controller, sets);
         context.listen(

@@ -27,6 +27,10 @@ final class CompletedEvictions {
         return Set.copyOf(podsByBudget.getOrDefault(budget, Set.of()));
     }
 
+    synchronized void forgetAll() {
+        podsByBudget.clear();
+    }
+
     synchronized void forget(NamespacedName budget, Set<String> pods) {
         Set<String> noted = podsByBudget.get(budget);
         if (noted != null && noted.removeAll(pods) && noted.isEmpty()) {

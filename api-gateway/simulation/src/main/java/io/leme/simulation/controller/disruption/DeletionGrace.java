@@ -28,6 +28,7 @@ final class DeletionGrace {
     DeletionGrace(ControllerContext context, Controller controller) {
         this.wallTime = context.clock().wallTimers();
         this.controller = controller;
+        context.onReset(seen::clear);
     }
 
     /// Whether the announcement was first seen less than the grace ago. If so, the key is synced

@@ -54,6 +54,7 @@ public final class DisruptionController {
 
     private void listen() {
         controller.watch(budgets);
+        context.onReset(completed::forgetAll);
         context.listen(pods, this::podChanged);
         scale.workloads().forEach(workloads -> context.listen(workloads, this::workloadChanged));
     }

@@ -57,6 +57,7 @@ final class EndpointsController {
                     }
                 });
         queue.watch(context);
+        context.onReset(deletedServices::clear);
         context.listen(endpoints, change -> queue.enqueue(change.object().key()));
     }
 

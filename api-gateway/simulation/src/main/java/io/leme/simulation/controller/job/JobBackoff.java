@@ -77,6 +77,10 @@ final class JobBackoff {
         }
     }
 
+    void forgetAll() {
+        ofDeletedPods.clear();
+    }
+
     void forget(NamespacedName job) {
         ofDeletedPods.remove(job);
     }

@@ -39,6 +39,7 @@ public final class JobController {
     public static void register(ControllerContext context) {
         var self = new JobController(context);
         var triggers = new JobTriggers(self.jobs, new SyncPacing(context, self.controller));
+        context.onReset(self.backoff::forgetAll);
         context.listen(self.jobs, triggers::jobChanged);
         context.listen(context.informer(ApiKind.POD), triggers::podChanged);
         OrphanedJobPods.register(context, self.client);

@@ -47,6 +47,7 @@ final class HeartbeatMonitor {
     void watch(ControllerContext context) {
         context.listen(context.informer(ApiKind.NODE), this::nodeChanged);
         context.listen(context.informer(ApiKind.LEASE), this::leaseChanged);
+        context.onRestored(context.informer(ApiKind.NODE), node -> heard(node.name()));
         checks.enqueueAfterWallTime(CHECK, PERIOD);
     }
 

@@ -53,6 +53,10 @@ final class TaintEvictionController {
         var eviction = new TaintEvictionController(context);
         context.listen(eviction.nodes, eviction::nodeChanged);
         context.listen(eviction.pods, eviction::podChanged);
+        context.onReset(() -> {
+            eviction.countdowns.keySet().forEach(eviction.controller::enqueue);
+            eviction.countdowns.clear();
+        });
     }
 
     private void nodeChanged(Change change) {

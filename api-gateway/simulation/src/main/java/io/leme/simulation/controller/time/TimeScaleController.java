@@ -85,6 +85,10 @@ public final class TimeScaleController {
             bound = store(holder, Math.max(bound, Math.min(wanted, MAX_OFFSET_SECONDS)));
             nextRaise = now.plus(INTERVAL);
         }
+        if (bound < clock.offset().toSeconds()) {
+            // A reset of the cluster has restored an earlier bound.
+            bound = store(holder, clock.offset().toSeconds() + 1);
+        }
         lastScale = scale;
         thread.setSpeed(scale, Duration.ofSeconds(bound));
         if (scale > 1) {

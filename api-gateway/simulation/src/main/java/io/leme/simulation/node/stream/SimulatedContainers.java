@@ -45,6 +45,11 @@ public final class SimulatedContainers {
         return new LogStream(new PodContainer(pod, container), options, pods);
     }
 
+    /// The files that commands have written so far.
+    public WrittenFiles.Saved saveFiles() {
+        return written.save();
+    }
+
     public boolean isRunning(ObjectNode pod, String container) {
         return new PodContainer(pod, container).isRunning();
     }

@@ -41,6 +41,25 @@ public final class WrittenFiles {
         bufferBytes += bytes;
     }
 
+    /// The files of all containers at one moment. They share their contents with the present ones.
+    ///
+    /// @param bytes the memory that they can keep in use
+    /// @param restore makes them the present files, any number of times
+    public record Saved(long bytes, Runnable restore) {}
+
+    public synchronized Saved save() {
+        Map<String, Map<String, FileEntry>> saved = new LinkedHashMap<>();
+        layers.forEach((container, layer) -> saved.put(container, Map.copyOf(layer.entries)));
+        return new Saved(totalBytes, () -> restore(saved));
+    }
+
+    private synchronized void restore(Map<String, Map<String, FileEntry>> saved) {
+        layers.clear();
+        totalBytes = 0;
+        saved.forEach((container, entries) ->
+                entries.forEach((path, entry) -> put(container, path, entry)));
+    }
+
     /// A copy of the changes of one container.
     synchronized Map<String, FileEntry> of(String container) {
         Layer layer = layers.get(container);
