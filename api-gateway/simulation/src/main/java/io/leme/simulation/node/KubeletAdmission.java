@@ -9,13 +9,14 @@ import io.leme.machinery.placement.ResourceVector;
 import io.leme.machinery.placement.Taint;
 import io.leme.machinery.placement.Tolerations;
 import io.leme.machinery.view.Condition;
+import io.leme.simulation.node.check.SysctlAllowlist;
 import io.leme.simulation.node.pod.PodHost;
 import io.leme.simulation.node.pod.PodResize;
 import java.util.List;
 import java.util.Optional;
 
-/// Decides whether a pod fits on its node beside the pods that were admitted before. It matters for
-/// pods that were bound without a scheduler, and for pods that grow.
+/// Decides whether a node allows a pod, and has room for it beside the pods that were admitted
+/// before. Room matters for pods that were bound without a scheduler, and for pods that grow.
 ///
 /// @param neighbors the other admitted pods of the node that have not ended
 record KubeletAdmission(KubeObject pod, KubeObject node, List<KubeObject> neighbors) {
@@ -23,7 +24,11 @@ record KubeletAdmission(KubeObject pod, KubeObject node, List<KubeObject> neighb
 
     /// Empty if the pod is admitted.
     Optional<PodHost.Refusal> refusal() {
-        return otherOperatingSystem().or(this::misfit);
+        return new SysctlAllowlist(node)
+                .refusal(pod.spec())
+                .map(message -> new PodHost.Refusal("SysctlForbidden", message))
+                .or(this::otherOperatingSystem)
+                .or(this::misfit);
     }
 
     private Optional<PodHost.Refusal> otherOperatingSystem() {

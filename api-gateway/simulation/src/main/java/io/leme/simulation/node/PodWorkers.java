@@ -14,6 +14,7 @@ import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.EventRecorder;
 import io.leme.simulation.informer.Informer;
 import io.leme.simulation.informer.ObjectIndex;
+import io.leme.simulation.node.check.PodChecks;
 import io.leme.simulation.node.pod.PodHost;
 import io.leme.simulation.node.pod.PodLifecycle;
 import io.leme.simulation.node.pod.PodStep;
@@ -45,6 +46,7 @@ final class PodWorkers {
     private final Informer nodes;
     private final AddressPool addresses;
     private final MissingReferences references;
+    private final PodChecks checks;
     private final Controller controller;
 
     /// At most one for each pod that has not ended.
@@ -57,6 +59,7 @@ final class PodWorkers {
         this.nodes = context.informer(ApiKind.NODE);
         this.addresses = AddressPool.ofPods(pods);
         this.references = new MissingReferences(context);
+        this.checks = new PodChecks(context);
         this.controller = context.controller("kubelet", WORKERS, this::sync);
     }
 
@@ -175,12 +178,14 @@ final class PodWorkers {
 
         @Override
         public Optional<String> mountFailure() {
-            return references.mountFailure(pod);
+            return references.mountFailure(pod).or(() -> checks.mountFailure(pod));
         }
 
         @Override
         public Optional<String> environmentFailure(JsonNode container) {
-            return references.environmentFailure(pod, container);
+            return references
+                    .environmentFailure(pod, container)
+                    .or(() -> checks.configFailure(pod, container));
         }
 
         @Override

@@ -9,6 +9,7 @@ import io.leme.machinery.placement.Taint;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.EventRecorder;
 import io.leme.simulation.informer.Informer;
+import io.leme.simulation.node.check.SysctlAllowlist;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -93,7 +94,7 @@ record SimulatedNode(KubeObject object) {
 
     /// A message for each annotation with a wrong value.
     List<String> problems() {
-        List<String> problems = new ArrayList<>();
+        List<String> problems = new ArrayList<>(new SysctlAllowlist(object).problems());
         if (!List.of("ready", NOT_READY, SimulationKeys.SILENT).contains(state())) {
             problems.add(
                     "The annotation %s must be ready, not-ready or silent"

@@ -1,17 +1,15 @@
 package io.leme.simulation.node.pod;
 
-import io.leme.machinery.apiclient.KubeObject;
+import io.leme.simulation.node.check.PodChecks;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /// Moves one container through its states, up to the time of a step.
 final class ContainerLifecycle {
-    /// A registry in the top-level domain that is reserved for names that don't exist.
-    private static final Pattern INVALID_REGISTRY = Pattern.compile("[^/]*\\.invalid(:[0-9]+)?/.*");
+    private static final String HOOK_FAILED = "PostStartHookError";
 
     private final ContainerSpec spec;
     private final ContainerReport report;
@@ -52,6 +50,10 @@ final class ContainerLifecycle {
         do {
             if (report.isRunning()) {
                 run(Optional.empty());
+                if (report.waitingReason().equals(HOOK_FAILED)) {
+                    // The restart is left to the next step, so that a watch sees this reason.
+                    return;
+                }
             }
         } while (mayStart && report.isWaiting() && tryStart());
     }
@@ -91,6 +93,7 @@ final class ContainerLifecycle {
             interrupted |= stop.isPresent() && restarts;
             if (stop.isEmpty() && restarts) {
                 report.awaitRestart();
+                spec.hookFailure("postStart").ifPresent(why -> report.waitFor(HOOK_FAILED, why));
             } else if (spec.role() == ContainerSpec.Role.INIT && !spec.isSidecar()) {
                 report.setProbed(false, report.hasSucceeded());
             }
@@ -105,20 +108,34 @@ final class ContainerLifecycle {
     /// stops.
     private RunPlan.Exit exitOf(RunPlan plan, Optional<GracePeriod> stop) {
         RunPlan.Exit exit = plan.ownExit();
+        if (spec.hookFailure("postStart").isPresent()) {
+            step.notices().add(warning("FailedPostStartHook", "PostStartHook failed"));
+            noteKilling(killing("FailedPostStartHook"));
+            var grace =
+                    GracePeriod.of(report.run().started(), ContainerSpec.gracePeriod(spec.pod()));
+            exit = earlier(plan.stoppedIn(grace), exit);
+        }
         RunPlan.ProbeFailure failure = plan.probeFailure();
         Instant failed = failure.grace().begin();
         if (stop.isEmpty() && failed.isBefore(exit.at()) && step.reached(failed)) {
             String probe = failure.probe().toLowerCase(Locale.ROOT);
             step.notices().add(unhealthy(failure.probe()));
-            step.notices().add(restarting("failed " + probe + " probe"));
+            noteKilling(restarting("failed " + probe + " probe"));
             return earlier(exit, plan.stoppedIn(failure.grace()));
         }
         if (stop.isPresent() && stop.get().begin().isBefore(exit.at())) {
             interrupted = true;
-            step.notices().add(killing("Stopping container " + spec.name()));
+            noteKilling(killing("Stopping container " + spec.name()));
             return earlier(exit, plan.stoppedIn(stop.get()));
         }
         return exit;
+    }
+
+    private void noteKilling(PodEvent killing) {
+        step.notices().add(killing);
+        if (spec.hookFailure("preStop").isPresent()) {
+            step.notices().add(warning("FailedPreStopHook", "PreStopHook failed"));
+        }
     }
 
     private static RunPlan.Exit earlier(RunPlan.Exit one, RunPlan.Exit other) {
@@ -126,13 +143,15 @@ final class ContainerLifecycle {
     }
 
     private void probe(RunPlan plan) {
-        boolean started = step.reached(plan.started());
+        boolean started = spec.hookFailure("postStart").isEmpty() && step.reached(plan.started());
         boolean serves = spec.role() == ContainerSpec.Role.MAIN || spec.isSidecar();
         boolean ready = serves && started && step.reached(plan.ready());
         report.setProbed(started, ready);
         if (started && !ready && plan.firstUnready().filter(step::reached).isPresent()) {
             step.notices().add(unhealthy("Readiness"));
         }
+        plan.probeErrors(step::reached)
+                .forEach(text -> step.notices().add(warning("Unhealthy", text)));
     }
 
     private boolean tryStart() {
@@ -143,15 +162,14 @@ final class ContainerLifecycle {
         if (step.reached(report.finished().plus(backoff))) {
             return tryStart(report.run().nextBackoffs(report.finished()));
         }
-        if (!isPullFailure(report.waitingReason())) {
+        if (!ImagePulls.isFailure(report.waitingReason())) {
             backOff(backoff);
         }
         return false;
     }
 
     private void backOff(Duration backoff) {
-        KubeObject pod = spec.pod();
-        String where = pod.name() + "_" + pod.namespace() + "(" + pod.uid() + ")";
+        String where = PodChecks.describe(spec.pod());
         String minutes = backoff.toMinutes() == 0 ? "" : backoff.toMinutes() + "m";
         if (!report.waitingReason().equals("CrashLoopBackOff")) {
             String message = "Back-off restarting failed container " + spec.name() + " in pod ";
@@ -165,16 +183,10 @@ final class ContainerLifecycle {
 
     private boolean tryStart(int backoffs) {
         report.setImage(spec.image());
-        Duration pull = spec.stage(Stage.PULLED).orElse(Duration.ZERO);
-        if (!Delays.isFinite(pull) || INVALID_REGISTRY.matcher(spec.image()).matches()) {
-            failPull();
+        if (!new ImagePulls(spec, report, host, step).areDone()) {
             return false;
         }
-        if (pull.isPositive() && !step.reached(host.startsAt().plus(pull))) {
-            report.waitFor("ContainerCreating", "");
-            return false;
-        }
-        Optional<String> failure = host.environmentFailure(spec.json());
+        Optional<String> failure = targetFailure().or(() -> host.environmentFailure(spec.json()));
         if (failure.isPresent()) {
             report.waitFor("CreateContainerConfigError", failure.get());
             step.notices().add(warning("Failed", "Error: " + failure.get()));
@@ -185,23 +197,12 @@ final class ContainerLifecycle {
         return true;
     }
 
-    /// Reports `ErrImagePull` in one step and `ImagePullBackOff` from the next on, so that a watch
-    /// sees both.
-    private void failPull() {
-        String image = '"' + spec.image() + '"';
-        String cause = "failed to resolve reference " + image + ": not found";
-        if (isPullFailure(report.waitingReason())) {
-            String message = "Back-off pulling image " + image;
-            report.waitFor("ImagePullBackOff", message + ": ErrImagePull: " + cause);
-            step.notices().add(PodEvent.normal(spec.fieldPath(), "BackOff", message));
-        } else {
-            report.waitFor("ErrImagePull", cause);
-            step.notices().add(warning("Failed", "Failed to pull image " + image + ": " + cause));
-        }
-    }
-
-    private static boolean isPullFailure(String reason) {
-        return reason.equals("ErrImagePull") || reason.equals("ImagePullBackOff");
+    /// An ephemeral container joins the namespaces of its target, which must have been created.
+    private Optional<String> targetFailure() {
+        String target = spec.json().path("targetContainerName").asText("");
+        return target.isEmpty() || ContainerReport.hasRun(step.status(), target)
+                ? Optional.empty()
+                : Optional.of("unable to find target container " + target);
     }
 
     private PodEvent unhealthy(String probe) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.meta.KubernetesTime;
 import java.time.Instant;
+import java.util.stream.Stream;
 
 /// The status of one container, changed in place. It has the fields that the server returns, so
 /// that an unchanged status is equal to the stored one.
@@ -30,6 +31,13 @@ record ContainerReport(ObjectNode json) {
         boolean initializes = !spec.pod().spec().path("initContainers").isEmpty();
         report.waitFor(initializes ? "PodInitializing" : "ContainerCreating", "");
         return report;
+    }
+
+    /// Whether a container or an init container of this name has ever started.
+    static boolean hasRun(ObjectNode status, String name) {
+        return Stream.of(ContainerSpec.Role.INIT, ContainerSpec.Role.MAIN)
+                .flatMap(role -> status.path(role.statusList).valueStream())
+                .anyMatch(each -> name.equals(each.path("name").asText()) && each.has(ID));
     }
 
     boolean isRunning() {

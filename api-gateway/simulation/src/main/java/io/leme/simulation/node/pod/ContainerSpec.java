@@ -5,6 +5,7 @@ import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.placement.Operator;
 import io.leme.machinery.view.ContainerView;
 import io.leme.machinery.view.RestartPolicy;
+import io.leme.simulation.node.check.PodChecks;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -72,6 +73,23 @@ record ContainerSpec(KubeObject pod, Role role, JsonNode json) {
         return holder.hasNonNull("restartPolicy")
                 ? policy.is(holder.path("restartPolicy"))
                 : policy == RestartPolicy.ALWAYS;
+    }
+
+    /// The kubelet's message for a hook that can't be tried.
+    ///
+    /// @param name `postStart` or `preStop`
+    Optional<String> hookFailure(String name) {
+        JsonNode hook = json.path("lifecycle").path(name);
+        return PodChecks.portFailure(json, hook)
+                .filter(_ -> hook.has("httpGet"))
+                .map(why ->
+                        ("HTTP lifecycle hook (%s) for Container \"%s\" in Pod \"%s\""
+                                        + " failed - error: %s")
+                                .formatted(
+                                        hook.at("/httpGet/path").asText(""),
+                                        name(),
+                                        PodChecks.describe(pod),
+                                        why));
     }
 
     /// How long the `preStop` hook takes.

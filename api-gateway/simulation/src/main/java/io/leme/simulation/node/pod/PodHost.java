@@ -21,7 +21,7 @@ public interface PodHost {
     /// Why the volumes of the pod can't be mounted; empty if they can.
     Optional<String> mountFailure();
 
-    /// Why the environment of a container can't be built; empty if it can.
+    /// Why the environment, mounts or user of a container can't be set up; empty if they can.
     Optional<String> environmentFailure(JsonNode container);
 
     /// Why the node evicts the pod; empty if it does not.

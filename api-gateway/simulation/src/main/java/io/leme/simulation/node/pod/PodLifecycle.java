@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.view.PodPhase;
+import io.leme.simulation.node.check.PodChecks;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,8 +109,15 @@ public final class PodLifecycle {
         if (status.has("podIP")) {
             return true;
         }
-        Optional<String> failure = host.mountFailure();
-        failure.ifPresent(text -> step.notices().add(PodEvent.warning("", "FailedMount", text)));
+        Optional<PodEvent> failure =
+                host.mountFailure()
+                        .map(text -> PodEvent.warning("", "FailedMount", text))
+                        .or(() ->
+                                PodChecks.sandboxFailure(pod)
+                                        .map(text ->
+                                                PodEvent.warning(
+                                                        "", "FailedCreatePodSandBox", text)));
+        failure.ifPresent(step.notices()::add);
         if (failure.isPresent() || !step.reached(host.startsAt())) {
             return false;
         }

@@ -3,8 +3,12 @@ package io.leme.simulation.node.pod;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /// The times of one run of a container, which follow from its command, its probes and its stages.
 final class RunPlan {
@@ -27,7 +31,7 @@ final class RunPlan {
         this.start = start;
         this.staged =
                 spec.stage(Stage.FIRST_RUNS).map(n -> earlierRuns.getAsLong() < n).orElse(true);
-        this.startup = ProbeSchedule.of(spec.json().path("startupProbe"), start, start);
+        this.startup = ProbeSchedule.of(spec.json(), "startupProbe", start, start);
     }
 
     Instant started() {
@@ -42,8 +46,25 @@ final class RunPlan {
     Optional<Instant> firstUnready() {
         ProbeSchedule readiness = probe("readinessProbe");
         return Optional.of(readiness.first())
-                .filter(_ -> !readiness.probe().isMissingNode())
+                .filter(_ -> !readiness.probe().isMissingNode() && readiness.error().isEmpty())
                 .filter(after(Stage.READY, Duration.ZERO)::isAfter);
+    }
+
+    /// A message for each probe that can't be tried, once its first attempt is due.
+    List<String> probeErrors(Predicate<Instant> isDue) {
+        List<String> errors = new ArrayList<>();
+        for (String name : List.of("Startup", "Liveness", "Readiness")) {
+            ProbeSchedule schedule =
+                    name.equals("Startup")
+                            ? startup
+                            : probe(name.toLowerCase(Locale.ROOT) + "Probe");
+            schedule.error()
+                    .filter(_ -> isDue.test(schedule.first()))
+                    .ifPresent(why ->
+                            errors.add(
+                                    name + " probe errored and resulted in unknown state: " + why));
+        }
+        return errors;
     }
 
     /// The exit if nothing stops the container. With the stage `exit-code` but no `run-for`, a
@@ -88,7 +109,7 @@ final class RunPlan {
     }
 
     private ProbeSchedule probe(String field) {
-        return ProbeSchedule.of(spec.json().path(field), start, started());
+        return ProbeSchedule.of(spec.json(), field, start, started());
     }
 
     private Instant after(Stage<Duration> stage, Duration usual) {
