@@ -10,6 +10,15 @@
   <allow pkg="java"/>
   <allow pkg="javax.net"/>
   <allow pkg="org.jspecify"/>
+  <allow pkg="io.leme.test.fault"/>
+  <subpackage name="fault">
+    <file name="ChaosTest">
+      <allow pkg="org.junit"/>
+    </file>
+  </subpackage>
+  <file name="FaultSettings">
+    <allow pkg="org.junit"/>
+  </file>
   <file name="EnableLeme">
     <allow pkg="org.junit"/>
   </file>

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// - `io.kubernetes.client.openapi.ApiClient`
 /// - `io.leme.client.LemeClient`, connected to an empty store with etcd's API
 /// - [Leme], for the kubeconfig and the name of the namespace
+/// - [Faults], to give the test's clients faults
 ///
 /// All classes of the JVM with the same [#nodes] and [#options] share one server, which starts when
 /// it is first needed. Each test has a namespace of its own, which is the default one of its
@@ -36,6 +37,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Target({ElementType.TYPE, ElementType.ANNOTATION_TYPE})
 @ExtendWith(LemeExtension.class)
 public @interface EnableLeme {
+    /// The value of [#chaos] that is no seed.
+    long NO_CHAOS = Long.MIN_VALUE;
+
     /// Files with custom resource definitions, in YAML or JSON, or folders of such files. Paths are
     /// relative to the working directory, which is that of the module in Maven and Gradle. They are
     /// served before the first test of the class starts.
@@ -47,4 +51,9 @@ public @interface EnableLeme {
 
     /// Further options of `leme up`, such as `--time-scale=60`.
     String[] options() default {};
+
+    /// A seed for a mix of faults, which all injected clients meet unless they are marked
+    /// [Calm][io.leme.test.fault.Calm]. A test that fails prints the seed and the faults. The
+    /// system property `leme.chaos` replaces the seed with another, or with `off`.
+    long chaos() default NO_CHAOS;
 }

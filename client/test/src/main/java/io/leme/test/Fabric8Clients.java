@@ -17,12 +17,12 @@ final class Fabric8Clients {
         connect(new ConfigBuilder(Config.empty()).withMasterUrl("https://localhost")).close();
     }
 
-    static KubernetesClient connect(KubernetesServer server, String namespace) {
+    static KubernetesClient connect(KubernetesServer server, String token, String namespace) {
         return connect(
                 new ConfigBuilder(Config.empty())
                         .withMasterUrl(server.url())
                         .withCaCertData(server.authority())
-                        .withOauthToken(server.token())
+                        .withOauthToken(token)
                         .withNamespace(namespace));
     }
 

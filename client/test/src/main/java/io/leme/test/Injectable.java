@@ -6,6 +6,7 @@ import java.util.Optional;
 /// The types that tests are given. They are known by name, because most are optional dependencies.
 enum Injectable {
     LEME("io.leme.test.Leme"),
+    FAULTS("io.leme.test.Faults"),
     FABRIC8("io.fabric8.kubernetes.client.KubernetesClient"),
     OFFICIAL("io.kubernetes.client.openapi.ApiClient"),
     STORE("io.leme.client.LemeClient");

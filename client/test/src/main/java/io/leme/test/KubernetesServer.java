@@ -67,13 +67,14 @@ final class KubernetesServer {
     /// The server's own file has no namespace, which means `default`. The others are beside it, and
     /// deleted with it.
     Path kubeconfig(String namespace) {
-        if (namespace.equals("default")) {
-            return kubeconfig;
-        }
+        return namespace.equals("default")
+                ? kubeconfig
+                : writeKubeconfig(namespace, kubeconfigYaml(namespace));
+    }
+
+    Path writeKubeconfig(String name, String content) {
         try {
-            return Files.writeString(
-                    kubeconfig.resolveSibling("kubeconfig-" + namespace),
-                    kubeconfigYaml(namespace));
+            return Files.writeString(kubeconfig.resolveSibling("kubeconfig-" + name), content);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -2,6 +2,7 @@ package io.leme.test;
 
 import java.nio.file.Path;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// A Kubernetes API server for tests, in a process of its own.
 ///
@@ -19,6 +20,9 @@ public final class Leme implements AutoCloseable {
     private final String namespace;
     private final Supplier<String> endpoints;
     private final Runnable end;
+
+    /// The user of the kubeconfig; null for the administrator.
+    private @Nullable Faults user;
 
     /// @param namespace the default one of the kubeconfig
     /// @param endpoints starts the store with etcd's API when it is first called
@@ -49,14 +53,14 @@ public final class Leme implements AutoCloseable {
     }
 
     /// The kubeconfig of an administrator, for `kubectl` and other programs. The file exists as
-    /// long as the server.
+    /// long as the server. In a JUnit test with faults it is that of the user who meets them.
     public Path kubeconfig() {
-        return kubernetes.kubeconfig(namespace);
+        return user != null ? user.kubeconfig() : kubernetes.kubeconfig(namespace);
     }
 
     /// The content of [#kubeconfig], for client libraries.
     public String kubeconfigYaml() {
-        return kubernetes.kubeconfigYaml(namespace);
+        return user != null ? user.kubeconfigYaml() : kubernetes.kubeconfigYaml(namespace);
     }
 
     /// The default namespace of the kubeconfig: that of the test if this object was injected, and
@@ -70,6 +74,27 @@ public final class Leme implements AutoCloseable {
     /// server may write.
     public String endpoints() {
         return endpoints.get();
+    }
+
+    /// Creates a user whose requests can be given faults. It has the rights of an administrator and
+    /// the [#namespace] of this object.
+    public Faults newFaults() {
+        return new Faults(kubernetes, namespace);
+    }
+
+    /// Runs a scenario under the chaos of each seed from 1 to `seeds`, each time with a new user
+    /// and a new namespace. With the system property `leme.chaos` it runs once: under that seed, or
+    /// without chaos if the value is `off`.
+    ///
+    /// @throws AssertionError at the first failure, with the seed and the injected faults
+    public void underChaos(int seeds, Faults.Scenario scenario) {
+        Chaos.run(kubernetes, seeds, scenario);
+    }
+
+    /// Gives the kubeconfig this user, before the object is handed out.
+    Leme as(@Nullable Faults faults) {
+        user = faults;
+        return this;
     }
 
     /// Ends the server and deletes its data. An injected object does nothing here, because other

@@ -1,6 +1,9 @@
 package io.leme.test;
 
+import io.leme.test.fault.Calm;
+import io.leme.test.fault.ChaosTest;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,19 +17,27 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
+import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /// The extension behind [EnableLeme], for tests that register extensions themselves.
 public final class LemeExtension
-        implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, ParameterResolver {
+        implements BeforeAllCallback,
+                BeforeEachCallback,
+                AfterEachCallback,
+                AfterAllCallback,
+                ParameterResolver,
+                TestTemplateInvocationContextProvider {
     private static final ExtensionContext.Namespace STORE =
             ExtensionContext.Namespace.create(LemeExtension.class);
     private static final String VERSION = "--emulated-version";
@@ -64,7 +75,26 @@ public final class LemeExtension
             if (!log.isEmpty()) {
                 System.err.printf("The log of Leme during %s:%n%s", context.getDisplayName(), log);
             }
+            reportFaults(context);
         }
+    }
+
+    @Override
+    public void afterAll(ExtensionContext context) {
+        if (context.getExecutionException().isPresent()) {
+            reportFaults(context);
+        }
+    }
+
+    @Override
+    public boolean supportsTestTemplate(ExtensionContext context) {
+        return AnnotationSupport.isAnnotated(context.getTestMethod(), ChaosTest.class);
+    }
+
+    @Override
+    public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(
+            ExtensionContext context) {
+        return FaultSettings.invocations(context);
     }
 
     @Override
@@ -74,13 +104,26 @@ public final class LemeExtension
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        return scope(context).get(Injectable.of(parameter.getParameter().getType()).orElseThrow());
+        Injectable type = Injectable.of(parameter.getParameter().getType()).orElseThrow();
+        return scope(context).get(type, parameter.isAnnotated(Calm.class));
     }
 
     /// Constructors belong to the test that the instance is made for. JUnit asks since 5.12.
     @Override
     public ExtensionContextScope getTestInstantiationExtensionContextScope(ExtensionContext root) {
         return ExtensionContextScope.TEST_METHOD;
+    }
+
+    /// Includes the faults of the classes around a test, whose static clients it may have used.
+    private static void reportFaults(ExtensionContext context) {
+        TestScope scope = context.getStore(STORE).get(context.getUniqueId(), TestScope.class);
+        String report = scope == null ? "" : scope.faultReport();
+        if (!report.isEmpty()) {
+            String name =
+                    context.getTestMethod().map(Method::getName).orElseGet(context::getDisplayName);
+            System.err.print(name + " failed. " + report);
+        }
+        context.getParent().ifPresent(LemeExtension::reportFaults);
     }
 
     /// A nested class without nodes and options has the servers of the class around it.
@@ -138,7 +181,10 @@ public final class LemeExtension
                 context.getStore(STORE)
                         .getOrComputeIfAbsent(
                                 context.getUniqueId(),
-                                id -> new TestScope(servers(context)),
+                                id ->
+                                        new TestScope(
+                                                servers(context),
+                                                FaultSettings.of(context, annotations(context))),
                                 TestScope.class));
     }
 
@@ -153,7 +199,8 @@ public final class LemeExtension
             if (value.isPresent() && !Modifier.isFinal(field.getModifiers())) {
                 try {
                     field.setAccessible(true);
-                    field.set(instance, scope(context).get(value.get()));
+                    boolean calm = AnnotationSupport.isAnnotated(field, Calm.class);
+                    field.set(instance, scope(context).get(value.get(), calm));
                 } catch (IllegalAccessException e) {
                     throw new IllegalStateException(field + " can't be set", e);
                 }

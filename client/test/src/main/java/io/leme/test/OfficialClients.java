@@ -15,11 +15,11 @@ final class OfficialClients {
         var unused = new ClientBuilder().setBasePath("https://localhost").build();
     }
 
-    static ApiClient connect(KubernetesServer server) {
+    static ApiClient connect(KubernetesServer server, String token) {
         return new ClientBuilder()
                 .setBasePath(server.url())
                 .setCertificateAuthority(Base64.getDecoder().decode(server.authority()))
-                .setAuthentication(new AccessTokenAuthentication(server.token()))
+                .setAuthentication(new AccessTokenAuthentication(token))
                 .build();
     }
 }

@@ -12,12 +12,16 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 final class TestScope implements ExtensionContext.Store.CloseableResource, AutoCloseable {
     private final LemeServers servers;
     private final List<Long> logStart;
+    private final FaultSettings settings;
     private final Map<Injectable, Object> values = new EnumMap<>(Injectable.class);
+    private final Map<Injectable, Object> valuesWithFaults = new EnumMap<>(Injectable.class);
+    private @Nullable Faults faults;
     private @Nullable String namespace;
     private @Nullable String store;
 
-    TestScope(LemeServers servers) {
+    TestScope(LemeServers servers, FaultSettings settings) {
         this.servers = servers;
+        this.settings = settings;
         this.logStart = servers.logPosition();
     }
 
@@ -26,17 +30,23 @@ final class TestScope implements ExtensionContext.Store.CloseableResource, AutoC
         switch (type) {
             case FABRIC8 -> Fabric8Clients.load();
             case OFFICIAL -> OfficialClients.load();
-            case LEME, STORE -> {}
+            case LEME, FAULTS, STORE -> {}
         }
     }
 
-    synchronized Object get(Injectable type) {
-        Object value = values.get(type);
-        if (value == null) {
-            value = create(type);
-            values.put(type, value);
+    /// @param calm whether a client is the administrator's also in a test with faults
+    synchronized Object get(Injectable type, boolean calm) {
+        if (type == Injectable.FAULTS) {
+            return faults();
         }
-        return value;
+        return calm || !settings.ownUser() || type == Injectable.STORE
+                ? values.computeIfAbsent(type, key -> create(key, null))
+                : valuesWithFaults.computeIfAbsent(type, key -> create(key, faults()));
+    }
+
+    /// The seed and the injected faults; empty if there is no user that could meet any.
+    synchronized String faultReport() {
+        return faults == null ? "" : Chaos.report(faults, settings.seed());
     }
 
     /// The servers' log since the test started.
@@ -46,10 +56,15 @@ final class TestScope implements ExtensionContext.Store.CloseableResource, AutoC
 
     @Override
     public synchronized void close() throws Exception {
-        for (Object value : values.values()) {
-            if (value instanceof AutoCloseable closeable) {
-                closeable.close();
+        for (Map<Injectable, Object> made : List.of(valuesWithFaults, values)) {
+            for (Object value : made.values()) {
+                if (value instanceof AutoCloseable closeable) {
+                    closeable.close();
+                }
             }
+        }
+        if (faults != null) {
+            faults.close();
         }
         if (namespace != null) {
             servers.kubernetes().deleteNamespace(namespace);
@@ -60,13 +75,33 @@ final class TestScope implements ExtensionContext.Store.CloseableResource, AutoC
     }
 
     /// The client libraries are named in classes of their own, which are not loaded without them.
-    private Object create(Injectable type) {
+    ///
+    /// @param user null for the administrator
+    private Object create(Injectable type, @Nullable Faults user) {
         return switch (type) {
-            case LEME -> new Leme(servers.kubernetes(), namespace(), this::store, () -> {});
-            case FABRIC8 -> Fabric8Clients.connect(servers.kubernetes(), namespace());
-            case OFFICIAL -> OfficialClients.connect(servers.kubernetes());
+            case LEME ->
+                    new Leme(servers.kubernetes(), namespace(), this::store, () -> {}).as(user);
+            case FAULTS -> faults();
+            case FABRIC8 -> Fabric8Clients.connect(servers.kubernetes(), token(user), namespace());
+            case OFFICIAL -> OfficialClients.connect(servers.kubernetes(), token(user));
             case STORE -> StoreClients.connect(store());
         };
+    }
+
+    private String token(@Nullable Faults user) {
+        return user == null ? servers.kubernetes().token() : user.token();
+    }
+
+    private Faults faults() {
+        if (!settings.ownUser()) {
+            throw new IllegalStateException(
+                    "Faults must be a field, or a parameter of the test, of its constructor"
+                            + " or of a lifecycle method");
+        }
+        if (faults == null) {
+            faults = Chaos.start(servers.kubernetes(), namespace(), settings.seed());
+        }
+        return faults;
     }
 
     private String namespace() {

@@ -8,13 +8,13 @@ import java.nio.file.Path;
 
 /// An installation of Leme that starts the classes of this build. The launcher of the checkout
 /// would start a build inside the build.
-final class BuiltLeme {
+public final class BuiltLeme {
     private static final Path HOME = Path.of("target", "leme-home").toAbsolutePath();
 
     private BuiltLeme() {}
 
     /// Lets this JVM find it.
-    static void install() {
+    public static void install() {
         Path launcher = HOME.resolve("leme");
         try {
             Files.createDirectories(HOME);
