@@ -94,7 +94,8 @@ public final class ClusterComponents implements AutoCloseable {
         AutoscalerController.register(context);
         NodeControllers.register(context);
         VolumeControllers.register(context);
-        CertificateControllers.register(context, settings.signer());
+        CertificateControllers.register(
+                context, settings.signer(), settings.network().clusterCidr());
     }
 
     /// Waits until no component has work to do, but at most for `bound`.

@@ -6,6 +6,7 @@ import io.leme.simulation.config.SimulationSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The options of `leme up` for a cluster with simulated nodes.
 final class SimulationOptions {
@@ -38,7 +39,11 @@ final class SimulationOptions {
                     "With --nodes: nothing stands in for what only a container could do, such as"
                             + " writing a Secret or answering as a webhook.");
 
-    static final List<Option> ALL = List.of(NODES, POD_START_DELAY, TIME_SCALE, STRICT);
+    static final List<Option> ALL =
+            Stream.concat(
+                            Stream.of(NODES, POD_START_DELAY, TIME_SCALE, STRICT),
+                            SimulatedNetworkOptions.ALL.stream())
+                    .toList();
 
     private SimulationOptions() {}
 
@@ -54,13 +59,15 @@ final class SimulationOptions {
         if (delay.isNegative()) {
             problems.add(POD_START_DELAY.name() + " must not be negative");
         }
+        int nodes = number(values, NODES, 0, MAX_NODES, problems);
         return Optional.of(
                 new SimulationSettings(
-                        number(values, NODES, 0, MAX_NODES, problems),
+                        nodes,
                         delay,
                         number(values, TIME_SCALE, 1, SimulationSettings.MAX_TIME_SCALE, problems),
                         Optional.empty(),
-                        values.isOn(STRICT)));
+                        values.isOn(STRICT),
+                        SimulatedNetworkOptions.settings(values, nodes, problems)));
     }
 
     private static int number(

@@ -12,26 +12,38 @@ import java.util.Optional;
 /// @param signer the CA that signs certificate signing requests; empty to sign none
 /// @param strict whether nothing stands in for what only a container could have done, such as
 ///   writing a Secret or answering as a webhook
+/// @param network the addresses of pods, and the proxy
 public record SimulationSettings(
         int nodes,
         Duration podStartDelay,
         long timeScale,
         Optional<IdentityFiles> signer,
-        boolean strict) {
+        boolean strict,
+        NetworkSettings network) {
     /// The flag that sets [#strict], for the warnings and events that name it.
     public static final String STRICT_FLAG = "--strict-simulation";
 
     /// A week in a second.
     public static final long MAX_TIME_SCALE = 604_800;
 
-    /// Settings that are not strict.
+    /// Settings that are not strict, with the standard network.
     public SimulationSettings(
             int nodes, Duration podStartDelay, long timeScale, Optional<IdentityFiles> signer) {
         this(nodes, podStartDelay, timeScale, signer, false);
     }
 
+    /// Settings with the standard network.
+    public SimulationSettings(
+            int nodes,
+            Duration podStartDelay,
+            long timeScale,
+            Optional<IdentityFiles> signer,
+            boolean strict) {
+        this(nodes, podStartDelay, timeScale, signer, strict, NetworkSettings.STANDARD);
+    }
+
     public SimulationSettings withSigner(IdentityFiles authority) {
         return new SimulationSettings(
-                nodes, podStartDelay, timeScale, Optional.of(authority), strict);
+                nodes, podStartDelay, timeScale, Optional.of(authority), strict, network);
     }
 }

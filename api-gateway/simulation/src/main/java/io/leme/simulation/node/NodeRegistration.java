@@ -9,6 +9,7 @@ import io.leme.machinery.meta.SimulationKeys;
 import io.leme.simulation.informer.Controller;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.Informer;
+import io.leme.simulation.node.ipam.PodRanges;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,17 +30,21 @@ final class NodeRegistration {
     private final ControllerContext context;
     private final Informer nodes;
     private final AddressPool addresses;
+    private final PodRanges ranges;
     private final int count;
 
-    private NodeRegistration(ControllerContext context, AddressPool addresses, int count) {
+    private NodeRegistration(
+            ControllerContext context, AddressPool addresses, PodRanges ranges, int count) {
         this.context = context;
         this.nodes = context.informer(ApiKind.NODE);
         this.addresses = addresses;
+        this.ranges = ranges;
         this.count = count;
     }
 
-    static void register(ControllerContext context, AddressPool addresses, int count) {
-        var registration = new NodeRegistration(context, addresses, count);
+    static void register(
+            ControllerContext context, AddressPool addresses, PodRanges ranges, int count) {
+        var registration = new NodeRegistration(context, addresses, ranges, count);
         Controller controller =
                 context.controller("node-registration", WORKERS, registration::sync);
         controller.enqueue(new NamespacedName("", SURPLUS));
@@ -79,6 +84,7 @@ final class NodeRegistration {
                 .put("topology.kubernetes.io/region", "simulated")
                 .put("topology.kubernetes.io/zone", ZONES.get((number(name) - 1) % ZONES.size()));
         NodeStatusController.addLabels(node);
+        ranges.addTo(node);
         var unwritten = new SimulatedNode(new KubeObject(ApiKind.NODE, node.deepCopy()));
         return node.set("status", NodeStatuses.of(unwritten, addresses, context.now()));
     }

@@ -11,6 +11,7 @@ import io.leme.machinery.meta.ObjectMeta;
 import io.leme.simulation.informer.Change;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.Informer;
+import io.leme.simulation.node.ipam.PodRanges;
 import java.util.List;
 
 /// Keeps the status and the standard labels of each simulated node that is not silent.
@@ -21,15 +22,18 @@ final class NodeStatusController {
     private final ControllerContext context;
     private final Informer nodes;
     private final AddressPool addresses;
+    private final PodRanges ranges;
 
-    private NodeStatusController(ControllerContext context, AddressPool addresses) {
+    private NodeStatusController(
+            ControllerContext context, AddressPool addresses, PodRanges ranges) {
         this.context = context;
         this.nodes = context.informer(ApiKind.NODE);
         this.addresses = addresses;
+        this.ranges = ranges;
     }
 
-    static void register(ControllerContext context, AddressPool addresses) {
-        var statuses = new NodeStatusController(context, addresses);
+    static void register(ControllerContext context, AddressPool addresses, PodRanges ranges) {
+        var statuses = new NodeStatusController(context, addresses, ranges);
         context.controller("node-status", WORKERS, statuses::sync).watch(statuses.nodes);
         context.listen(statuses.nodes, statuses::warnOfNewProblems);
     }
@@ -56,7 +60,14 @@ final class NodeStatusController {
 
     private void report(SimulatedNode node) {
         ApiClient client = SimulatedNode.client(context, node.name());
-        KubeObject before = client.update(node.object(), NodeStatusController::addLabels);
+        // The range comes before the status, with which the node begins to run pods.
+        KubeObject before =
+                client.update(
+                        node.object(),
+                        changed -> {
+                            addLabels(changed);
+                            ranges.addTo(changed);
+                        });
         KubeObject after =
                 client.updateStatus(before, NodeStatuses.of(node, addresses, context.now()));
         for (JsonNode condition : after.status().path("conditions")) {

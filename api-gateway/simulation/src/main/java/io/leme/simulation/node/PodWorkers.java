@@ -15,6 +15,7 @@ import io.leme.simulation.informer.EventRecorder;
 import io.leme.simulation.informer.Informer;
 import io.leme.simulation.informer.ObjectIndex;
 import io.leme.simulation.node.check.PodChecks;
+import io.leme.simulation.node.ipam.PodAddresses;
 import io.leme.simulation.node.pod.PodHost;
 import io.leme.simulation.node.pod.PodLifecycle;
 import io.leme.simulation.node.pod.PodStep;
@@ -44,7 +45,7 @@ final class PodWorkers {
     private final Duration startDelay;
     private final Informer pods;
     private final Informer nodes;
-    private final AddressPool addresses;
+    private final PodAddresses addresses;
     private final MissingReferences references;
     private final PodChecks checks;
     private final Controller controller;
@@ -57,7 +58,7 @@ final class PodWorkers {
         this.startDelay = startDelay;
         this.pods = context.informer(ApiKind.POD);
         this.nodes = context.informer(ApiKind.NODE);
-        this.addresses = AddressPool.ofPods(pods);
+        this.addresses = new PodAddresses(pods);
         this.references = new MissingReferences(context);
         this.checks = new PodChecks(context);
         this.controller = context.controller("kubelet", WORKERS, this::sync);
@@ -73,6 +74,8 @@ final class PodWorkers {
     }
 
     private void sync(NamespacedName key) {
+        // The informer has seen what the last sync has written.
+        addresses.release(key);
         Optional<KubeObject> found = pods.get(key);
         Optional<SimulatedNode> node =
                 found.flatMap(pod -> SimulatedNode.find(nodes, pod.asPod().nodeName()))
@@ -163,7 +166,7 @@ final class PodWorkers {
 
         @Override
         public String newPodIp() {
-            return addresses.next();
+            return addresses.reserve(pod.key(), node.object());
         }
 
         @Override

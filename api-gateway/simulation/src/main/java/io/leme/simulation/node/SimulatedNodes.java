@@ -3,6 +3,7 @@ package io.leme.simulation.node;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.simulation.config.SimulationSettings;
 import io.leme.simulation.informer.ControllerContext;
+import io.leme.simulation.node.ipam.PodRanges;
 
 /// Starts the simulated nodes.
 public final class SimulatedNodes {
@@ -10,9 +11,10 @@ public final class SimulatedNodes {
     private SimulatedNodes() {}
 
     public static void register(ControllerContext context, SimulationSettings settings) {
-        AddressPool addresses = AddressPool.ofNodes(context.informer(ApiKind.NODE));
-        NodeRegistration.register(context, addresses, settings.nodes());
-        NodeStatusController.register(context, addresses);
+        var addresses = new AddressPool(context.informer(ApiKind.NODE));
+        PodRanges ranges = PodRanges.register(context, settings.network().clusterCidr());
+        NodeRegistration.register(context, addresses, ranges, settings.nodes());
+        NodeStatusController.register(context, addresses, ranges);
         NodeHeartbeats.register(context);
         PodWorkers.register(context, settings.podStartDelay());
     }

@@ -49,7 +49,7 @@ class SimulatedPodStartTest extends SimulatedNodeFixture {
         restart(2, Duration.ZERO);
 
         assertThat(summary("web")).isEqualTo("Running Ready app=running");
-        assertThat(status("web", "/podIPs/0/ip")).startsWith("198.18.");
+        assertThat(status("web", "/podIPs/0/ip")).startsWith("240.0.");
         assertThat(status("web", "/hostIP")).startsWith("198.19.");
         assertThat(status("web", "/observedGeneration")).isEqualTo("1");
         assertThat(events("web")).containsExactly("Started: Container started");

@@ -1,6 +1,7 @@
 package io.leme.simulation.controller.certificate;
 
 import io.leme.machinery.apiclient.ApiClient;
+import io.leme.machinery.meta.format.IpNetwork;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.simulation.informer.ControllerContext;
 import java.util.Optional;
@@ -10,7 +11,11 @@ public final class CertificateControllers {
     private CertificateControllers() {}
 
     /// @param signer the CA that signs; without one, approved requests stay unsigned
-    public static void register(ControllerContext context, Optional<IdentityFiles> signer) {
+    /// @param podSubnet the network of all pods, for kubeadm's configuration
+    public static void register(
+            ControllerContext context,
+            Optional<IdentityFiles> signer,
+            Optional<IpNetwork> podSubnet) {
         ApiClient client = context.clientOf("certificate-controller");
         CsrApprover.register(context, client);
         signer.ifPresent(authority -> CsrSigner.register(context, client, authority));
@@ -19,6 +24,6 @@ public final class CertificateControllers {
         BootstrapTokenCleaner.register(context);
         AccountTokenSecrets.register(context);
         ClusterInfoPublisher.register(context);
-        KubeadmObjects.register(context);
+        KubeadmObjects.register(context, podSubnet);
     }
 }

@@ -3,23 +3,27 @@ package io.leme.simulation.controller.certificate;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
+import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.User;
+import io.leme.machinery.meta.format.IpNetwork;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.Informer;
 import java.util.List;
+import java.util.Optional;
 
 /// Creates the configuration and the rights that `kubeadm init` leaves for joining nodes.
 ///
 /// It does so only while `kube-system/kubeadm-config` is absent, and creates that last. So an
 /// interrupted run is repeated, and a right that an administrator has withdrawn does not come back.
-record KubeadmObjects(Informer configMaps, ApiClient client) {
+record KubeadmObjects(Informer configMaps, ApiClient client, Optional<IpNetwork> podSubnet) {
     /// An administrator, because Kubernetes has no role for what kubeadm does.
     static final User INSTALLER =
             User.authenticated("system:leme:kubeadm-init", "", List.of(User.MASTERS));
 
     private static final NamespacedName CONFIG =
             new NamespacedName("kube-system", "kubeadm-config");
+    private static final String CONFIG_KEY = "ClusterConfiguration";
     private static final String RBAC = "rbac.authorization.k8s.io";
     private static final ApiKind ROLE = ApiKind.v1(RBAC, "Role", "roles");
     private static final ApiKind ROLE_BINDING = ApiKind.v1(RBAC, "RoleBinding", "rolebindings");
@@ -60,14 +64,17 @@ record KubeadmObjects(Informer configMaps, ApiClient client) {
 
     private record Subject(String kind, String name) {}
 
-    static void register(ControllerContext context) {
+    static void register(ControllerContext context, Optional<IpNetwork> podSubnet) {
         var self =
-                new KubeadmObjects(context.informer(ApiKind.CONFIG_MAP), context.client(INSTALLER));
+                new KubeadmObjects(
+                        context.informer(ApiKind.CONFIG_MAP), context.client(INSTALLER), podSubnet);
         context.controller("kubeadm-init", 1, _ -> self.sync()).enqueue(CONFIG);
     }
 
     private void sync() {
-        if (configMaps.get(CONFIG).isPresent()) {
+        Optional<KubeObject> present = configMaps.get(CONFIG);
+        if (present.isPresent()) {
+            addPodSubnet(present.get());
             return;
         }
         var kubeletConfig = new NamespacedName(CONFIG.namespace(), "kubelet-config");
@@ -87,7 +94,24 @@ record KubeadmObjects(Informer configMaps, ApiClient client) {
                 NODES);
 
         createConfigMap(kubeletConfig, "kubelet", KUBELET_CONFIGURATION);
-        createConfigMap(CONFIG, "ClusterConfiguration", CLUSTER_CONFIGURATION);
+        createConfigMap(CONFIG, CONFIG_KEY, clusterConfiguration());
+    }
+
+    private String clusterConfiguration() {
+        return CLUSTER_CONFIGURATION
+                + podSubnet.map(subnet -> "networking:\n  podSubnet: " + subnet + "\n").orElse("");
+    }
+
+    /// For a cluster that was created without pod ranges, unless someone has edited its
+    /// configuration.
+    private void addPodSubnet(KubeObject config) {
+        if (config.tree().path("data").path(CONFIG_KEY).asText("").equals(CLUSTER_CONFIGURATION)) {
+            client.update(
+                    config,
+                    changed ->
+                            changed.withObjectProperty("data")
+                                    .put(CONFIG_KEY, clusterConfiguration()));
+        }
     }
 
     private void allowReading(String name, NamespacedName configMap, Subject... subjects) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.gateway.http.probe.VersionHandler;
 import io.leme.machinery.apiclient.ApiKind;
+import io.leme.machinery.meta.format.IpNetwork;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.simulation.ClusterFixture;
 import io.leme.simulation.informer.ControllerContext;
@@ -49,7 +50,8 @@ class JoinObjectsTest extends ClusterFixture {
         assertThat(yaml(before.path("kubeconfig").asText()).at("/clusters/0/cluster"))
                 .isEqualTo(
                         yaml(
-                                "{server: 'https://127.0.0.1:6443', certificate-authority-data: Y2E=}"));
+                                "{server: 'https://127.0.0.1:6443',"
+                                        + " certificate-authority-data: Y2E=}"));
 
         create(
                 ApiKind.ENDPOINTS,
@@ -91,8 +93,24 @@ class JoinObjectsTest extends ClusterFixture {
                                 .asText());
     }
 
+    @Test
+    void aConfigurationWithoutAPodSubnetGetsIt() {
+        run(context -> KubeadmObjects.register(context, Optional.empty())).close();
+
+        start();
+
+        assertThat(
+                        get(ApiKind.CONFIG_MAP, "kube-system/kubeadm-config")
+                                .tree()
+                                .at("/data/ClusterConfiguration")
+                                .asText())
+                .endsWith("\nnetworking:\n  podSubnet: 10.244.0.0/16\n");
+    }
+
     private ControllerContext start() {
-        return run(context -> CertificateControllers.register(context, Optional.empty()));
+        return run(context ->
+                CertificateControllers.register(
+                        context, Optional.empty(), IpNetwork.parse("10.244.0.0/16")));
     }
 
     private void publishGateway() {

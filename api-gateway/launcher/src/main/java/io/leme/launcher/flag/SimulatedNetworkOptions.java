@@ -1,0 +1,60 @@
+package io.leme.launcher.flag;
+
+import io.leme.launcher.flag.option.Option;
+import io.leme.launcher.flag.option.OptionValues;
+import io.leme.machinery.meta.format.IpNetwork;
+import io.leme.simulation.config.NetworkSettings;
+import java.util.List;
+import java.util.Optional;
+
+/// The options of `leme up` for the network of a cluster with simulated nodes.
+final class SimulatedNetworkOptions {
+    private static final int MIN_PREFIX_LENGTH = 8;
+
+    private static final Option CLUSTER_CIDR =
+            new Option(
+                    "--cluster-cidr",
+                    "CIDR",
+                    NetworkSettings.DEFAULT_CLUSTER_CIDR,
+                    "With --nodes: the network of pods, of which each node gets a /24."
+                            + " Empty to give nodes no ranges.");
+
+    static final List<Option> ALL = List.of(CLUSTER_CIDR);
+
+    private SimulatedNetworkOptions() {}
+
+    static NetworkSettings settings(OptionValues values, int nodes, List<String> problems) {
+        return new NetworkSettings(
+                clusterCidr(values.text(CLUSTER_CIDR), nodes, problems),
+                NetworkSettings.ProxyMode.OFF);
+    }
+
+    private static Optional<IpNetwork> clusterCidr(String text, int nodes, List<String> problems) {
+        Optional<IpNetwork> network =
+                IpNetwork.parse(text)
+                        .map(IpNetwork::masked)
+                        .filter(SimulatedNetworkOptions::isUsable);
+        if (network.isPresent()) {
+            int ranges = 1 << (NetworkSettings.NODE_PREFIX_LENGTH - network.get().prefixLength());
+            if (ranges < nodes) {
+                problems.add(
+                        "%s: %s has ranges for %d of the %d nodes"
+                                .formatted(CLUSTER_CIDR.name(), text, ranges, nodes));
+            }
+        } else if (!text.isEmpty()) {
+            problems.add(
+                    CLUSTER_CIDR.name()
+                            + ": "
+                            + text
+                            + " is not a network of IPv4 unicast addresses, from /8 to /24");
+        }
+        return network;
+    }
+
+    private static boolean isUsable(IpNetwork network) {
+        return network.address().family() == 4
+                && network.address().isGlobalUnicast()
+                && network.prefixLength() >= MIN_PREFIX_LENGTH
+                && network.prefixLength() <= NetworkSettings.NODE_PREFIX_LENGTH;
+    }
+}
