@@ -17,7 +17,6 @@ import java.util.regex.Pattern;
 /// program runs for ever in a long-running container, and succeeds at once in other containers.
 record CommandOutcome(Duration runFor, int exitCode) {
     private static final CommandOutcome ENDLESS = new CommandOutcome(Delays.ENDLESS, 0);
-    private static final Set<String> SHELLS = Set.of("sh", "bash", "ash", "dash", "zsh");
 
     /// Commands that take no time and say nothing about how a script ends.
     private static final Set<String> NEUTRAL =
@@ -34,7 +33,7 @@ record CommandOutcome(Duration runFor, int exitCode) {
             return ENDLESS;
         }
         words.addAll(words(container.json().path("args")));
-        return container.json().path("stdin").asBoolean() && readsInput(words)
+        return container.json().path("stdin").asBoolean() && ShellStatement.readsInput(words)
                 ? ENDLESS
                 : read(statements(words), container.isLongRunning());
     }
@@ -49,20 +48,11 @@ record CommandOutcome(Duration runFor, int exitCode) {
         return words;
     }
 
-    private static boolean readsInput(List<String> words) {
-        if (words.isEmpty()) {
-            return true;
-        }
-        String program = SimulatedShell.baseName(words.getFirst());
-        return (SHELLS.contains(program) || program.equals("cat"))
-                && words.stream().skip(1).allMatch(word -> word.matches("-[il-]*"));
-    }
-
     private static List<ShellStatement> statements(List<String> words) {
         if (words.isEmpty()) {
             return List.of();
         }
-        if (SHELLS.contains(SimulatedShell.baseName(words.getFirst()))) {
+        if (ShellStatement.SHELLS.contains(SimulatedShell.baseName(words.getFirst()))) {
             for (int i = 1; i < words.size() - 1; i++) {
                 if (words.get(i).matches("-[a-z]*c[a-z]*")) {
                     boolean strict =

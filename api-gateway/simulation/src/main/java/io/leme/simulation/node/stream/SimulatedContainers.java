@@ -3,12 +3,14 @@ package io.leme.simulation.node.stream;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.meta.option.PodLogOptions;
 import io.leme.machinery.view.RestartPolicy;
+import io.leme.simulation.node.stream.shell.ShellStatement;
 import io.leme.simulation.node.stream.shell.SimulatedShell;
 import io.leme.simulation.node.stream.shell.Stdio;
 import io.leme.simulation.node.stream.shell.WrittenFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.InstantSource;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,13 +65,19 @@ public final class SimulatedContainers {
         return SimulatedShell.exec(machine, command, stdio);
     }
 
-    /// Runs a shell if the container is an interactive one. Otherwise it sends the new lines of the
-    /// log.
+    /// Runs a shell or `cat` if the container is one that reads its input. Otherwise it sends the
+    /// new lines of the log.
     public void attach(ObjectNode pod, String container, Stdio stdio)
             throws IOException, InterruptedException {
         var target = new PodContainer(pod, container);
-        if (isInteractiveShell(target)) {
-            endIfRunOnce(target, exec(pod, container, List.of("sh"), stdio));
+        List<String> command = target.command();
+        if (target.spec().path("stdin").asBoolean() && ShellStatement.readsInput(command)) {
+            boolean cat =
+                    !command.isEmpty() && SimulatedShell.baseName(command.getFirst()).equals("cat");
+            int exitCode = exec(pod, container, List.of(cat ? "cat" : "sh"), stdio);
+            if (target.spec().path("stdinOnce").asBoolean()) {
+                endRun(target, exitCode);
+            }
             return;
         }
         stdio.in().close();
@@ -78,28 +86,16 @@ public final class SimulatedContainers {
         }
     }
 
-    /// Without a command, the image is taken for one that starts a shell, as busybox does.
-    private static boolean isInteractiveShell(PodContainer container) {
-        List<String> command = container.command();
-        return container.spec().path("stdin").asBoolean()
-                && (command.isEmpty()
-                        || (command.size() == 1 && SimulatedShell.isShell(command.getFirst())));
-    }
-
-    /// Tells the node that the container has ended, for which `kubectl run -i --restart=Never`
-    /// waits.
-    private void endIfRunOnce(PodContainer container, int exitCode) {
-        boolean once = RestartPolicy.NEVER.is(container.pod().at("/spec/restartPolicy"));
-        if (once && container.spec().path("stdinOnce").asBoolean()) {
-            pods.pods()
-                    .annotate(
-                            container.meta(),
-                            Map.of(
-                                    container.stageKey("run-for"),
-                                    "0s",
-                                    container.stageKey("exit-code"),
-                                    Integer.toString(exitCode)));
+    /// Tells the node that this run of the container has ended, for which `kubectl run -i` waits.
+    private void endRun(PodContainer container, int exitCode) {
+        Map<String, String> stages = new LinkedHashMap<>();
+        stages.put(container.stageKey("run-for"), "0s");
+        stages.put(container.stageKey("exit-code"), Integer.toString(exitCode));
+        if (!RestartPolicy.NEVER.is(container.pod().at("/spec/restartPolicy"))) {
+            int runs = container.status().path("restartCount").asInt() + 1;
+            stages.put(container.stageKey("first-runs"), Integer.toString(runs));
         }
+        pods.pods().annotate(container.meta(), stages);
     }
 
     /// Empty if nothing listens on the port now.

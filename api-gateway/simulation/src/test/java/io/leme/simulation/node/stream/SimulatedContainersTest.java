@@ -187,6 +187,10 @@ class SimulatedContainersTest {
                     cat /bin/sh 2>&1 >/dev/null => cat: /bin/sh: No such file or directory/1
                     tar czf - -C /etc app | tar xzf - -C /x; cat /x/app/a => alpha0
                     echo junk | tar xf -                     => tar: the archive is not valid/1
+                    (cd /tmp; A=1; exit 3) || echo $? $A; pwd => 3 ///0
+                    (echo a; (echo ')')) | wc -l; (true      => 2/sh: syntax error: missing )/2
+                    env A=1 printenv A; exec echo "$A"; pwd  => 1//0
+                    which zsh || command -v sh               => /bin/sh/0
                     hostname; db ping; db query 1            => told/pong9
                     echo sh f >f; sh f                       => sh: shells are nested too deeply/1
                     """)
@@ -203,13 +207,64 @@ class SimulatedContainersTest {
                 "echo $(id)",
                 "for a in b; do true; done",
                 "sleep 1 &",
-                "(true)",
+                "f() { true; }",
+                "exec >log",
                 "true >&3",
                 "true &>a",
                 "echo `id`"
             })
     void whatTheShellLacksIsRefused(String script) throws Exception {
         assertThat(sh(script)).endsWith(" is not supported in a simulated container/2");
+    }
+
+    /// The lines of k9s, Lens for pods and for nodes, Rancher and the OpenShift console. Headlamp,
+    /// Argo CD and the Kubernetes dashboard run `bash` or `sh`.
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "command -v bash >/dev/null && exec bash || exec sh",
+                "clear; (bash || ash || sh)",
+                "((clear && bash) || (clear && ash) || (clear && sh))",
+                "TERM=xterm-256color; export TERM; [ -x /bin/bash ] && ([ -x /usr/bin/script ] &&"
+                        + " /usr/bin/script -q -c /bin/bash /dev/null || exec /bin/bash)"
+                        + " || exec /bin/sh",
+                "TERM=xterm sh"
+            })
+    void theLineOfADashboardOpensAShellThatEndsWithItsInput(String line) throws Exception {
+        var screen = new ByteArrayOutputStream();
+
+        int code =
+                containers.exec(
+                        pod,
+                        "main",
+                        List.of("sh", "-i", "-c", line),
+                        stdio("sh -c pwd\r", screen, true));
+
+        assertThat(screen.toString(StandardCharsets.UTF_8) + code)
+                .isEqualTo("/ # sh -c pwd\r\n/\r\n/ # 0");
+    }
+
+    @Test
+    void commandsThatRunCommandsAreNestedOnlySoDeep() throws Exception {
+        assertThat(sh("exec env ".repeat(1000) + "true")).contains("nested too deeply");
+        assertThat(sh("(".repeat(1000) + ")".repeat(1000))).contains("nested too deeply");
+    }
+
+    @Test
+    void onlyThePresentRunOfAContainerEndsWithItsInput() throws Exception {
+        pod.withObject("/spec/containers/0")
+                .put("stdin", true)
+                .put("stdinOnce", true)
+                .putArray("args")
+                .add("cat");
+        var out = new ByteArrayOutputStream();
+
+        containers.attach(pod, "main", stdio("text", out, false));
+
+        assertThat(out.toString(StandardCharsets.UTF_8)).isEqualTo("text");
+        assertThat(pod.at("/metadata/annotations")).hasSize(3);
+        assertThat(pod.at("/metadata/annotations/simulation.leme.io~1first-runs.main").asText())
+                .isEqualTo("1");
     }
 
     @Test

@@ -31,10 +31,22 @@ final class Builtins {
     static Optional<Builtin> find(String name) {
         return Optional.ofNullable(
                 switch (name) {
-                    case "true", ":" -> _ -> 0;
+                    case "true", ":", "clear" -> _ -> 0;
                     case "false" -> _ -> 1;
                     case "echo" -> Builtins::echo;
-                    case "env", "printenv" -> Builtins::printenv;
+                    case "printenv" -> Builtins::printenv;
+                    case "env" ->
+                            call ->
+                                    call.operands().isEmpty()
+                                            ? printenv(call)
+                                            : call.shell().runArguments(call);
+                    case "exec" -> Builtins::exec;
+                    case "command" ->
+                            call ->
+                                    call.arguments().indexOf("-v") == 0
+                                            ? which(call)
+                                            : call.shell().runArguments(call);
+                    case "which" -> Builtins::which;
                     case "export" -> Builtins::export;
                     case "set" -> Builtins::set;
                     case "exit" -> Builtins::exit;
@@ -64,6 +76,24 @@ final class Builtins {
         }
         call.stdio().print(String.join(" ", words.subList(1, words.size())));
         return 0;
+    }
+
+    private static int exec(Invocation call) throws IOException, InterruptedException {
+        if (call.arguments().isEmpty()) {
+            throw CommandFailure.unsupported("redirecting the shell");
+        }
+        return call.shell().exit(call.shell().runArguments(call));
+    }
+
+    /// Whether a name or a path is that of a command.
+    static boolean exists(String program) {
+        return SimulatedShell.isShell(program)
+                || find(SimulatedShell.baseName(program)).isPresent();
+    }
+
+    private static int which(Invocation call) throws IOException {
+        String program = call.operandsOr("").getFirst();
+        return exists(program) ? call.printLine("/bin/" + SimulatedShell.baseName(program)) : 1;
     }
 
     private static int printenv(Invocation call) throws IOException {

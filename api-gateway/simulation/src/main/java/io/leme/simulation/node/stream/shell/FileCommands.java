@@ -111,6 +111,7 @@ final class FileCommands {
             case "-e" -> entry.isPresent();
             case "-d" -> entry.filter(FileEntry.Directory.class::isInstance).isPresent();
             case "-f" -> entry.filter(FileEntry.Regular.class::isInstance).isPresent();
+            case "-x" -> Builtins.exists(last) || call.files().isDirectory(call.shell().path(last));
             case "-n" -> !last.isEmpty();
             case "-z" -> last.isEmpty();
             case "=" -> words.getFirst().equals(last);

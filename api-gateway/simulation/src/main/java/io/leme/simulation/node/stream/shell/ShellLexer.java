@@ -141,11 +141,27 @@ final class ShellLexer {
             return;
         }
         at += "$(".length();
-        for (int depth = 1; depth > 0 && at < script.length(); ) {
+        var _ = skipGroup();
+    }
+
+    /// The text after a `(` that was just read, up to its `)`.
+    String group() {
+        int start = at;
+        if (!skipGroup()) {
+            throw new CommandFailure("syntax error: missing )", 2);
+        }
+        return script.substring(start, at - 1);
+    }
+
+    /// @return whether the group is closed
+    private boolean skipGroup() {
+        int depth = 1;
+        while (depth > 0 && at < script.length()) {
             char first = script.charAt(at);
             depth += first == '(' ? 1 : first == ')' ? -1 : 0;
             var _ = take(PIECE);
         }
+        return depth == 0;
     }
 
     static CommandFailure tooLong() {

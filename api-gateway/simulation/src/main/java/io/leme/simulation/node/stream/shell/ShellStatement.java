@@ -3,6 +3,7 @@ package io.leme.simulation.node.stream.shell;
 import io.leme.simulation.node.stream.shell.ShellLexer.Token;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /// A simple command that a shell script is certain to run, read without running the script. The
 /// tokens are not read by [SimpleCommand], because that refuses what the simulated shell can't run.
@@ -10,6 +11,9 @@ import java.util.List;
 /// @param words not empty
 /// @param failureEnds whether the script ends if the command fails
 public record ShellStatement(List<String> words, boolean failureEnds) {
+    /// The programs whose scripts can be read.
+    public static final Set<String> SHELLS = Set.of("sh", "bash", "ash", "dash", "zsh");
+
     /// Stands for text that only a run of the script would tell.
     private static final String UNKNOWN = "?";
 
@@ -103,6 +107,14 @@ public record ShellStatement(List<String> words, boolean failureEnds) {
                     words.isEmpty() ? List.of(UNKNOWN) : words,
                     (failureEnds || chained) && words.size() == tokens.size());
         }
+    }
+
+    /// Whether the command of a container runs until its input ends. Without a command, the image
+    /// is taken for one that starts a shell, as busybox does.
+    public static boolean readsInput(List<String> command) {
+        String program = command.isEmpty() ? "sh" : SimulatedShell.baseName(command.getFirst());
+        return (SHELLS.contains(program) || program.equals("cat"))
+                && command.stream().skip(1).allMatch(word -> word.matches("-[il-]*"));
     }
 
     public static boolean isErrexit(String option) {

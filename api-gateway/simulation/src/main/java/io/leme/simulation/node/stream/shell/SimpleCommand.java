@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The words and redirections of a script up to the next separator.
 ///
+/// @param words for a subshell, `(` and its script
 /// @param separator `;`, `&&`, `||`, `|` or a line's end; empty at the end of the script
 record SimpleCommand(List<String> words, List<Redirection> redirections, String separator) {
     private static final Set<String> SEPARATORS = Set.of(";", "\n", "&&", "||", "|");
@@ -36,6 +37,10 @@ record SimpleCommand(List<String> words, List<Redirection> redirections, String 
         for (ShellLexer.Token token = next(lexer); token != null; token = next(lexer)) {
             if (!token.isOperator()) {
                 words.add(token.text());
+            } else if (token.is("(") && words.isEmpty()) {
+                words.addAll(List.of("(", lexer.group()));
+            } else if (token.is("(", ")")) {
+                throw CommandFailure.unsupported("a function or a stray " + token.text());
             } else if (SEPARATORS.contains(token.text())) {
                 return new SimpleCommand(words, redirections, token.text());
             } else {
@@ -52,8 +57,8 @@ record SimpleCommand(List<String> words, List<Redirection> redirections, String 
     /// Refuses the operators that the shell lacks.
     private static ShellLexer.@Nullable Token next(ShellLexer lexer) {
         ShellLexer.Token token = lexer.next();
-        if (token != null && token.is("(", ")", "&", "&>", "<&", ">&", "1>&", "2>&")) {
-            throw CommandFailure.unsupported(token.is("(", ")") ? "a subshell" : "&");
+        if (token != null && token.is("&", "&>", "<&", ">&", "1>&", "2>&")) {
+            throw CommandFailure.unsupported("&");
         }
         return token;
     }

@@ -21,7 +21,7 @@ public final class SimulatedShell {
 
     private static final Set<String> NAMES = Set.of("sh", "ash", "bash", "dash");
     private static final Pattern ASSIGNMENT = Pattern.compile("(?s)([A-Za-z_]\\w*)=(.*)");
-    private static final int MAX_DEPTH = 4;
+    private static final int MAX_DEPTH = 8;
     private static final int MAX_ASSIGNED_CHARS = 1024 * 1024;
 
     /// Counted for each variable beside its characters.
@@ -40,6 +40,11 @@ public final class SimulatedShell {
     private int lastExitCode;
     private boolean exitsOnError;
     private boolean exited;
+
+    @FunctionalInterface
+    private interface Work {
+        void runIn(SimulatedShell child) throws IOException, InterruptedException;
+    }
 
     private SimulatedShell(
             ShellMachine machine, Map<String, String> variables, String directory, int depth) {
@@ -81,7 +86,9 @@ public final class SimulatedShell {
         var call = new Invocation(this, words.subList(1, words.size()), stdio);
         try {
             if (answer.isEmpty()) {
-                return isShell(name) ? runChild(call) : builtin(name).run(call);
+                return isShell(name)
+                        ? inChild(child -> child.runAsShell(call))
+                        : builtin(name).run(call);
             }
             stdio.print(answer.get().stdout());
             stdio.printError(answer.get().stderr());
@@ -97,33 +104,42 @@ public final class SimulatedShell {
         return Builtins.find(name).orElseThrow(() -> new CommandFailure(hint, NOT_FOUND));
     }
 
-    /// Runs `sh -c SCRIPT`, `sh FILE`, or `sh` on its input.
-    private int runChild(Invocation call) throws IOException, InterruptedException {
+    private int inChild(Work work) throws IOException, InterruptedException {
         if (depth == MAX_DEPTH) {
             throw new CommandFailure("shells are nested too deeply");
         }
         var child =
                 new SimulatedShell(machine, new LinkedHashMap<>(variables), directory, depth + 1);
-        List<String> arguments = call.arguments();
-        int optionWords = countOptionWords(arguments);
-        List<String> words = arguments.subList(optionWords, arguments.size());
-        Invocation options = call.withArguments(arguments.subList(0, optionWords));
-        child.exitsOnError = options.has('e');
         try {
-            if (words.isEmpty()) {
-                child.runInput(call.stdio());
-            } else if (options.has('c')) {
-                child.parameters =
-                        words.size() > 1 ? words.subList(1, words.size()) : child.parameters;
-                child.runScript(words.getFirst(), call.stdio());
-            } else {
-                child.parameters = words;
-                child.runScript(readScript(words.getFirst()), call.stdio());
-            }
+            work.runIn(child);
         } finally {
             child.releaseAll();
         }
         return child.lastExitCode;
+    }
+
+    /// Runs the arguments of `exec` or `env` as a command, which may begin with variables.
+    int runArguments(Invocation call) throws IOException, InterruptedException {
+        return inChild(
+                child -> child.lastExitCode = child.runWords(call.arguments(), call.stdio()));
+    }
+
+    /// Runs `sh -c SCRIPT`, `sh FILE`, or `sh` on its input, as this shell.
+    private void runAsShell(Invocation call) throws IOException, InterruptedException {
+        List<String> arguments = call.arguments();
+        int optionWords = countOptionWords(arguments);
+        List<String> words = arguments.subList(optionWords, arguments.size());
+        Invocation options = call.withArguments(arguments.subList(0, optionWords));
+        exitsOnError = options.has('e');
+        if (words.isEmpty()) {
+            runInput(call.stdio());
+        } else if (options.has('c')) {
+            parameters = words.size() > 1 ? words.subList(1, words.size()) : parameters;
+            runScript(words.getFirst(), call.stdio());
+        } else {
+            parameters = words;
+            runScript(call.shell().readScript(words.getFirst()), call.stdio());
+        }
     }
 
     /// The options of a shell, and the name that follows `-o`, as in `-euo pipefail`.
@@ -135,6 +151,8 @@ public final class SimulatedShell {
         return Math.min(count, arguments.size());
     }
 
+    /// The script is charged to this shell, because the one that runs it frees its buffers after
+    /// each pipeline.
     private String readScript(String name) {
         byte[] script = machine.files().read(path(name));
         hold(2L * script.length);
@@ -234,6 +252,13 @@ public final class SimulatedShell {
         }
         if (first < words.size() && KEYWORDS.contains(words.get(first))) {
             throw CommandFailure.unsupported(words.get(first));
+        }
+        if (words.size() == 2 && words.getFirst().equals("(")) {
+            return inChild(child -> {
+                child.parameters = parameters;
+                child.exitsOnError = exitsOnError;
+                child.runScript(words.getLast(), stdio);
+            });
         }
         return first == words.size() ? 0 : run(words.subList(first, words.size()), stdio);
     }
