@@ -30,6 +30,10 @@
     <allow pkg="io.leme.simulation.node"/>
   </subpackage>
 
+  <subpackage name="backend">
+    <allow pkg="javax.crypto"/>
+  </subpackage>
+
   <subpackage name="controller">
     <allow pkg="io.leme.simulation.controller"/>
 

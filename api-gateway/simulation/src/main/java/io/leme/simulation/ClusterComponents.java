@@ -1,10 +1,14 @@
 package io.leme.simulation;
 
 import io.leme.machinery.apiclient.ApiTransport;
+import io.leme.machinery.backend.SimulatedServices;
 import io.leme.machinery.clock.ClockThread;
 import io.leme.machinery.clock.ClusterClock;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.meta.User;
+import io.leme.simulation.backend.LocalPortSeal;
+import io.leme.simulation.backend.LocalPorts;
+import io.leme.simulation.backend.ServiceBackends;
 import io.leme.simulation.config.SimulationSettings;
 import io.leme.simulation.controller.autoscaling.AutoscalerController;
 import io.leme.simulation.controller.certificate.CertificateControllers;
@@ -61,6 +65,16 @@ public final class ClusterComponents implements AutoCloseable {
     /// The resource usage of the simulated nodes and their pods.
     public UsageMetrics usage() {
         return new UsageMetrics(nodes);
+    }
+
+    /// The programs on this machine to which ports of pods lead.
+    public LocalPorts localPorts(LocalPortSeal seal) {
+        return new LocalPorts(root, seal);
+    }
+
+    /// What stands behind the Services of webhooks and aggregated API servers.
+    public SimulatedServices services(LocalPorts localPorts, boolean strict) {
+        return new ServiceBackends(root, localPorts, strict);
     }
 
     public void start(SimulationSettings settings) throws InterruptedException {

@@ -21,6 +21,7 @@ import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PkiDirectory;
 import io.leme.machinery.workqueue.PeriodicTask;
 import io.leme.simulation.ClusterComponents;
+import io.leme.simulation.config.SimulationSettings;
 import io.leme.store.StoreServer;
 import io.leme.store.cli.MemoryDirectory;
 import io.leme.store.cli.StandardInput;
@@ -157,8 +158,9 @@ public final class UpCommand implements CommandRunner.Command {
             return;
         }
         IdentityFiles signer = SignerKeys.in(settings.data().keys()).authority();
-        ClusterComponents cluster = SimulatedCluster.servedBy(gateway).components();
-        cluster.start(settings.cluster().get().withSigner(signer));
+        SimulationSettings simulation = settings.cluster().get().withSigner(signer);
+        ClusterComponents cluster = SimulatedCluster.servedBy(gateway, simulation).components();
+        cluster.start(simulation);
         progress.stage("starting the nodes");
         cluster.awaitIdle(NODES_WAIT);
     }

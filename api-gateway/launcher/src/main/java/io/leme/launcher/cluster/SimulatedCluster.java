@@ -1,13 +1,18 @@
 package io.leme.launcher.cluster;
 
+import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.http.RequestInterceptor;
 import io.leme.gateway.http.connect.ContainerSimulation;
 import io.leme.gateway.inprocess.ServedApi;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.server.ApiExtension;
 import io.leme.gateway.server.GatewayServer;
+import io.leme.machinery.backend.SimulatedServices;
 import io.leme.machinery.clock.ClusterClock;
 import io.leme.simulation.ClusterComponents;
+import io.leme.simulation.backend.LocalPortSeal;
+import io.leme.simulation.backend.LocalPorts;
+import io.leme.simulation.config.SimulationSettings;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -16,22 +21,32 @@ import java.util.Optional;
 
 /// The simulated cluster, as an extension of a gateway in the same process.
 public record SimulatedCluster(
-        ClusterComponents components, ContainerSimulation simulation, SimulationApi control)
+        ClusterComponents components,
+        ContainerSimulation simulation,
+        SimulationApi control,
+        SimulatedServices services,
+        AdmissionPlugin localPorts)
         implements ApiExtension {
     /// Lets the gateway serve with the cluster's clock, metrics and containers, and returns when it
     /// is ready. The cluster's components are not started yet.
-    public static SimulatedCluster servedBy(GatewayServer gateway)
+    public static SimulatedCluster servedBy(GatewayServer gateway, SimulationSettings settings)
             throws IOException, InterruptedException {
         var clock = new ClusterClock(Clock.systemUTC());
-        return gateway.serve(clock, api -> attach(api, clock));
+        return gateway.serve(clock, api -> attach(api, clock, settings));
     }
 
-    private static SimulatedCluster attach(ServedApi api, ClusterClock clock) {
+    private static SimulatedCluster attach(
+            ServedApi api, ClusterClock clock, SimulationSettings settings) {
         ClusterComponents.restoreTime(api, clock);
+        var components = new ClusterComponents(api, api.memory(), clock);
+        var seal = LocalPortSeal.of(settings);
+        LocalPorts localPorts = components.localPorts(seal);
         return new SimulatedCluster(
-                new ClusterComponents(api, api.memory(), clock),
-                SimulationAdapter.of(api.catalog(), clock),
-                SimulationApi.attach(api, clock));
+                components,
+                SimulationAdapter.of(api.catalog(), clock, localPorts::find),
+                SimulationApi.attach(api, clock),
+                components.services(localPorts, settings.strict()),
+                new LocalPortAdmission(api.authorizer(), seal));
     }
 
     @Override
@@ -49,6 +64,11 @@ public record SimulatedCluster(
     @Override
     public Optional<ContainerSimulation> containers() {
         return Optional.of(simulation);
+    }
+
+    @Override
+    public Optional<AdmissionPlugin> admission() {
+        return Optional.of(localPorts);
     }
 
     @Override

@@ -6,12 +6,16 @@ import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.connect.ContainerSimulation;
 import io.leme.gateway.http.session.ProcessStreams;
 import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.machinery.apiclient.ApiKind;
+import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.backend.ServiceBackend;
 import io.leme.machinery.meta.option.PodLogOptions;
 import io.leme.simulation.node.stream.SimulatedContainers;
 import io.leme.simulation.node.stream.SimulatedPort;
 import io.leme.simulation.node.stream.shell.Stdio;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -21,9 +25,18 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /// Lets the HTTP handlers reach the simulated containers, of which they may know nothing.
-record SimulationAdapter(SimulatedContainers containers) implements ContainerSimulation {
-    static ContainerSimulation of(Supplier<ResourceCatalog> catalog, InstantSource clock) {
-        return new SimulationAdapter(new SimulatedContainers(new CatalogPods(catalog), clock));
+record SimulationAdapter(SimulatedContainers containers, CatalogPods pods, Programs programs)
+        implements ContainerSimulation {
+    /// Finds the program on this machine to which a port of a pod leads.
+    @FunctionalInterface
+    interface Programs {
+        Optional<ServiceBackend.LocalProgram> find(KubeObject pod, int port);
+    }
+
+    static ContainerSimulation of(
+            Supplier<ResourceCatalog> catalog, InstantSource clock, Programs programs) {
+        var pods = new CatalogPods(catalog);
+        return new SimulationAdapter(new SimulatedContainers(pods, clock), pods, programs);
     }
 
     @Override
@@ -50,6 +63,18 @@ record SimulationAdapter(SimulatedContainers containers) implements ContainerSim
 
     private static Stdio stdio(ProcessStreams streams) {
         return new Stdio(streams.stdin(), streams.stdout(), streams.stderr(), streams.tty());
+    }
+
+    @Override
+    public Optional<InetSocketAddress> program(ObjectNode pod, int port) {
+        var asked = new KubeObject(ApiKind.POD, pod);
+        // A forwarding outlasts the state of the pod that its request has read.
+        return pods.find(asked.key())
+                .map(found -> new KubeObject(ApiKind.POD, found))
+                .filter(found -> found.uid().equals(asked.uid()))
+                .map(found -> found.resourceVersion() < asked.resourceVersion() ? asked : found)
+                .flatMap(current -> programs.find(current, port))
+                .map(ServiceBackend.LocalProgram::address);
     }
 
     @Override

@@ -146,7 +146,11 @@ final class StreamingGateway implements AutoCloseable {
                         () -> catalog,
                         new AdmissionChain(List.of(new AlwaysPullImages(), new OfTest())),
                         backends(),
-                        Optional.of(SimulationAdapter.of(() -> catalog, Clock.systemUTC())),
+                        Optional.of(
+                                SimulationAdapter.of(
+                                        () -> catalog,
+                                        Clock.systemUTC(),
+                                        (_, _) -> Optional.empty())),
                         MemoryBudget.ofHeap(),
                         resources);
         var discovery = new DiscoveryHandler(catalog, "127.0.0.1", writer);

@@ -5,6 +5,9 @@ import io.leme.gateway.admission.ObjectLookup;
 import io.leme.gateway.aggregation.ServiceEndpoints.ReadyEndpoint;
 import io.leme.gateway.webhook.ServiceReference;
 import io.leme.gateway.webhook.ServiceResolver;
+import io.leme.machinery.backend.ServiceBackend;
+import io.leme.machinery.backend.SimulatedServices;
+import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.view.ServiceType;
 import io.leme.machinery.view.ServiceView;
 import java.io.IOException;
@@ -12,6 +15,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /// Finds services by the objects of this cluster, as kube-apiserver does. The DNS of the machine is
@@ -24,6 +28,7 @@ public final class ClusterServices implements ServiceResolver {
             new ServiceReference("default", "kubernetes", 443);
 
     private final ServiceEndpoints endpoints;
+    private final SimulatedServices simulation;
     private final Target target;
     private final InetSocketAddress gateway;
     private final HostLookup hosts;
@@ -47,11 +52,13 @@ public final class ClusterServices implements ServiceResolver {
     /// @param random chooses endpoints; thread-safe
     public ClusterServices(
             ObjectLookup objects,
+            SimulatedServices simulation,
             Target target,
             InetSocketAddress gateway,
             HostLookup hosts,
             RandomGenerator random) {
         this.endpoints = new ServiceEndpoints(objects);
+        this.simulation = simulation;
         this.target = target;
         this.gateway =
                 gateway.getAddress().isAnyLocalAddress()
@@ -63,13 +70,37 @@ public final class ClusterServices implements ServiceResolver {
 
     /// A resolver that asks the DNS for `NAME.NAMESPACE.svc`, and this one for what that lacks.
     public ServiceResolver afterDns() {
-        return service -> {
-            try {
-                return new InetSocketAddress(hosts.find(service.host()), service.port());
-            } catch (UnknownHostException _) {
-                return resolve(service);
+        return new ServiceResolver() {
+            @Override
+            public InetSocketAddress resolve(ServiceReference service) throws IOException {
+                Optional<InetSocketAddress> named = byDns(service);
+                return named.isPresent() ? named.get() : ClusterServices.this.resolve(service);
+            }
+
+            @Override
+            public ServiceBackend backend(ServiceReference service) throws IOException {
+                Optional<ServiceBackend> named = byDns(service).map(ServiceBackend.Network::new);
+                return named.isPresent() ? named.get() : ClusterServices.this.backend(service);
             }
         };
+    }
+
+    private Optional<InetSocketAddress> byDns(ServiceReference service) {
+        try {
+            return Optional.of(new InetSocketAddress(hosts.find(service.host()), service.port()));
+        } catch (UnknownHostException _) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public ServiceBackend backend(ServiceReference service) throws IOException {
+        Optional<ServiceBackend> simulated =
+                simulation.backend(
+                        new NamespacedName(service.namespace(), service.name()), service.port());
+        return simulated.isPresent()
+                ? simulated.get()
+                : new ServiceBackend.Network(resolve(service));
     }
 
     @Override

@@ -13,7 +13,9 @@ import io.leme.gateway.controller.ResourceQuotaController;
 import io.leme.gateway.registry.CatalogLookup;
 import io.leme.gateway.registry.CatalogTypes;
 import io.leme.gateway.server.access.ActivityLimits;
+import io.leme.gateway.server.service.DeferredSimulation;
 import io.leme.gateway.webhook.ServiceResolver;
+import io.leme.machinery.backend.SimulatedServices;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
@@ -28,6 +30,7 @@ import java.util.Set;
 /// @param authorizer of requests
 /// @param quotas not started yet; admission asks it to recount
 /// @param services finds the services of webhooks and of aggregated API servers
+/// @param simulation is bound to the gateway's extension later
 record AccessStage(
         DeferredCatalog catalog,
         AuthenticationWiring authentication,
@@ -36,7 +39,8 @@ record AccessStage(
         AdmissionRules rules,
         AdmissionWiring.Chains admission,
         ResourceQuotaController quotas,
-        ServiceResolver services) {
+        ServiceResolver services,
+        DeferredSimulation simulation) {
     /// @param listen the gateway's own port
     static AccessStage open(
             StorageStage storage,
@@ -55,7 +59,8 @@ record AccessStage(
                         api.authorization(), api.anonymous(), api.release().features(), closer);
 
         Authorizer authorizer = authorization.authorizer();
-        ServiceResolver services = services(api.routing(), listen, lookup);
+        var simulation = new DeferredSimulation();
+        ServiceResolver services = services(api.routing(), listen, lookup, simulation);
         var types = new CatalogTypes(catalog, context.schemas());
         var inputs =
                 new AdmissionWiring.Inputs(
@@ -66,7 +71,8 @@ record AccessStage(
                         context.metrics(),
                         new SecureRandom());
         var rules = closer.add(new AdmissionRules(inputs, types, services));
-        AdmissionWiring.Chains admission = new AdmissionWiring(inputs).chains(rules, quotas);
+        AdmissionWiring.Chains admission =
+                new AdmissionWiring(inputs).beginningWith(simulation).chains(rules, quotas);
         return new AccessStage(
                 catalog,
                 authentication,
@@ -75,7 +81,8 @@ record AccessStage(
                 rules,
                 admission,
                 quotas,
-                services);
+                services,
+                simulation);
     }
 
     private static AdmissionSettings admission(ApiSettings api) {
@@ -89,13 +96,17 @@ record AccessStage(
     }
 
     private static ServiceResolver services(
-            ApiSettings.ServiceRouting routing, InetSocketAddress listen, CatalogLookup lookup) {
+            ApiSettings.ServiceRouting routing,
+            InetSocketAddress listen,
+            CatalogLookup lookup,
+            SimulatedServices simulation) {
         ClusterServices.Target target =
                 routing.endpoints()
                         ? ClusterServices.Target.ENDPOINT
                         : ClusterServices.Target.CLUSTER_IP;
         var cluster =
-                new ClusterServices(lookup, target, listen, InetAddress::getByName, new Random());
+                new ClusterServices(
+                        lookup, simulation, target, listen, InetAddress::getByName, new Random());
         return routing.dnsFirst() ? cluster.afterDns() : cluster;
     }
 

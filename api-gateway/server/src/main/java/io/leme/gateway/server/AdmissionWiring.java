@@ -131,6 +131,12 @@ final class AdmissionWiring {
         this.permissions = new AuthorizerCheck(inputs.authorizer());
     }
 
+    /// Adds a plugin that runs before those of Kubernetes.
+    AdmissionWiring beginningWith(AdmissionPlugin plugin) {
+        plugins.add(plugin);
+        return this;
+    }
+
     /// Called once.
     ///
     /// @param rules the webhooks and policies of the users

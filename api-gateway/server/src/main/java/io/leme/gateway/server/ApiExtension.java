@@ -1,8 +1,10 @@
 package io.leme.gateway.server;
 
+import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.http.RequestInterceptor;
 import io.leme.gateway.http.connect.ContainerSimulation;
 import io.leme.gateway.registry.Resource;
+import io.leme.machinery.backend.SimulatedServices;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,6 +26,16 @@ public interface ApiExtension extends AutoCloseable {
 
     /// Sees the requests of the port, but not those from within the process.
     default Optional<RequestInterceptor> interceptor() {
+        return Optional.empty();
+    }
+
+    /// What stands behind the services of webhooks and aggregated API servers.
+    default SimulatedServices services() {
+        return SimulatedServices.NONE;
+    }
+
+    /// Mutates and validates the writes of stored objects, before the other plugins.
+    default Optional<AdmissionPlugin> admission() {
         return Optional.empty();
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.net.InetSocketAddress;
 import java.net.http.HttpClient;
 import java.util.List;
+import java.util.Optional;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -19,6 +20,13 @@ public record ServiceReference(String namespace, String name, int port) {
                 service.path("namespace").asText(""),
                 service.path("name").asText(""),
                 service.path("port").asInt(HTTPS));
+    }
+
+    /// Empty if the `clientConfig` has a URL.
+    static Optional<ServiceReference> in(JsonNode clientConfig) {
+        return Optional.of(clientConfig.path("service"))
+                .filter(JsonNode::isObject)
+                .map(ServiceReference::of);
     }
 
     /// The name in the server's certificate.

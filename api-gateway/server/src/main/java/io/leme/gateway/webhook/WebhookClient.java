@@ -2,6 +2,7 @@ package io.leme.gateway.webhook;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.machinery.backend.ServiceBackend;
 import io.leme.machinery.codec.JsonText;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -79,10 +80,7 @@ public final class WebhookClient {
     public WebhookClient(
             WebhookConnections connections, JsonNode clientConfig, long maxAnswerBytes) {
         String authority = clientConfig.path("caBundle").asText("");
-        Optional<ServiceReference> service =
-                Optional.of(clientConfig.path("service"))
-                        .filter(JsonNode::isObject)
-                        .map(ServiceReference::of);
+        Optional<ServiceReference> service = ServiceReference.in(clientConfig);
         String path = clientConfig.at("/service/path").asText("").replaceFirst("^/", "");
         this.address =
                 service.map(each -> "https://" + each.authority() + "/" + path)
@@ -92,11 +90,45 @@ public final class WebhookClient {
                 service.isEmpty()
                         ? WebhookClient::toUrl
                         : target ->
-                                toService(target, connections.services().resolve(service.get()));
+                                toService(
+                                        "https",
+                                        target,
+                                        connections.services().resolve(service.get()));
         WebhookUser user = connections.user(address);
         this.connector = () -> connections.client(authority, service, user.identity().get());
         this.authorization = user.authorization();
         this.maxAnswerBytes = maxAnswerBytes;
+    }
+
+    private WebhookClient(
+            WebhookClient other,
+            Route route,
+            Connector connector,
+            AuthorizationHeader authorization) {
+        this.address = other.address;
+        this.maxAnswerBytes = other.maxAnswerBytes;
+        this.route = route;
+        this.connector = connector;
+        this.authorization = authorization;
+    }
+
+    /// The same webhook, whose service has been resolved.
+    WebhookClient at(InetSocketAddress resolved) {
+        return new WebhookClient(
+                this, target -> toService("https", target, resolved), connector, authorization);
+    }
+
+    /// The same webhook, whose service leads to a program on this machine.
+    WebhookClient at(
+            ServiceBackend.LocalProgram program,
+            ServiceReference service,
+            WebhookConnections connections) {
+        WebhookUser user = program.tls() ? connections.user(address) : WebhookUser.ANONYMOUS;
+        return new WebhookClient(
+                this,
+                target -> toService(program.tls() ? "https" : "http", target, program.address()),
+                () -> connections.unverifiedClient(service, user.identity().get()),
+                user.authorization());
     }
 
     /// As in kube-apiserver, concurrent calls of another machine have a connection each, so that a
@@ -121,12 +153,16 @@ public final class WebhookClient {
     private static HttpRequest.Builder toAddressOfHost(URI target) throws IOException {
         int port = target.getPort() < 0 ? HTTPS : target.getPort();
         return toService(
-                target, new InetSocketAddress(InetAddress.getByName(target.getHost()), port));
+                "https",
+                target,
+                new InetSocketAddress(InetAddress.getByName(target.getHost()), port));
     }
 
-    private static HttpRequest.Builder toService(URI target, InetSocketAddress address) {
+    private static HttpRequest.Builder toService(
+            String scheme, URI target, InetSocketAddress address) {
         String query = target.getRawQuery() == null ? "" : "?" + target.getRawQuery();
-        String url = "https://" + ServiceReference.authority(address) + target.getRawPath() + query;
+        String url =
+                scheme + "://" + ServiceReference.authority(address) + target.getRawPath() + query;
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url));
         try {
             return request.header("host", target.getRawAuthority());
@@ -181,11 +217,11 @@ public final class WebhookClient {
 
     private byte[] exchange(HttpRequest.BodyPublisher json, String query, Duration timeout)
             throws WebhookCallException, InterruptedException {
-        String target = query.isEmpty() ? address : address + "?" + query;
+
         HttpResponse<byte[]> answer;
         try {
             HttpRequest.Builder request =
-                    route.request(URI.create(target))
+                    route.request(URI.create(target(query)))
                             .timeout(timeout)
                             .header("content-type", "application/json")
                             .header("accept", "application/json")
@@ -196,15 +232,23 @@ public final class WebhookClient {
             }
             answer = send(connector.client(), request.build());
         } catch (IOException | IllegalArgumentException unreachable) {
-            throw new WebhookCallException(
-                    "Post \"" + target + "\": " + reason(target, unreachable),
-                    unreachable,
-                    isReset(unreachable));
+            throw failure(query, unreachable);
         } catch (GeneralSecurityException unreadable) {
             throw new WebhookCallException(
                     "its caBundle can't be read: " + unreadable.getMessage(), unreadable);
         }
         return read(answer);
+    }
+
+    private String target(String query) {
+        return query.isEmpty() ? address : address + "?" + query;
+    }
+
+    /// The failure of a call that has got no answer.
+    WebhookCallException failure(String query, Exception cause) {
+        String target = target(query);
+        return new WebhookCallException(
+                "Post \"" + target + "\": " + reason(target, cause), cause, isReset(cause));
     }
 
     /// A connection that was idle may have been closed at the other end in this moment. A review

@@ -28,8 +28,11 @@ public final class WebhookConnections {
     private final WebhookCredentials credentials;
     private final Map<Key, HttpClient> clients = new LinkedHashMap<>(MAX_CLIENTS, LOAD, true);
 
+    /// @param caBundle empty to verify no server
     private record Key(
-            String caBundle, Optional<ServiceReference> service, Optional<Identity> identity) {}
+            Optional<String> caBundle,
+            Optional<ServiceReference> service,
+            Optional<Identity> identity) {}
 
     /// For webhooks that get no credentials.
     public WebhookConnections(ServiceResolver services) {
@@ -59,22 +62,36 @@ public final class WebhookConnections {
 
     /// @param caBundle PEM in base64; if it is empty, the platform's trust store verifies servers
     /// @param service empty for webhooks with a URL
-    synchronized HttpClient client(
+    HttpClient client(
             String caBundle, Optional<ServiceReference> service, Optional<Identity> identity)
             throws GeneralSecurityException, IOException {
-        var key = new Key(caBundle, service, identity);
+        return client(new Key(Optional.of(caBundle), service, identity));
+    }
+
+    /// For a program on this machine, which can't have the key that a chart has made for its pods.
+    HttpClient unverifiedClient(ServiceReference service, Optional<Identity> identity)
+            throws GeneralSecurityException, IOException {
+        return client(new Key(Optional.empty(), Optional.of(service), identity));
+    }
+
+    private synchronized HttpClient client(Key key) throws GeneralSecurityException, IOException {
         HttpClient known = clients.get(key);
         if (known != null) {
             return known;
         }
 
         SSLContext tls =
-                ClientTls.trusting(
-                        ClientTls.bundle(Base64.getMimeDecoder().decode(caBundle)), identity);
+                key.caBundle().isEmpty()
+                        ? ClientTls.trustingAll(key.identity())
+                        : ClientTls.trusting(
+                                ClientTls.bundle(
+                                        Base64.getMimeDecoder().decode(key.caBundle().get())),
+                                key.identity());
         // As in kube-apiserver, concurrent calls of a service have a connection each, so that they
         // are spread over its pods.
         HttpClient made =
-                service.map(each -> each.client(tls).version(HttpClient.Version.HTTP_1_1))
+                key.service()
+                        .map(each -> each.client(tls).version(HttpClient.Version.HTTP_1_1))
                         .orElseGet(() -> HttpClient.newBuilder().sslContext(tls))
                         .connectTimeout(CONNECT_LIMIT)
                         .build();

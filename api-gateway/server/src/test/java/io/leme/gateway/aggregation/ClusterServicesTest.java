@@ -6,6 +6,7 @@ import io.leme.gateway.kind.EngineFixture;
 import io.leme.gateway.registry.CatalogLookup;
 import io.leme.gateway.webhook.ServiceReference;
 import io.leme.gateway.webhook.ServiceResolver;
+import io.leme.machinery.backend.SimulatedServices;
 import io.leme.machinery.meta.format.IpAddress;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -81,6 +82,7 @@ class ClusterServicesTest extends EngineFixture {
     private ClusterServices services(ClusterServices.Target target) {
         return new ClusterServices(
                 new CatalogLookup(() -> catalog),
+                SimulatedServices.NONE,
                 target,
                 new InetSocketAddress(6443),
                 this::find,

@@ -10,7 +10,7 @@ import io.leme.gateway.admission.ReinvocationPolicy;
 import io.leme.gateway.admission.match.MatchConditions;
 import io.leme.gateway.admission.match.RequestSelector;
 import io.leme.gateway.admission.match.RequestVariables;
-import io.leme.gateway.webhook.WebhookClient;
+import io.leme.gateway.webhook.ConfiguredWebhook;
 import io.leme.gateway.webhook.WebhookConnections;
 import java.time.Duration;
 import java.util.Map;
@@ -28,7 +28,7 @@ import java.util.Optional;
 record AdmissionWebhook(
         String configuration,
         String name,
-        WebhookClient client,
+        ConfiguredWebhook client,
         RequestSelector selector,
         MatchConditions conditions,
         boolean failsOpen,
@@ -55,7 +55,7 @@ record AdmissionWebhook(
         return new AdmissionWebhook(
                 configuration,
                 webhook.path("name").asText(""),
-                new WebhookClient(connections, webhook.path("clientConfig"), MAX_ANSWER_BYTES),
+                new ConfiguredWebhook(connections, webhook.path("clientConfig"), MAX_ANSWER_BYTES),
                 RequestSelector.of(webhook.path("rules"), MissingNode.getInstance(), webhook),
                 MatchConditions.compile(webhook.path("matchConditions"), language),
                 FailurePolicy.IGNORE.is(webhook.path("failurePolicy")),

@@ -10,6 +10,7 @@ import io.leme.gateway.telemetry.AdmissionMetrics.Outcome;
 import io.leme.gateway.telemetry.AdmissionMetrics.WebhookLabels;
 import io.leme.gateway.webhook.WebhookCallException;
 import io.leme.machinery.audit.AuditLevel;
+import io.leme.machinery.backend.SimulatedWebhook;
 import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.codec.patch.ObjectPatch;
 import io.leme.machinery.codec.patch.PatchReader;
@@ -53,15 +54,17 @@ record WebhookCall(
 
     /// The plugin that calls.
     enum Type {
-        MUTATING("admit", "failed-open.mutation"),
-        VALIDATING("validating", "failed-open.validating");
+        MUTATING("admit", "failed-open.mutation", SimulatedWebhook.Phase.MUTATION),
+        VALIDATING("validating", "failed-open.validating", SimulatedWebhook.Phase.VALIDATION);
 
         private final String metricLabel;
         private final String failedOpen;
+        private final SimulatedWebhook.Phase phase;
 
-        Type(String metricLabel, String failedOpen) {
+        Type(String metricLabel, String failedOpen, SimulatedWebhook.Phase phase) {
             this.metricLabel = metricLabel;
             this.failedOpen = failedOpen;
+            this.phase = phase;
         }
     }
 
@@ -179,7 +182,11 @@ record WebhookCall(
         request.set("oldObject", variables.oldObject());
         String query = "timeout=" + webhook.timeout().toSeconds() + "s";
         try {
-            return webhook.client().post(review, query, webhook.timeout());
+            return webhook.client()
+                    .post(
+                            new SimulatedWebhook.Call(
+                                    webhook.name(), type.phase, review, webhook.timeout()),
+                            query);
         } catch (WebhookCallException failure) {
             throw failure.within("failed to call webhook");
         } catch (InterruptedException stopped) {

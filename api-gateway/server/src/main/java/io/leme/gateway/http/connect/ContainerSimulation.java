@@ -6,6 +6,7 @@ import io.leme.gateway.http.session.ProcessStreams;
 import io.leme.machinery.meta.option.PodLogOptions;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -23,6 +24,11 @@ public interface ContainerSimulation {
 
     void attach(ObjectNode pod, String container, ProcessStreams streams)
             throws IOException, InterruptedException;
+
+    /// The program on this machine to which a port of a pod leads; empty if [#connect] answers.
+    default Optional<InetSocketAddress> program(ObjectNode pod, int port) {
+        return Optional.empty();
+    }
 
     /// Connects to a port of a pod.
     ///

@@ -57,11 +57,13 @@ record Proxies(ObjectTargets targets, Backends backends) {
             throw Backends.addressNotAllowed();
         }
         Optional<SimulatedKubelet> simulated = targets.simulatedKubeletOf(pod);
-        if (simulated.isPresent()) {
+        Optional<InetSocketAddress> program =
+                simulated.flatMap(each -> each.containers().program(pod, port));
+        if (simulated.isPresent() && program.isEmpty()) {
             return request.redirectToRoot()
                     .orElseGet(() -> simulated.get().proxy(request, pod, port));
         }
-        InetSocketAddress target = backends.proxyTarget(address, port);
+        InetSocketAddress target = program.orElseGet(() -> backends.proxyTarget(address, port));
         boolean secure = request.name().secure();
         return request.redirectToRoot()
                 .orElseGet(

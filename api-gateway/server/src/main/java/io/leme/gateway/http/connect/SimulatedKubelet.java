@@ -8,6 +8,8 @@ import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.session.CommandStatus;
 import io.leme.gateway.http.session.ProcessStreams;
 import io.leme.gateway.http.session.Subprotocols;
+import io.leme.gateway.http.wire.BackendConnection;
+import io.leme.gateway.http.wire.BackgroundTask;
 import io.leme.gateway.http.wire.HttpResponder;
 import io.leme.gateway.http.wire.UpgradeRequest;
 import io.leme.machinery.codec.JsonText;
@@ -18,7 +20,11 @@ import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.GoText;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /// Answers as the kubelet and the container runtime of a simulated node.
 record SimulatedKubelet(ContainerSimulation containers, StreamBudget budget) implements Kubelet {
@@ -84,6 +90,11 @@ record SimulatedKubelet(ContainerSimulation containers, StreamBudget budget) imp
     }
 
     private void serve(ObjectNode pod, int port, DuplexStream connection) throws IOException {
+        Optional<InetSocketAddress> program = containers.program(pod, port);
+        if (program.isPresent()) {
+            relay(connection, program.get(), port);
+            return;
+        }
         ObjectMeta meta = ObjectMeta.of(pod);
         var replies =
                 containers
@@ -93,6 +104,24 @@ record SimulatedKubelet(ContainerSimulation containers, StreamBudget budget) imp
                                         "error forwarding port %d to pod %s: connection refused"
                                                 .formatted(port, meta.name())));
         new HttpResponder(replies).serve(connection);
+    }
+
+    /// Copies bytes until the program has sent its last.
+    private static void relay(DuplexStream client, InetSocketAddress address, int port)
+            throws IOException {
+        try (var program = BackendConnection.open(address, Optional.empty(), Duration.ZERO);
+                var _ =
+                        BackgroundTask.start(() -> {
+                            client.in().transferTo(program.out());
+                            program.endOutput();
+                        })) {
+            program.in().transferTo(client.out());
+        } catch (ConnectException refused) {
+            throw new IOException(
+                    "error forwarding port %d to %s: connection refused"
+                            .formatted(port, Backends.authority(address)),
+                    refused);
+        }
     }
 
     @Override

@@ -94,6 +94,11 @@ public final class BackendConnection implements DuplexStream {
         return out;
     }
 
+    /// Tells the peer of a connection without TLS that nothing more is sent.
+    public void endOutput() throws IOException {
+        socket.shutdownOutput();
+    }
+
     /// Closes the socket below TLS, which never blocks.
     @Override
     public void close() {

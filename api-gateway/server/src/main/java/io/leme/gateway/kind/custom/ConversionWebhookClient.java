@@ -4,9 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.webhook.ConfiguredWebhook;
 import io.leme.gateway.webhook.WebhookCallException;
-import io.leme.gateway.webhook.WebhookClient;
 import io.leme.gateway.webhook.WebhookConnections;
+import io.leme.machinery.backend.SimulatedWebhook;
 import io.leme.machinery.meta.format.NameRules;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
@@ -30,7 +31,7 @@ final class ConversionWebhookClient {
 
     private final String kind;
     private final String reviewVersion;
-    private final WebhookClient webhook;
+    private final ConfiguredWebhook webhook;
     private final RandomGenerator random;
 
     /// @param kind for error messages
@@ -44,7 +45,7 @@ final class ConversionWebhookClient {
         this.kind = kind;
         this.reviewVersion = reviewVersion(conversion.path("conversionReviewVersions"));
         JsonNode clientConfig = conversion.path("clientConfig");
-        this.webhook = new WebhookClient(connections, clientConfig, MAX_ANSWER_BYTES);
+        this.webhook = new ConfiguredWebhook(connections, clientConfig, MAX_ANSWER_BYTES);
         this.random = random;
     }
 
@@ -145,7 +146,13 @@ final class ConversionWebhookClient {
 
     private JsonNode post(ObjectNode review) {
         try {
-            return webhook.post(review, "", LONGEST);
+            return webhook.post(
+                    new SimulatedWebhook.Call(
+                            SimulatedWebhook.CONVERSION_NAME,
+                            SimulatedWebhook.Phase.CONVERSION,
+                            review,
+                            LONGEST),
+                    "");
         } catch (WebhookCallException failure) {
             throw failed(String.valueOf(failure.getMessage()));
         } catch (InterruptedException stopped) {

@@ -1,0 +1,167 @@
+package io.leme.simulation.backend;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.machinery.apiclient.ApiClient;
+import io.leme.machinery.apiclient.ApiKind;
+import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.backend.ServiceBackend;
+import io.leme.machinery.backend.ServiceBackend.LocalProgram;
+import io.leme.machinery.backend.SimulatedServices;
+import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.SimulationKeys;
+import io.leme.machinery.meta.User;
+import io.leme.machinery.meta.selector.LabelSelector;
+import io.leme.machinery.view.PodPhase;
+import io.leme.machinery.view.PodView;
+import io.leme.machinery.view.ServiceType;
+import io.leme.machinery.view.ServiceView;
+import io.leme.simulation.informer.ControllerContext;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Tells the gateway what stands behind a Service. It reads the Service anew, and selects the pods
+/// itself, so that an annotation, or a rollout that a client has seen finish, holds for the next
+/// request.
+///
+/// Threads: any.
+public final class ServiceBackends implements SimulatedServices {
+    private static final String SLICE_CONTROLLER = "endpointslice-controller.k8s.io";
+
+    private final ControllerContext context;
+    private final LocalPorts localPorts;
+    private final boolean strict;
+    private volatile @Nullable Prepared prepared;
+
+    private record Prepared(ApiClient client, StandInNotices notices) {}
+
+    private record Endpoint(KubeObject pod, int port) {}
+
+    public ServiceBackends(ControllerContext context, LocalPorts localPorts, boolean strict) {
+        this.context = context;
+        this.localPorts = localPorts;
+        this.strict = strict;
+    }
+
+    @Override
+    public Optional<ServiceBackend> backend(NamespacedName name, int port) throws IOException {
+        Optional<KubeObject> service =
+                prepared().client().find(ApiKind.SERVICE, name).filter(this::leadsToItsPodsOnly);
+        Optional<JsonNode> servicePort =
+                service.stream()
+                        .flatMap(PodPorts::ofService)
+                        .filter(each -> each.path("port").asInt() == port)
+                        .findFirst();
+        if (servicePort.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Endpoint> ready = ready(service.orElseThrow(), servicePort.get());
+        if (ready.isEmpty()) {
+            throw new IOException("no endpoints available for service \"" + name.name() + "\"");
+        }
+        return choose(service.orElseThrow(), ready);
+    }
+
+    /// A program is preferred to a real pod, and that to a simulated one.
+    private Optional<ServiceBackend> choose(KubeObject service, List<Endpoint> ready)
+            throws IOException {
+        List<Endpoint> simulated = ready.stream().filter(this::isSimulated).toList();
+        for (Endpoint each : simulated) {
+            Optional<LocalProgram> program =
+                    localPorts.find(
+                            each.pod(),
+                            each.port(),
+                            cached -> cached.key().equals(service.key()) ? service : cached);
+            if (program.isPresent()) {
+                return Optional.of(program.get());
+            }
+        }
+        if (simulated.size() < ready.size()) {
+            return Optional.empty();
+        }
+        Endpoint chosen = simulated.get(context.random().nextInt(simulated.size()));
+        var webhook =
+                new PodWebhook(
+                        service,
+                        new Workloads(context).podAndWorkload(chosen.pod()).toList(),
+                        chosen.port(),
+                        strict,
+                        prepared().notices());
+        return Optional.of(new ServiceBackend.SimulatedPod(chosen.pod().key(), strict, webhook));
+    }
+
+    private boolean leadsToItsPodsOnly(KubeObject service) {
+        ServiceView view = service.asService();
+        if (view.selector().isEmpty() || view.isHeadless() || view.is(ServiceType.EXTERNAL_NAME)) {
+            return false;
+        }
+        ObjectNode label =
+                service.tree().objectNode().put("kubernetes.io/service-name", service.name());
+        return context
+                .informer(ApiKind.ENDPOINT_SLICE)
+                .select(service.namespace(), LabelSelector.ofLabels(label))
+                .stream()
+                .map(slice -> slice.label("endpointslice.kubernetes.io/managed-by"))
+                .allMatch(SLICE_CONTROLLER::equals);
+    }
+
+    private List<Endpoint> ready(KubeObject service, JsonNode servicePort) {
+        boolean unready = service.spec().path("publishNotReadyAddresses").asBoolean();
+        List<Endpoint> ready = new ArrayList<>();
+        for (KubeObject pod :
+                context.informer(ApiKind.POD).select(service.namespace(), service.podSelector())) {
+            PodView view = pod.asPod();
+            if (unready ? view.is(PodPhase.RUNNING) : view.isActive() && view.isReady()) {
+                new PodPorts(pod)
+                        .target(servicePort)
+                        .ifPresent(port -> ready.add(new Endpoint(pod, port)));
+            }
+        }
+        return ready;
+    }
+
+    private boolean isSimulated(Endpoint endpoint) {
+        return context.informer(ApiKind.NODE)
+                .get("", endpoint.pod().asPod().nodeName())
+                .filter(node -> "true".equals(node.label(SimulationKeys.NODE_LABEL)))
+                .isPresent();
+    }
+
+    private Prepared prepared() throws InterruptedIOException {
+        Prepared known = prepared;
+        return known == null ? prepare() : known;
+    }
+
+    /// The first call may come before the components have started, and so waits for the informers.
+    private synchronized Prepared prepare() throws InterruptedIOException {
+        Prepared known = prepared;
+        if (known != null) {
+            return known;
+        }
+        List.of(
+                        ApiKind.POD,
+                        ApiKind.NODE,
+                        ApiKind.SERVICE,
+                        ApiKind.ENDPOINT_SLICE,
+                        ApiKind.REPLICA_SET)
+                .forEach(context::informer);
+        Workloads.KINDS.forEach(context::informer);
+        try {
+            context.awaitWrites();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while the pods were read");
+        }
+        ApiClient client = context.client(User.GATEWAY);
+        var made =
+                new Prepared(
+                        client,
+                        new StandInNotices(context.events(client, "simulation"), context.clock()));
+        prepared = made;
+        return made;
+    }
+}
