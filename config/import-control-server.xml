@@ -81,6 +81,14 @@
     <allow pkg="io.leme.gateway.http"/>
   </subpackage>
 
+  <!-- Faults for tests, between the handler chain and the resources. -->
+  <subpackage name="fault">
+    <allow pkg="io.leme.gateway.http" exact-match="true"/>
+    <allow pkg="io.leme.gateway.http.request"/>
+    <allow pkg="io.leme.gateway.registry"/>
+    <allow pkg="io.leme.gateway.storage" exact-match="true"/>
+  </subpackage>
+
   <subpackage name="config">
     <allow pkg="io.leme.gateway.config"/>
   </subpackage>
