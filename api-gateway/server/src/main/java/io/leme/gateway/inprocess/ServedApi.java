@@ -3,12 +3,14 @@ package io.leme.gateway.inprocess;
 import io.leme.gateway.audit.AuditTrail;
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.machinery.apiclient.AggregatedApis;
 import io.leme.machinery.apiclient.ApiTransport;
 import io.leme.machinery.codec.ObjectDecoder;
 import io.leme.machinery.codec.patch.PatchReader;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.meta.User;
+import io.leme.machinery.meta.release.Features;
 import java.util.function.Supplier;
 
 /// The parts of the gateway that requests from within the process need.
@@ -22,7 +24,9 @@ public record ServedApi(
         ObjectDecoder decoder,
         PatchReader patches,
         MemoryBudget memory,
-        AuditTrail audit)
+        AuditTrail audit,
+        Features features,
+        AggregatedApis aggregated)
         implements ApiTransport.Factory {
     public ServedApi(
             Supplier<ResourceCatalog> catalog,
@@ -35,12 +39,21 @@ public record ServedApi(
                 new ObjectDecoder(schemas),
                 new PatchReader(schemas.builtIn()),
                 memory,
-                AuditTrail.NONE);
+                AuditTrail.NONE,
+                schemas.features(),
+                AggregatedApis.NONE);
     }
 
     /// The same API, whose requests are recorded in a trail.
     public ServedApi audited(AuditTrail trail) {
-        return new ServedApi(catalog, authorizer, decoder, patches, memory, trail);
+        return new ServedApi(
+                catalog, authorizer, decoder, patches, memory, trail, features, aggregated);
+    }
+
+    /// The same API, with these servers behind its `APIService` objects.
+    public ServedApi aggregating(AggregatedApis servers) {
+        return new ServedApi(
+                catalog, authorizer, decoder, patches, memory, audit, features, servers);
     }
 
     @Override

@@ -7,6 +7,8 @@ import io.leme.machinery.apiclient.ApiTransport;
 import io.leme.machinery.clock.ClusterClock;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.User;
+import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.simulation.config.GatewayFacilities;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +35,16 @@ public final class ControllerContext implements AutoCloseable {
             ApiTransport.Factory transports,
             Informers informers,
             ClusterClock clock,
-            RandomGenerator random) {}
+            RandomGenerator random,
+            GatewayFacilities gateway) {
+        public Shared(
+                ApiTransport.Factory transports,
+                Informers informers,
+                ClusterClock clock,
+                RandomGenerator random) {
+            this(transports, informers, clock, random, GatewayFacilities.none());
+        }
+    }
 
     /// @param component such as `kube-scheduler`; the field manager of its writes
     public ControllerContext(Shared shared, String component) {
@@ -75,6 +86,21 @@ public final class ControllerContext implements AutoCloseable {
         });
     }
 
+    /// Like [#listen], for a sync that is the first to need a kind. It returns when the informer is
+    /// filled. The kind must be served, because all components wait for all informers.
+    public Informer follow(ApiKind kind, Consumer<Change> listener) {
+        Informer informer = informer(kind);
+        try {
+            awaitWrites();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw ApiErrors.serviceUnavailable("the component has stopped");
+        }
+        informer.addListener(listener);
+        onStop(() -> informer.removeListener(listener));
+        return informer;
+    }
+
     /// A controller that works from [#start] on.
     ///
     /// @param workers how many keys are synced at once
@@ -87,6 +113,10 @@ public final class ControllerContext implements AutoCloseable {
     /// @param source the component in the events, such as `job-controller`
     public EventRecorder events(ApiClient client, String source) {
         return new EventRecorder(events, client, source, "");
+    }
+
+    public GatewayFacilities gateway() {
+        return shared.gateway();
     }
 
     public ClusterClock clock() {

@@ -4,7 +4,10 @@ import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.selector.LabelSelector;
+import io.leme.simulation.controller.autoscaling.metric.MetricAnnotation;
+import io.leme.simulation.controller.autoscaling.metric.MetricValues;
 import io.leme.simulation.controller.owner.SyncPacing;
 import io.leme.simulation.informer.Change;
 import io.leme.simulation.informer.Controller;
@@ -29,6 +32,7 @@ public final class AutoscalerController {
 
     private final ControllerContext context;
     private final ApiClient client;
+    private final ApiClient annotated;
     private final EventRecorder events;
     private final Informer autoscalers;
     private final Informer pods;
@@ -41,6 +45,9 @@ public final class AutoscalerController {
     private AutoscalerController(ControllerContext context) {
         this.context = context;
         this.client = context.clientOf(NAME);
+        this.annotated =
+                context.client(
+                        User.authenticated("system:metrics-simulation", "", List.of(User.MASTERS)));
         this.events = context.events(client, NAME);
         this.autoscalers = context.informer(ApiKind.AUTOSCALER);
         this.pods = context.informer(ApiKind.POD);
@@ -53,7 +60,9 @@ public final class AutoscalerController {
     }
 
     private void listen() {
-        controller.watch(autoscalers, change -> !keepsSpec(change));
+        controller.watch(autoscalers, change -> !keepsSpec(change) || !keepsAnnotations(change));
+        context.listen(context.informer(ApiKind.NAMESPACE), this::metricsChanged);
+        context.listen(context.informer(ApiKind.SERVICE), this::metricsChanged);
         context.listen(pods, this::podChanged);
         context.onReset(() -> {
             states.keySet().forEach(controller::enqueue);
@@ -95,6 +104,18 @@ public final class AutoscalerController {
         }
     }
 
+    /// Notices the annotations of the objects that usually have `Object` and `External` metrics.
+    private void metricsChanged(Change change) {
+        KubeObject object = change.object();
+        String namespace = object.namespace().isEmpty() ? object.name() : object.namespace();
+        List<KubeObject> readers = autoscalers.in(namespace);
+        if (!readers.isEmpty()
+                && !keepsAnnotations(change)
+                && change.anyState(MetricAnnotation::isOn)) {
+            readers.forEach(autoscaler -> controller.enqueue(autoscaler.key()));
+        }
+    }
+
     private void podChanged(Change change) {
         for (KubeObject autoscaler : autoscalers.in(change.object().namespace())) {
             if (change.anyState(pod -> selects(autoscaler, pod))) {
@@ -129,7 +150,9 @@ public final class AutoscalerController {
 
     private void evaluate(KubeObject autoscaler, AutoscalerState state) {
         Instant now = context.now();
-        var evaluation = new AutoscalerEvaluation(client, events, autoscaler, now);
+        var values = new MetricValues(annotated, context.gateway().aggregated(), autoscaler);
+        ZeroScaling zero = ZeroScaling.of(context.gateway().features());
+        var evaluation = new AutoscalerEvaluation(client, events, autoscaler, values, zero, now);
         Optional<ScaleTarget> target = evaluation.readTarget();
         Optional<LabelSelector> selector = target.flatMap(ScaleTarget::selector);
         // Before the pods are read, so that no change of them is missed.

@@ -5,6 +5,7 @@ import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
+import io.leme.simulation.controller.autoscaling.metric.MetricValues;
 import io.leme.simulation.informer.EventRecorder;
 import java.time.Instant;
 import java.util.List;
@@ -17,9 +18,19 @@ final class AutoscalerEvaluation {
     private final KubeObject autoscaler;
     private final Instant now;
     private final AutoscalerStatus status;
+    private final MetricValues values;
+    private final ZeroScaling zero;
+    private boolean rescaled;
 
     AutoscalerEvaluation(
-            ApiClient client, EventRecorder events, KubeObject autoscaler, Instant now) {
+            ApiClient client,
+            EventRecorder events,
+            KubeObject autoscaler,
+            MetricValues values,
+            ZeroScaling zero,
+            Instant now) {
+        this.values = values;
+        this.zero = zero;
         this.client = client;
         this.events = events;
         this.autoscaler = autoscaler;
@@ -57,17 +68,17 @@ final class AutoscalerEvaluation {
         int current = target.replicas();
         ScalingBehavior behavior = ScalingBehavior.of(autoscaler.spec());
         status.observed(current);
-        if (current == 0) {
+        if (current == 0 && !zero.resumes(autoscaler)) {
             status.active(
                     false,
                     "ScalingDisabled",
                     "scaling is disabled since the replica count of the target is zero");
             status.desired(0);
-        } else if (!behavior.allows(current)) {
+        } else if (current != 0 && !behavior.allows(current)) {
             apply(target, nearestBound(current, behavior), history);
         } else {
             Optional<ScaleDecision> recommendation =
-                    new Recommender(client, events, autoscaler, status, now)
+                    new Recommender(client, events, autoscaler, status, values, now)
                             .recommend(target, pods, autoscalers, behavior);
             if (recommendation.isPresent()) {
                 return approach(recommendation.get(), target, behavior, history);
@@ -77,8 +88,19 @@ final class AutoscalerEvaluation {
         return Optional.empty();
     }
 
+    /// After a rescaling the status is written even if the autoscaler has changed meanwhile,
+    /// because a target at zero would never start again without its condition.
     void writeStatus() {
-        client.updateStatus(autoscaler, status.toJson());
+        try {
+            client.updateStatus(autoscaler, status.toJson());
+        } catch (ApiException refused) {
+            if (!rescaled || !refused.is(StatusReason.CONFLICT)) {
+                throw refused;
+            }
+            client.find(autoscaler.kind(), autoscaler.key())
+                    .filter(found -> found.uid().equals(autoscaler.uid()))
+                    .ifPresent(found -> client.updateStatus(found, status.toJson()));
+        }
     }
 
     private static ScaleDecision nearestBound(int current, ScalingBehavior behavior) {
@@ -102,7 +124,16 @@ final class AutoscalerEvaluation {
         ScalingBehavior.Limited limited = behavior.limit(current, stabilized, history, now);
         status.stabilized(recommendation.replicas(), stabilized);
         status.limited(limited.by());
-        apply(target, new ScaleDecision(limited.replicas(), recommendation.reason()), history);
+        boolean belowMinimum =
+                current == 0
+                        && Math.min(limited.replicas(), recommendation.replicas())
+                                < behavior.minReplicas();
+        apply(
+                target,
+                belowMinimum
+                        ? nearestBound(current, behavior)
+                        : new ScaleDecision(limited.replicas(), recommendation.reason()),
+                history);
         return limited.replicas() == recommendation.replicas()
                 ? Optional.empty()
                 : behavior.nextChange(history, now);
@@ -131,5 +162,7 @@ final class AutoscalerEvaluation {
         history.rescaled(decision.replicas() - target.replicas(), now);
         events.normal(autoscaler, "SuccessfulRescale", summary);
         status.rescaled(decision.replicas());
+        status.scaledToZero(zero, decision.replicas() == 0);
+        rescaled = true;
     }
 }

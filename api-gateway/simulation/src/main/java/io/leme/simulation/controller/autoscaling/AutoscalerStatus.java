@@ -53,6 +53,24 @@ final class AutoscalerStatus {
         status.put("desiredReplicas", replicas);
     }
 
+    void scaledToZero(ZeroScaling rule, boolean zero) {
+        if (rule != ZeroScaling.BY_CONDITION) {
+            Condition.remove(status, ZeroScaling.CONDITION);
+        } else if (zero) {
+            set(
+                    ZeroScaling.CONDITION,
+                    true,
+                    "ScaledToZero",
+                    "the HPA controller scaled the workload to zero");
+        } else {
+            set(
+                    ZeroScaling.CONDITION,
+                    false,
+                    "NotScaledToZero",
+                    "the HPA controller did not scale the workload to zero");
+        }
+    }
+
     void rescaled(int replicas) {
         desired(replicas);
         status.put("lastScaleTime", KubernetesTime.seconds(now));

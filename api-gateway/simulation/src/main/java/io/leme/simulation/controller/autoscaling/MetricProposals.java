@@ -4,19 +4,20 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.simulation.controller.autoscaling.metric.MetricUnavailableException;
+import io.leme.simulation.controller.autoscaling.metric.MetricValues;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
 
 /// Computes the number of replicas that each metric of an autoscaler asks for.
-///
-/// @param current the replicas in the spec of the target
 record MetricProposals(
         TargetUsage usage,
+        MetricValues values,
         List<KubeObject> pods,
-        int current,
+        ScaleTarget scaled,
         ScalingBehavior behavior,
         Instant now) {
 
@@ -26,22 +27,55 @@ record MetricProposals(
         return switch (type) {
             case "Resource" -> ofResource(type, "resource", metric);
             case "ContainerResource" -> ofResource(type, "containerResource", metric);
-            default -> unsupported(type, metric);
+            case "Pods" -> ofPods(metric.path("pods"));
+            case "Object" ->
+                    new TotalProposals(values, scaled, pods, behavior)
+                            .ofObject(metric.path("object"));
+            default ->
+                    new TotalProposals(values, scaled, pods, behavior)
+                            .external(metric.path("external"));
         };
     }
 
-    private static MetricOutcome unsupported(String type, JsonNode metric) {
-        String field = type.toLowerCase(Locale.ROOT);
-        String name = metric.path(field).path("metric").path("name").asText();
-        boolean external = type.equals("External");
-        return new MetricOutcome.Failure(
-                "FailedGet" + type + "Metric",
-                (external ? name + " " : "") + field + " metric value",
-                "unable to get metric %s: unable to fetch metrics from %s metrics API: %s"
-                        .formatted(
-                                name,
-                                external ? "external" : "custom",
-                                "the built-in autoscaler reads only resource metrics"));
+    private MetricOutcome ofPods(JsonNode source) {
+        String name = source.at("/metric/name").asText();
+        try {
+            Map<String, Long> byPod = podValues(source.path("metric"));
+            TargetUsage.Samples samples =
+                    TargetUsage.Samples.of(
+                            pods,
+                            pod ->
+                                    byPod.containsKey(pod.name())
+                                            ? OptionalLong.of(byPod.get(pod.name()))
+                                            : OptionalLong.empty(),
+                            _ -> false);
+            long wanted = PodResource.millis(source.at("/target/averageValue")).orElse(1);
+            return new MetricOutcome.Proposal(
+                    replicas(new UsageTarget.AverageValue(wanted), samples),
+                    "pods metric " + name,
+                    TotalProposals.status(
+                            "Pods",
+                            source,
+                            "averageValue",
+                            UsageTarget.average(samples.measured())));
+        } catch (MetricUnavailableException failure) {
+            return new MetricOutcome.Failure(
+                    "FailedGetPodsMetric",
+                    "pods metric value",
+                    String.valueOf(failure.getMessage()));
+        }
+    }
+
+    private Map<String, Long> podValues(JsonNode metric) throws MetricUnavailableException {
+        try {
+            return values.ofPods(metric, scaled.kind(), scaled.selector().orElseThrow(), pods);
+        } catch (MetricUnavailableException failure) {
+            throw new MetricUnavailableException(
+                    "unable to get metric "
+                            + metric.path("name").asText()
+                            + ": "
+                            + failure.getMessage());
+        }
     }
 
     private MetricOutcome ofResource(String type, String field, JsonNode metric) {
@@ -96,6 +130,7 @@ record MetricProposals(
     /// scale-up, and those without metrics count as busy before a scale-down. If that reverses the
     /// direction, the size stays.
     private int replicas(UsageTarget target, TargetUsage.Samples samples) {
+        int current = scaled.replicas();
         double measuredRatio = target.ratio(samples.measured());
         Map<KubeObject, Long> assumed = new HashMap<>(samples.measured());
         if (measuredRatio > 1) {

@@ -4,8 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.format.Quantity;
 import io.leme.machinery.view.ContainerView;
+import io.leme.simulation.controller.autoscaling.metric.MetricAnnotation;
+import io.leme.simulation.controller.autoscaling.metric.MetricUnavailableException;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
@@ -14,14 +15,10 @@ import java.util.stream.Stream;
 ///
 /// @param container empty for whole pods
 record PodResource(String name, String container) {
-    /// Bounds an amount, so that it is a `long` also after a multiplication by 100.
-    private static final BigDecimal MAX_MILLIS = BigDecimal.valueOf(Long.MAX_VALUE / 100);
-
     /// Empty if the quantity is absent.
     static OptionalLong millis(JsonNode quantity) {
-        return Quantity.amount(quantity.asText())
-                .map(amount -> amount.movePointRight(3).setScale(0, RoundingMode.CEILING))
-                .map(amount -> OptionalLong.of(amount.min(MAX_MILLIS).longValue()))
+        return MetricAnnotation.millis(quantity.asText())
+                .map(OptionalLong::of)
                 .orElseGet(OptionalLong::empty);
     }
 

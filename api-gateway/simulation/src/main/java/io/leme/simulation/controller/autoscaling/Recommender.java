@@ -3,6 +3,7 @@ package io.leme.simulation.controller.autoscaling;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.simulation.controller.autoscaling.metric.MetricValues;
 import io.leme.simulation.informer.EventRecorder;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ record Recommender(
         EventRecorder events,
         KubeObject autoscaler,
         AutoscalerStatus status,
+        MetricValues values,
         Instant now) {
     /// @param autoscalers all that select one of the pods
     Optional<ScaleDecision> recommend(
@@ -62,7 +64,7 @@ record Recommender(
             ScaleTarget target, List<KubeObject> pods, ScalingBehavior behavior) {
         var usage =
                 new TargetUsage(client, autoscaler.namespace(), target.selector().orElseThrow());
-        var metrics = new MetricProposals(usage, pods, target.replicas(), behavior, now);
+        var metrics = new MetricProposals(usage, values, pods, target, behavior, now);
         List<MetricOutcome> outcomes =
                 autoscaler.spec().path("metrics").valueStream().map(metrics::of).toList();
         status.metrics(outcomes);

@@ -8,34 +8,28 @@ import io.leme.machinery.apiclient.ApiRequest;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.selector.LabelSelector;
-import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
-import io.leme.machinery.meta.status.StatusReason;
+import io.leme.simulation.controller.autoscaling.metric.ReferencedKinds;
 import java.util.List;
 import java.util.Optional;
 
 /// The scale subresource of an autoscaler's target.
 record ScaleTarget(ApiKind kind, NamespacedName name, ObjectNode scale) {
-    /// Only the group of the reference must be served, as in Kubernetes: for a version that is not,
-    /// `v1` is tried.
-    ///
     /// @throws ApiException if the target or its scale subresource does not exist
     static ScaleTarget read(ApiClient client, KubeObject autoscaler) {
         JsonNode reference = autoscaler.spec().path("scaleTargetRef");
-        String kindName = reference.path("kind").asText();
-        String apiVersion = reference.path("apiVersion").asText();
-        String group = apiVersion.substring(0, Math.max(0, apiVersion.indexOf('/')));
-        String unknown = "no matches for kind \"" + kindName + "\" in group \"" + group + "\"";
-        ApiKind kind =
-                client.discover(apiVersion, kindName)
-                        .or(() -> client.discover(group.isEmpty() ? "v1" : group + "/v1", kindName))
-                        .orElseThrow(() -> ApiErrors.of(StatusReason.NOT_FOUND, unknown));
+        ApiKind kind = ReferencedKinds.of(client, reference);
         var name = new NamespacedName(autoscaler.namespace(), reference.path("name").asText());
         return new ScaleTarget(kind, name, client.send(new ApiRequest.Get(kind, name, "scale")));
     }
 
     int replicas() {
         return scale.at("/spec/replicas").asInt();
+    }
+
+    /// The pods that the target has, by its status.
+    int observedReplicas() {
+        return scale.at("/status/replicas").asInt();
     }
 
     String selectorText() {

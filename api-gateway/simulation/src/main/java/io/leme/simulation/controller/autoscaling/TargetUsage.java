@@ -9,6 +9,7 @@ import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.view.PodPhase;
+import io.leme.simulation.controller.autoscaling.metric.MetricUnavailableException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,10 +17,17 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /// The PodMetrics of a target's pods. They are read once, when the first metric needs them.
 final class TargetUsage {
+    private static final String NO_SAMPLES =
+            "did not receive metrics for targeted pods (pods might be unready)";
+    static final String NO_PODS = "no pods returned by selector while calculating replica count";
+
     /// For this long after its start, the CPU usage of a pod may be that of its start-up.
     private static final Duration CPU_INITIALIZATION = Duration.ofMinutes(5);
 
@@ -38,7 +46,35 @@ final class TargetUsage {
     /// @param unready the pods that are still starting
     /// @param missing the other pods without a sample
     record Samples(
-            Map<KubeObject, Long> measured, List<KubeObject> unready, List<KubeObject> missing) {}
+            Map<KubeObject, Long> measured, List<KubeObject> unready, List<KubeObject> missing) {
+        /// @param starting whether the sample of a pod is that of its start-up
+        static Samples of(
+                List<KubeObject> pods,
+                Function<KubeObject, OptionalLong> usage,
+                Predicate<KubeObject> starting)
+                throws MetricUnavailableException {
+            var samples = new Samples(new LinkedHashMap<>(), new ArrayList<>(), new ArrayList<>());
+            pods.stream()
+                    .filter(pod -> !pod.isTerminating() && !pod.asPod().is(PodPhase.FAILED))
+                    .forEach(pod -> samples.add(pod, usage.apply(pod), starting));
+            if (samples.measured().isEmpty()) {
+                throw new MetricUnavailableException(pods.isEmpty() ? NO_PODS : NO_SAMPLES);
+            }
+            return samples;
+        }
+
+        private void add(KubeObject pod, OptionalLong usage, Predicate<KubeObject> starting) {
+            if (pod.asPod().is(PodPhase.PENDING)) {
+                unready.add(pod);
+            } else if (usage.isEmpty()) {
+                missing.add(pod);
+            } else if (starting.test(pod)) {
+                unready.add(pod);
+            } else {
+                measured.put(pod, usage.getAsLong());
+            }
+        }
+    }
 
     TargetUsage(ApiClient client, String namespace, LabelSelector selector) {
         this.client = client;
@@ -51,17 +87,16 @@ final class TargetUsage {
         if (byPod.isEmpty()) {
             read(resource);
         }
-        var samples = new Samples(new LinkedHashMap<>(), new ArrayList<>(), new ArrayList<>());
-        pods.stream()
-                .filter(pod -> !pod.isTerminating() && !pod.asPod().is(PodPhase.FAILED))
-                .forEach(pod -> sortIn(samples, resource, pod, now));
-        if (samples.measured().isEmpty()) {
-            throw new MetricUnavailableException(
-                    pods.isEmpty()
-                            ? "no pods returned by selector while calculating replica count"
-                            : "did not receive metrics for targeted pods (pods might be unready)");
-        }
-        return samples;
+        return Samples.of(
+                pods,
+                pod -> metricsOf(pod).map(resource::usage).orElseGet(OptionalLong::empty),
+                pod ->
+                        resource.name().equals("cpu")
+                                && showsStartUp(pod, metricsOf(pod).orElseThrow().tree(), now));
+    }
+
+    private Optional<KubeObject> metricsOf(KubeObject pod) {
+        return Optional.ofNullable(byPod.get(pod.name()));
     }
 
     private void read(PodResource resource) throws MetricUnavailableException {
@@ -78,20 +113,6 @@ final class TargetUsage {
         if (byPod.isEmpty()) {
             throw new MetricUnavailableException(
                     prefix + "no metrics returned from resource metrics API");
-        }
-    }
-
-    private void sortIn(Samples samples, PodResource resource, KubeObject pod, Instant now) {
-        KubeObject metrics = byPod.get(pod.name());
-        OptionalLong usage = metrics == null ? OptionalLong.empty() : resource.usage(metrics);
-        if (pod.asPod().is(PodPhase.PENDING)) {
-            samples.unready().add(pod);
-        } else if (metrics == null || usage.isEmpty()) {
-            samples.missing().add(pod);
-        } else if (resource.name().equals("cpu") && showsStartUp(pod, metrics.tree(), now)) {
-            samples.unready().add(pod);
-        } else {
-            samples.measured().put(pod, usage.getAsLong());
         }
     }
 

@@ -1,4 +1,5 @@
-/// Scales workloads by the resource usage of their pods, as HorizontalPodAutoscalers ask.
+/// Scales workloads by the resource usage of their pods and by other metrics, as
+/// HorizontalPodAutoscalers ask.
 ///
 /// An evaluation has three stages. Each metric proposes a number of replicas, and the highest is
 /// the recommendation. The recommendations of a recent window stabilize it. The bounds and the rate

@@ -333,7 +333,9 @@ class AutoscalerControllerTest extends ClusterFixture {
         return get(AUTOSCALER, "scaler").status();
     }
 
+    /// Without that of `ScaledToZero`, which [CustomMetricsTest] covers.
     private String reasons() {
-        return String.join(" ", status().path("conditions").findValuesAsText("reason"));
+        return String.join(" ", status().path("conditions").findValuesAsText("reason"))
+                .replace(" NotScaledToZero", "");
     }
 }

@@ -1,0 +1,58 @@
+package io.leme.gateway.aggregation;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.machinery.apiclient.AggregatedApis;
+import io.leme.machinery.codec.JsonText;
+import io.leme.machinery.meta.GroupVersion;
+import io.leme.machinery.meta.User;
+import io.leme.machinery.meta.status.ApiErrors;
+import java.io.IOException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.Optional;
+
+/// Sends reads from within the process to aggregated API servers. The server authorizes the user.
+public record RemoteReader(RemoteServers servers) implements AggregatedApis {
+    private static final int OK = 200;
+
+    @Override
+    public Optional<ObjectNode> get(User user, GroupVersion version, String target) {
+        return servers.find(version)
+                .filter(server -> server.availability().equals(Availability.PASSED))
+                .map(server ->
+                        get(new RemoteClient(server.api(), server.connections()), user, target));
+    }
+
+    private static ObjectNode get(RemoteClient client, User user, String target) {
+        try {
+            var request =
+                    HttpRequest.newBuilder(
+                                    RemoteConnections.uri(
+                                            client.connections().address(),
+                                            client.api().path() + target))
+                            .header("accept", "application/json")
+                            .header("x-remote-user", user.name());
+            user.groups().forEach(group -> request.header("x-remote-group", group));
+            HttpResponse<byte[]> answer = client.send(request, RemoteClient.MAX_DOCUMENT_BYTES);
+            if (answer.statusCode() != OK) {
+                throw ApiErrors.unknown(refusal(answer));
+            }
+            return JsonText.parseStored(answer.body());
+        } catch (IOException failure) {
+            throw ApiErrors.serviceUnavailable(client.api().name() + ": " + failure.getMessage());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw ApiErrors.timeout("the aggregated API server did not answer in time");
+        }
+    }
+
+    /// The message of the Status in the response, if it has one.
+    private static String refusal(HttpResponse<byte[]> answer) {
+        String code = "the server responded with the status code " + answer.statusCode();
+        try {
+            return JsonText.parseStored(answer.body()).path("message").asText(code);
+        } catch (IOException _) {
+            return code;
+        }
+    }
+}

@@ -1,0 +1,21 @@
+package io.leme.simulation.config;
+
+import io.leme.machinery.apiclient.AggregatedApis;
+import io.leme.machinery.meta.release.Features;
+import io.leme.machinery.meta.status.ApiErrors;
+
+/// What the components get from the gateway besides the verbs of its API.
+///
+/// @param features the emulated release and its gates
+public record GatewayFacilities(
+        Features features, AggregatedApis aggregated, DeviceMatcher devices) {
+    /// The newest release, without aggregated servers and without CEL.
+    public static GatewayFacilities none() {
+        return new GatewayFacilities(
+                Features.STANDARD,
+                AggregatedApis.NONE,
+                (_, _, _) -> {
+                    throw ApiErrors.internal("there is no evaluator for CEL");
+                });
+    }
+}
