@@ -112,6 +112,31 @@ public final class ClusterComponents implements AutoCloseable {
                 context, settings.signer(), settings.network().clusterCidr());
     }
 
+    /// Whether no component has work to do now.
+    public boolean isIdle() {
+        return clock.isIdle();
+    }
+
+    /// Stops all syncs for a reset of the cluster, and keeps its time from running faster.
+    ///
+    /// @return false if a sync has outlasted the bound; there is no pause then
+    public boolean pause(Duration bound) throws InterruptedException {
+        boolean paused = shared.informers().pause().begin(bound);
+        if (paused) {
+            clock.beginWork();
+        }
+        return paused;
+    }
+
+    /// Ends the pause, on the thread that began it.
+    public void resume() {
+        try {
+            shared.informers().pause().end();
+        } finally {
+            clock.endWork();
+        }
+    }
+
     /// Waits until no component has work to do, but at most for `bound`.
     public void awaitIdle(Duration bound) throws InterruptedException {
         long deadline = System.nanoTime() + bound.toNanos();

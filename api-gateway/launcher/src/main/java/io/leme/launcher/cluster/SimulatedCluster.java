@@ -7,6 +7,7 @@ import io.leme.gateway.inprocess.ServedApi;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.server.ApiExtension;
 import io.leme.gateway.server.GatewayServer;
+import io.leme.gateway.server.snapshot.ResetParticipant;
 import io.leme.machinery.backend.SimulatedServices;
 import io.leme.machinery.clock.ClusterClock;
 import io.leme.simulation.ClusterComponents;
@@ -22,7 +23,7 @@ import java.util.Optional;
 /// The simulated cluster, as an extension of a gateway in the same process.
 public record SimulatedCluster(
         ClusterComponents components,
-        ContainerSimulation simulation,
+        SimulationAdapter simulation,
         SimulationApi control,
         SimulatedServices services,
         AdmissionPlugin localPorts)
@@ -43,7 +44,7 @@ public record SimulatedCluster(
         LocalPorts localPorts = components.localPorts(seal);
         return new SimulatedCluster(
                 components,
-                SimulationAdapter.of(api.catalog(), clock, localPorts::find),
+                (SimulationAdapter) SimulationAdapter.of(api.catalog(), clock, localPorts::find),
                 SimulationApi.attach(api, clock),
                 components.services(localPorts, settings.strict()),
                 new LocalPortAdmission(api.authorizer(), seal));
@@ -69,6 +70,11 @@ public record SimulatedCluster(
     @Override
     public Optional<AdmissionPlugin> admission() {
         return Optional.of(localPorts);
+    }
+
+    @Override
+    public Optional<ResetParticipant> resetParticipant() {
+        return Optional.of(new SimulationReset(components, simulation.containers()));
     }
 
     @Override

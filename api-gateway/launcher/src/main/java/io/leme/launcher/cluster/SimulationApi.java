@@ -8,6 +8,7 @@ import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.memory.MemoryResource;
 import io.leme.gateway.server.ApiExtension;
 import io.leme.gateway.server.GatewayServer;
+import io.leme.gateway.server.snapshot.ResetParticipant;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.InstantSource;
@@ -36,6 +37,11 @@ public final class SimulationApi implements ApiExtension {
 
     static SimulationApi attach(ServedApi api, InstantSource clock) {
         return new SimulationApi(api, clock);
+    }
+
+    @Override
+    public Optional<ResetParticipant> resetParticipant() {
+        return Optional.of(ResetParticipant.NONE);
     }
 
     @Override

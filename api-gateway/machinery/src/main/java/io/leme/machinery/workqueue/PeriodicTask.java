@@ -14,6 +14,7 @@ public final class PeriodicTask implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeriodicTask.class);
 
     private final ScheduledExecutorService timer;
+    private final WorkGate gate = WorkGate.OF_CONTROLLERS.orElse(WorkGate.NONE);
 
     private PeriodicTask(String name) {
         timer =
@@ -40,7 +41,12 @@ public final class PeriodicTask implements AutoCloseable {
 
     private void attempt(String name, Task task) {
         try {
-            task.run();
+            gate.pass(() -> {
+                task.run();
+                return true;
+            });
+        } catch (InterruptedException closed) {
+            Thread.currentThread().interrupt();
         } catch (IOException | RuntimeException e) {
             if (!timer.isShutdown()) {
                 LOG.warn("{} failed and will be retried: {}", name, e.toString());

@@ -34,6 +34,7 @@ public final class WorkQueue<K> implements AutoCloseable {
     private final Processor<K> processor;
     private final KeyTimers<K> timers;
     private final QueueObserver observer;
+    private final WorkGate gate = WorkGate.OF_CONTROLLERS.orElse(WorkGate.NONE);
 
     /// With the time at which each began to wait.
     private final SequencedMap<K, Long> waiting = new LinkedHashMap<>();
@@ -133,6 +134,7 @@ public final class WorkQueue<K> implements AutoCloseable {
     private void startWorkers() {
         int wanted = Math.min(maxWorkers, waiting.size() + processing.size());
         for (; !paused && workers < wanted; workers++) {
+            gate.countWorkers(1);
             threads.start(this::work);
         }
     }
@@ -142,7 +144,7 @@ public final class WorkQueue<K> implements AutoCloseable {
             long start = System.nanoTime();
             boolean done = false;
             try {
-                done = processor.process(key);
+                done = process(key);
                 finish(key, done);
             } catch (InterruptedException | RuntimeException | Error failure) {
                 fail(key, failure);
@@ -151,9 +153,17 @@ public final class WorkQueue<K> implements AutoCloseable {
         }
     }
 
+    /// Work that a reset has overtaken may have been refused a write, so it is not done.
+    private boolean process(K key) throws InterruptedException {
+        return gate.pass(() ->
+                processor.process(key)
+                        && WorkGate.currentEpoch().filter(WorkGate.Epoch::isOver).isEmpty());
+    }
+
     private synchronized @Nullable K take() {
         if (waiting.isEmpty()) {
             workers--;
+            gate.countWorkers(-1);
             return null;
         }
         Map.Entry<K, Long> first = waiting.pollFirstEntry();

@@ -122,6 +122,10 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
         return isReady() ? state.size() : -1;
     }
 
+    WatchCache state() {
+        return state;
+    }
+
     void retryUnreadable() {
         reflector.retryUnreadable();
     }

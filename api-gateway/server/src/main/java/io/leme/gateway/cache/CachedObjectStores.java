@@ -7,6 +7,8 @@ import io.leme.gateway.storage.StoredType;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.meta.GroupResource;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +21,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class CachedObjectStores implements ObjectStores, AutoCloseable {
     /// A sweep makes room for the budget divided by this, at most.
     private static final int SWEPT_SHARE = 64;
+
+    private static final Duration DELIVERY_POLL = Duration.ofNanos(500_000);
 
     private final ObjectStores below;
     private final CacheSettings settings;
@@ -72,6 +76,33 @@ public final class CachedObjectStores implements ObjectStores, AutoCloseable {
             objects.put(each.resource(), page.get());
         }
         return Optional.of(objects);
+    }
+
+    /// Ends the watches of clients with 410, because the cluster is being reset.
+    public void expireForReset() {
+        opened.forEach(each -> each.state().expireForReset());
+    }
+
+    /// Waits until all caches have reached a revision, and the informers of this process have dealt
+    /// with their changes. All types must be in one store.
+    ///
+    /// @return whether that happened within the bound
+    public boolean awaitDelivered(long revision, Duration bound) throws InterruptedException {
+        List<CachedObjectStore> behind = new ArrayList<>(opened);
+        long start = System.nanoTime();
+        long nextRequest = start;
+        while (true) {
+            behind.removeIf(each -> each.state().hasDelivered(revision));
+            long now = System.nanoTime();
+            if (behind.isEmpty() || now - start > bound.toNanos()) {
+                return behind.isEmpty();
+            }
+            if (now - nextRequest >= 0) {
+                behind.forEach(CachedObjectStore::requestProgress);
+                nextRequest = now + settings.progressEvery().toNanos();
+            }
+            Thread.sleep(DELIVERY_POLL);
+        }
     }
 
     /// The number of cached objects of each type; -1 for a cache that is not filled.

@@ -251,6 +251,20 @@ final class WatchCache {
         return snapshots;
     }
 
+    void expireForReset() {
+        lock.lock();
+        try {
+            watches.expireForReset();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// Whether the cache and the informers of this process have all changes up to a revision.
+    boolean hasDelivered(long atLeast) {
+        return revision() >= atLeast && read(_ -> watches.areInformersDrained());
+    }
+
     /// Ends all watches.
     void close() {
         lock.lock();

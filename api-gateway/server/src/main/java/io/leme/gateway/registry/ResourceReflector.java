@@ -23,7 +23,8 @@ public final class ResourceReflector implements AutoCloseable {
     private volatile @Nullable ObjectWatch watch;
     private volatile boolean closed;
 
-    /// The pauses before the next watch, after the last one has ended or failed.
+    /// The pauses before the next watch, after the last one has ended or failed. The time that a
+    /// watch has lasted counts towards the first.
     public record Pauses(Duration afterEnd, Duration afterFailure) {}
 
     /// Handles the signals of one watch; returns when it has ended.
@@ -63,7 +64,11 @@ public final class ResourceReflector implements AutoCloseable {
     private void watchRepeatedly() {
         while (!closed) {
             try {
-                Thread.sleep(watchOnce() ? pauses.afterEnd() : pauses.afterFailure());
+                long start = System.nanoTime();
+                Thread.sleep(
+                        watchOnce()
+                                ? pauses.afterEnd().minusNanos(System.nanoTime() - start)
+                                : pauses.afterFailure());
             } catch (InterruptedException stopped) {
                 closed = true;
             }

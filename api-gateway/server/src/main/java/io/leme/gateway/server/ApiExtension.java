@@ -4,6 +4,7 @@ import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.http.RequestInterceptor;
 import io.leme.gateway.http.connect.ContainerSimulation;
 import io.leme.gateway.registry.Resource;
+import io.leme.gateway.server.snapshot.ResetParticipant;
 import io.leme.machinery.backend.SimulatedServices;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +37,11 @@ public interface ApiExtension extends AutoCloseable {
 
     /// Mutates and validates the writes of stored objects, before the other plugins.
     default Optional<AdmissionPlugin> admission() {
+        return Optional.empty();
+    }
+
+    /// If present, the gateway serves the kinds that save and reset the cluster.
+    default Optional<ResetParticipant> resetParticipant() {
         return Optional.empty();
     }
 

@@ -11,6 +11,7 @@ import io.leme.gateway.server.service.ServiceUpkeep;
 import io.leme.gateway.telemetry.QueueMetrics;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.workqueue.QueueObserver;
+import io.leme.machinery.workqueue.WorkGate;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -38,6 +39,7 @@ record ApiWiring(
             throws IOException, InterruptedException {
         try {
             return ScopedValue.where(QueueObserver.SOURCE, new QueueMetrics(context.metrics()))
+                    .where(WorkGate.OF_CONTROLLERS, context.gate())
                     .call(() -> runStages(settings, port, context));
         } catch (InterruptedException | RuntimeException e) {
             context.closer().close();

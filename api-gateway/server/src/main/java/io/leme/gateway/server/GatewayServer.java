@@ -16,6 +16,8 @@ import io.leme.gateway.http.filter.RequestDeadlineFilter;
 import io.leme.gateway.http.probe.VersionHandler;
 import io.leme.gateway.inprocess.ServedApi;
 import io.leme.gateway.server.serving.ServingCertificates;
+import io.leme.gateway.server.snapshot.ClusterSnapshots;
+import io.leme.gateway.server.snapshot.ResetParticipant;
 import io.leme.gateway.telemetry.MemoryMetrics;
 import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.gateway.telemetry.StateMetrics;
@@ -25,6 +27,7 @@ import io.leme.machinery.codec.schema.ProtobufSchemas;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.workqueue.PeriodicTask;
+import io.leme.machinery.workqueue.WorkGate;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
@@ -133,7 +136,7 @@ public final class GatewayServer implements AutoCloseable {
     /// @throws IOException if the store refuses the gateway
     /// @throws InterruptedException also when the gateway is closed while it waits
     public void serve() throws IOException, InterruptedException {
-        serve(InstantSource.system(), _ -> ApiExtension.NONE);
+        serve(InstantSource.system(), WorkGate.NONE, _ -> ApiExtension.NONE);
     }
 
     /// Like [#serve()], with an extension.
@@ -142,6 +145,12 @@ public final class GatewayServer implements AutoCloseable {
     /// @param extend called when the API takes requests from within the process, and before the
     ///   port does
     public <E extends ApiExtension> E serve(InstantSource clock, Function<ServedApi, E> extend)
+            throws IOException, InterruptedException {
+        return serve(clock, new WorkGate(), extend);
+    }
+
+    private <E extends ApiExtension> E serve(
+            InstantSource clock, WorkGate gate, Function<ServedApi, E> extend)
             throws IOException, InterruptedException {
         starting = Thread.currentThread();
         try {
@@ -152,7 +161,8 @@ public final class GatewayServer implements AutoCloseable {
                             clock,
                             new RequestMetrics(),
                             checks.lifecycle(),
-                            new Closer());
+                            new Closer(),
+                            gate);
             return serve(
                     closer.add(ApiWiring.open(settings, address().getPort(), context)), extend);
         } catch (IOException | RuntimeException e) {
@@ -190,6 +200,12 @@ public final class GatewayServer implements AutoCloseable {
         E extension = closer.add(extend.apply(served));
         catalog.addComputed(extension.resources());
         Handler chain = chain(api, flows, metrics, extension);
+        Optional<ResetParticipant> participant = extension.resetParticipant();
+        if (participant.isPresent()) {
+            ClusterSnapshots snapshots = closer.add(snapshots(api, participant.get()));
+            catalog.addComputed(snapshots.resources(api.context().clock()));
+            chain = snapshots.gated(chain);
+        }
         checks.attach(api);
         handler.set(FrontProxyHandler.around(chain, settings.trust().proxyHeaders()));
 
@@ -197,6 +213,17 @@ public final class GatewayServer implements AutoCloseable {
         ready.set(true);
         flowConfig.awaitFirstAttempt();
         return extension;
+    }
+
+    private ClusterSnapshots snapshots(ApiWiring api, ResetParticipant participant) {
+        StorageStage storage = api.storage();
+        return new ClusterSnapshots(
+                settings,
+                storage.connection().client(),
+                storage.caches(),
+                api.context().gate(),
+                memory,
+                participant);
     }
 
     private void sweep(CachedObjectStores caches) {

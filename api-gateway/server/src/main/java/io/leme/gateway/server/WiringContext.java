@@ -5,6 +5,7 @@ import io.leme.gateway.server.serving.Lifecycle;
 import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.memory.MemoryBudget;
+import io.leme.machinery.workqueue.WorkGate;
 import java.time.InstantSource;
 
 /// The parts that exist before the first stage, and that all stages share.
@@ -13,10 +14,12 @@ import java.time.InstantSource;
 /// @param metrics in which all parts register theirs
 /// @param lifecycle receives health checks and shutdown hooks
 /// @param closer receives all that a stage starts
+/// @param gate that controllers and writes pass
 record WiringContext(
         KindSchemas schemas,
         MemoryBudget memory,
         InstantSource clock,
         RequestMetrics metrics,
         Lifecycle lifecycle,
-        Closer closer) {}
+        Closer closer,
+        WorkGate gate) {}

@@ -15,6 +15,7 @@ import io.leme.machinery.meta.selector.FieldSelector;
 import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
+import io.leme.machinery.workqueue.WorkGate;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -71,7 +72,7 @@ record CustomResourceDeletion(Resource objects, BooleanSupplier present) {
         Queue<ApiObject> queue = new ConcurrentLinkedQueue<>(listed);
         Queue<RuntimeException> failures = new ConcurrentLinkedQueue<>();
         Set<NamespacedName> waiting = ConcurrentHashMap.newKeySet();
-        Callable<Boolean> worker =
+        Runnable worker =
                 () -> {
                     for (ApiObject next = queue.poll(); next != null; next = queue.poll()) {
                         try {
@@ -85,10 +86,10 @@ record CustomResourceDeletion(Resource objects, BooleanSupplier present) {
                             }
                         }
                     }
-                    return true;
                 };
         try (ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor()) {
-            workers.invokeAll(Collections.nCopies(Math.min(WORKERS, listed.size()), worker));
+            Callable<Object> each = Executors.callable(WorkGate.inCurrentEpoch(worker));
+            workers.invokeAll(Collections.nCopies(Math.min(WORKERS, listed.size()), each));
         }
         if (!failures.isEmpty()) {
             throw failures.stream()

@@ -13,10 +13,12 @@ import io.leme.gateway.storage.format.StorageFormat;
 import io.leme.gateway.storage.keyed.KeyObjectStore;
 import io.leme.gateway.storage.keyed.KeySpace;
 import io.leme.gateway.storage.keyed.StorageFailure;
+import io.leme.gateway.storage.route.GatedKeySpace;
 import io.leme.gateway.storage.route.KeyRoutes;
 import io.leme.gateway.storage.route.ReadOnlyKeySpace;
 import io.leme.gateway.telemetry.StoreCallMetrics;
 import io.leme.machinery.meta.GroupResource;
+import io.leme.machinery.workqueue.WorkGate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +46,7 @@ public final class ResourceStores implements ObjectStores {
     private final Map<List<String>, EtcdKeySpace> stores = new HashMap<>();
     private final EtcdKeySpace main;
     private final KeyRoutes routes;
+    private final WorkGate gate = WorkGate.OF_CONTROLLERS.orElse(WorkGate.NONE);
 
     /// @param clients of all stores, by their endpoints
     public ResourceStores(
@@ -86,9 +89,11 @@ public final class ResourceStores implements ObjectStores {
         if (!activity.writable()) {
             return new ReadOnlyKeySpace(store);
         }
-        return resource.equals(EVENTS) && storage.eventTtl().isPositive()
-                ? store.expiring(storage.eventTtl(), storage.leaseReuse())
-                : store;
+        KeySpace keys =
+                resource.equals(EVENTS) && storage.eventTtl().isPositive()
+                        ? store.expiring(storage.eventTtl(), storage.leaseReuse())
+                        : store;
+        return gate.equals(WorkGate.NONE) ? keys : new GatedKeySpace(keys, gate);
     }
 
     /// Objects don't move when their resource gets another store.

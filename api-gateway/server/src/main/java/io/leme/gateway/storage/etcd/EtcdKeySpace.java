@@ -185,7 +185,7 @@ public final class EtcdKeySpace implements KeySpace {
         return new Entry(kv.key().toUtf8(), kv.value().array(), kv.modRevision());
     }
 
-    private static <T> T call(Supplier<T> action) {
+    static <T> T call(Supplier<T> action) {
         try {
             return action.get();
         } catch (StoreException failure) {

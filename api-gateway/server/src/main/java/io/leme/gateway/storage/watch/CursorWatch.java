@@ -5,6 +5,7 @@ import io.leme.gateway.storage.WatchQuery;
 import io.leme.gateway.storage.WatchSignal;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.workqueue.WorkGate;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -26,6 +27,10 @@ public final class CursorWatch extends TimedWatch {
     private final WatchedType source;
     private final SelectionPredicate selection;
     private final boolean endBookmark;
+
+    /// Whether a request or a key of a queue has opened it, and not an informer of this process.
+    private final boolean endsAtReset = WorkGate.currentEpoch().isPresent();
+
     private @Nullable InitialState state;
 
     /// The unread changes of the revision in hand, which is at most `position`.
@@ -66,6 +71,20 @@ public final class CursorWatch extends TimedWatch {
     /// Lets go of those objects. The watch reads the rest of them from the store.
     public void releaseSnapshot() {
         withState(InitialState::releaseSnapshot);
+    }
+
+    boolean endsAtReset() {
+        return endsAtReset;
+    }
+
+    /// Whether the reader has dealt with all events so far, and waits for the next.
+    boolean isDrained() {
+        lock.lock();
+        try {
+            return isEnded() || (lock.hasWaiters(changed) && !awaitsStore);
+        } finally {
+            lock.unlock();
+        }
     }
 
     /// Tells the watch of a change, which is in the history as a part of `entry`.

@@ -6,6 +6,7 @@ import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.selector.FieldRequirement;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiStatus;
+import io.leme.machinery.workqueue.WorkGate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +68,11 @@ public final class OpenWatches {
                     (_, watches) -> watches.remove(watch) && watches.isEmpty() ? null : watches);
             count.accept(-1);
         });
+        if (WorkGate.currentEpoch()
+                .filter(epoch -> epoch.isOver() || after < epoch.firstRevision())
+                .isPresent()) {
+            watch.fail(afterReset());
+        }
         return watch;
     }
 
@@ -153,6 +159,29 @@ public final class OpenWatches {
         ApiStatus expired = ApiErrors.tooOldResourceVersion(history.revision(), reached).status();
         forEach(watch -> watch.fail(expired));
         history.restartAt(reached);
+    }
+
+    /// Ends the watches of clients with 410, so that they list again. Informers of this process go
+    /// on, and get the restored objects as changes.
+    public void expireForReset() {
+        ApiStatus expired = afterReset();
+        forEach(watch -> {
+            if (watch.endsAtReset()) {
+                watch.fail(expired);
+            }
+        });
+    }
+
+    private static ApiStatus afterReset() {
+        return ApiErrors.expired("too old resource version: the cluster was reset").status();
+    }
+
+    /// Whether the informers of this process have dealt with all changes so far.
+    public boolean areInformersDrained() {
+        return index.values().stream()
+                .flatMap(byKey -> byKey.values().stream())
+                .flatMap(Set::stream)
+                .allMatch(watch -> watch.endsAtReset() || watch.isDrained());
     }
 
     /// Ends all watches.

@@ -1,0 +1,132 @@
+package io.leme.gateway.storage.etcd;
+
+import static io.leme.gateway.storage.etcd.EtcdKeySpace.call;
+
+import io.leme.client.LemeClient;
+import io.leme.client.kv.ByteSequence;
+import io.leme.client.kv.KeyRange;
+import io.leme.client.kv.KeyValue;
+import io.leme.client.kv.Operation;
+import io.leme.client.kv.PutOptions;
+import io.leme.client.kv.Txn;
+import io.leme.client.watch.WatchEvent;
+import io.leme.gateway.storage.etcd.KeyJournal.Difference;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongPredicate;
+
+/// Opens [KeyJournal]s of the gateway's keys, and writes their saved values back as new revisions.
+/// Values are not decoded, so encrypted ones come back as they were.
+///
+/// The signs of life of nodes and gateways are left as they are, because old ones would make them
+/// look dead.
+///
+/// Failures are [StorageFailure]s.
+public final class KeyRestorer {
+    /// Within the store's default limits of a transaction.
+    private static final int MAX_OPERATIONS = 128;
+
+    private static final int MAX_BYTES = 1 << 20;
+    private static final Duration JOURNAL_WAIT = Duration.ofSeconds(20);
+
+    private final LemeClient client;
+    private final KeyRange keys;
+    private final SharedLeases leases;
+
+    /// Exists during a restore. Its creation shows when a journal has all earlier changes, and its
+    /// deletion gives even a restore without differences a revision of its own.
+    private final ByteSequence marker;
+
+    private final ByteSequence masterLeases;
+    private final List<ByteSequence> heartbeats;
+
+    /// @param prefix of all keys, in the place of `/registry`
+    /// @param ttl of restored keys that had a lease, which may have expired since
+    public KeyRestorer(LemeClient client, String prefix, Duration ttl) {
+        this.client = client;
+        this.keys = KeyRange.prefix(ByteSequence.utf8(prefix + "/"));
+        this.leases =
+                new SharedLeases(
+                        seconds -> client.leases().grant(seconds).id(), System::nanoTime, ttl, ttl);
+        this.marker = ByteSequence.utf8(prefix + "/reset");
+        this.masterLeases = ByteSequence.utf8(prefix + "/masterleases/");
+        this.heartbeats =
+                List.of(
+                        ByteSequence.utf8(prefix + "/leases/kube-node-lease/"),
+                        ByteSequence.utf8(prefix + "/leases/kube-system/apiserver-"));
+    }
+
+    /// The present revision of the store.
+    public long revision() {
+        return call(() -> client.kv().get(marker).revision());
+    }
+
+    /// @param memory is told by how many bytes the journal has grown or shrunk, and says whether it
+    ///   may keep that size
+    public KeyJournal save(long revision, LongPredicate memory) {
+        var journal = new KeyJournal(revision, this::isIgnored, memory);
+        journal.follow(client.watches(), keys);
+        return journal;
+    }
+
+    private boolean isIgnored(WatchEvent event) {
+        ByteSequence key = event.kv().key();
+        boolean renewal = event.type() == WatchEvent.Type.PUT && !event.isCreate();
+        return key.equals(marker)
+                || key.startsWith(masterLeases)
+                || (renewal && heartbeats.stream().anyMatch(key::startsWith));
+    }
+
+    /// The result of a restore.
+    ///
+    /// @param revision at which it was complete
+    /// @param keys how many differed
+    public record Restored(long revision, int keys) {}
+
+    /// Nobody else may write meanwhile. After a failure, another call completes the work.
+    public Restored restore(KeyJournal journal) throws InterruptedException {
+        long begin = call(() -> client.kv().put(marker, ByteSequence.empty()).revision());
+        List<Difference> differences = journal.differencesAt(begin, JOURNAL_WAIT);
+        List<Operation> deletes = new ArrayList<>();
+        List<Operation> puts = new ArrayList<>();
+        for (Difference each : differences) {
+            if (each.hasNewObject()) {
+                deletes.add(Operation.delete(each.key()));
+            }
+            KeyValue saved = each.saved();
+            if (saved != null) {
+                long lease = saved.lease() == 0 ? 0 : call(leases::next);
+                puts.add(
+                        Operation.put(
+                                each.key(), saved.value(), PutOptions.standard().withLease(lease)));
+            }
+        }
+        puts.add(Operation.delete(marker));
+        write(deletes);
+        return new Restored(write(puts), differences.size());
+    }
+
+    /// @return the revision of the last transaction; 0 if there is none
+    private long write(List<Operation> operations) {
+        long revision = 0;
+        int from = 0;
+        while (from < operations.size()) {
+            int to = from + 1;
+            long bytes = bytes(operations.get(from));
+            while (to < operations.size()
+                    && to - from < MAX_OPERATIONS
+                    && bytes + bytes(operations.get(to)) <= MAX_BYTES) {
+                bytes += bytes(operations.get(to++));
+            }
+            var txn = new Txn(List.of(), operations.subList(from, to), List.of());
+            revision = call(() -> client.kv().txn(txn).revision());
+            from = to;
+        }
+        return revision;
+    }
+
+    private static long bytes(Operation operation) {
+        return operation instanceof Operation.Put put ? put.value().size() : 0;
+    }
+}
