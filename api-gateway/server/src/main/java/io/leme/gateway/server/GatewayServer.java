@@ -198,6 +198,7 @@ public final class GatewayServer implements AutoCloseable {
                 new ServedApi(catalog, api.access().authorizer(), schemas, memory)
                         .audited(api.audit());
         E extension = closer.add(extend.apply(served));
+        api.access().simulation().bind(extension.services(), extension.admission());
         catalog.addComputed(extension.resources());
         Handler chain = chain(api, flows, metrics, extension);
         Optional<ResetParticipant> participant = extension.resetParticipant();
