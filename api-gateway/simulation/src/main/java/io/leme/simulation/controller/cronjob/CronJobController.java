@@ -11,6 +11,7 @@ import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.view.ApiEnum;
 import io.leme.simulation.controller.job.Jobs;
+import io.leme.simulation.controller.job.NewJobs;
 import io.leme.simulation.controller.owner.PodControl;
 import io.leme.simulation.informer.Change;
 import io.leme.simulation.informer.Controller;
@@ -32,6 +33,7 @@ public final class CronJobController {
     private final ApiClient client;
     private final EventRecorder events;
     private final ScheduleChanges scheduleChanges = new ScheduleChanges();
+    private final NewJobs newJobs;
     private final Controller controller;
 
     private enum ConcurrencyPolicy implements ApiEnum {
@@ -46,6 +48,7 @@ public final class CronJobController {
         this.jobs = context.informer(ApiKind.JOB);
         this.client = context.clientOf("cronjob-controller");
         this.events = context.events(client, "cronjob-controller");
+        this.newJobs = new NewJobs(context);
         this.controller = context.controller("cronjob", WORKERS, this::sync);
     }
 
@@ -168,7 +171,13 @@ public final class CronJobController {
                 .filter(job -> job.condition(condition).isTrue() && !job.isTerminating())
                 .sorted(ScheduledJobs.BY_START.reversed())
                 .skip(cronJob.spec().path(limit).asInt(Integer.MAX_VALUE))
-                .forEach(job -> delete(cronJob, job));
+                .forEach(job ->
+                        newJobs.remaining(job)
+                                .ifPresentOrElse(
+                                        time ->
+                                                controller.enqueueAfterWallTime(
+                                                        cronJob.key(), time),
+                                        () -> delete(cronJob, job)));
     }
 
     private void delete(KubeObject cronJob, KubeObject job) {

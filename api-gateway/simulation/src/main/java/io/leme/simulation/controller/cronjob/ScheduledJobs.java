@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.KubernetesTime;
+import io.leme.simulation.controller.job.NewJobs;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
@@ -20,8 +21,6 @@ final class ScheduledJobs {
                             job -> job.status().path("startTime").asText(""))
                     .thenComparing(KubeObject::name);
 
-    private static final String SCHEDULED = "batch.kubernetes.io/cronjob-scheduled-timestamp";
-
     private ScheduledJobs() {}
 
     static ObjectNode newJob(KubeObject cronJob, ZonedDateTime scheduled) {
@@ -30,13 +29,13 @@ final class ScheduledJobs {
         ObjectNode job =
                 ApiKind.JOB.newObject(cronJob.namespace(), name, template, "labels", "annotations");
         job.withObject("/metadata/annotations")
-                .put(SCHEDULED, DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(scheduled));
+                .put(NewJobs.SCHEDULED, DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(scheduled));
         return cronJob.reference().control(job);
     }
 
     /// Empty for a job that was created by hand.
     static Optional<Instant> scheduledTime(KubeObject cronJob, KubeObject job) {
-        return job.annotation(SCHEDULED)
+        return job.annotation(NewJobs.SCHEDULED)
                 .flatMap(KubernetesTime::parse)
                 .filter(time -> name(cronJob, time).equals(job.name()));
     }

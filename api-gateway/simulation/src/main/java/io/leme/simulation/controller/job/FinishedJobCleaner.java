@@ -20,12 +20,14 @@ final class FinishedJobCleaner {
     private final ControllerContext context;
     private final Informer jobs;
     private final ApiClient client;
+    private final NewJobs newJobs;
     private final Controller controller;
 
     private FinishedJobCleaner(ControllerContext context) {
         this.context = context;
         this.jobs = context.informer(ApiKind.JOB);
         this.client = context.clientOf("ttl-after-finished-controller");
+        this.newJobs = new NewJobs(context);
         this.controller = context.controller("ttl-after-finished", 2, this::sync);
     }
 
@@ -35,16 +37,18 @@ final class FinishedJobCleaner {
     }
 
     private void sync(NamespacedName key) {
-        jobs.get(key)
-                .ifPresent(job ->
-                        expiry(job)
-                                .ifPresent(expiry -> {
-                                    if (expiry.isAfter(context.now())) {
-                                        controller.enqueueAt(key, expiry);
-                                    } else {
-                                        delete(job);
-                                    }
-                                }));
+        jobs.get(key).ifPresent(job -> expiry(job).ifPresent(expiry -> expire(job, expiry)));
+    }
+
+    private void expire(KubeObject job, Instant expiry) {
+        if (expiry.isAfter(context.now())) {
+            controller.enqueueAt(job.key(), expiry);
+        } else {
+            newJobs.remaining(job)
+                    .ifPresentOrElse(
+                            time -> controller.enqueueAfterWallTime(job.key(), time),
+                            () -> delete(job));
+        }
     }
 
     private static Optional<Instant> expiry(KubeObject job) {

@@ -3,6 +3,7 @@ package io.leme.simulation.controller.cronjob;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.status.ApiErrors;
@@ -60,6 +61,24 @@ class CronJobControllerTest extends ClusterFixture {
                 .contains(
                         "SawCompletedJob: Saw completed job: " + FIRST + ", condition: Complete",
                         "SuccessfulDelete: Deleted job " + FIRST);
+    }
+
+    @Test
+    void aJobThatWasStartedByHandCanBeSeenWithoutAHistory() {
+        run(CronJobController::register);
+        createCronJob("@hourly", "successfulJobsHistoryLimit: 0");
+        advance(HOUR);
+        KubeObject cronJob = get(ApiKind.CRON_JOB, "c");
+        ObjectNode job =
+                ApiKind.JOB.newObject("default", "manual", cronJob.spec().path("jobTemplate"));
+        create(ApiKind.JOB, cronJob.reference().control(job).toString());
+
+        complete(FIRST);
+        complete("manual");
+
+        assertThat(names(ApiKind.JOB)).containsExactly("manual");
+        advanceSeconds(3);
+        assertThat(names(ApiKind.JOB)).isEmpty();
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.view.Condition;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -208,6 +209,18 @@ class JobControllerTest extends JobFixture {
 
         assertThat(list(ApiKind.POD)).isEmpty();
         assertThat(status()).isEmpty();
+    }
+
+    @Test
+    void aJobThatEndsAtOnceStaysUntilItsClientCanLookAlsoInFastTime() {
+        createJob("ttlSecondsAfterFinished: 0");
+        exitFirst(0);
+
+        clock.skip(Duration.ofDays(1));
+        advance(NewJobs.SHORTEST_LIFE.minusMillis(1));
+        assertThat(get(ApiKind.JOB, "j").isTerminating()).isFalse();
+        advance(Duration.ofMillis(1));
+        assertThat(get(ApiKind.JOB, "j").isTerminating()).isTrue();
     }
 
     @Test
