@@ -9,10 +9,12 @@ import io.leme.machinery.view.ClaimPhase;
 import io.leme.machinery.view.ClaimView;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.Informer;
+import io.leme.simulation.node.assumed.AssumedObjects;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Finds the ConfigMaps, Secrets and claims that a pod needs and that are not there. The messages
 /// are those of a kubelet.
@@ -20,19 +22,17 @@ import java.util.function.Function;
 /// Threads: any.
 final class MissingReferences {
     /// The annotation of a pod or its namespace that lets the pod start although objects are
-    /// missing. It is for objects that a real container would create, such as a Secret from a
-    /// chart's hook.
+    /// missing. It is for those that a real container would create, and that are not assumed.
     private static final String IGNORE = SimulationKeys.PREFIX + "ignore-missing";
-
-    /// Every pod mounts it, but only a gateway with a CA publishes it.
-    private static final String ROOT_CA = "kube-root-ca.crt";
 
     private final Informer configMaps;
     private final Informer secrets;
     private final Informer claims;
     private final Informer namespaces;
+    private final AssumedObjects assumed;
 
-    MissingReferences(ControllerContext context) {
+    MissingReferences(ControllerContext context, AssumedObjects assumed) {
+        this.assumed = assumed;
         this.configMaps = context.informer(ApiKind.CONFIG_MAP);
         this.secrets = context.informer(ApiKind.SECRET);
         this.claims = context.informer(ApiKind.VOLUME_CLAIM);
@@ -55,8 +55,7 @@ final class MissingReferences {
                         from ->
                                 absent(configMaps, pod, from.path("configMapRef"))
                                         .or(() -> absent(secrets, pod, from.path("secretRef"))))
-                .or(() -> first(container.path("env"), each -> variableFailure(pod, each)))
-                .filter(_ -> !ignores(pod));
+                .or(() -> first(container.path("env"), each -> variableFailure(pod, each)));
     }
 
     private boolean ignores(KubeObject pod) {
@@ -68,6 +67,9 @@ final class MissingReferences {
     }
 
     private Optional<String> volumeFailure(KubeObject pod, JsonNode volume) {
+        if (!isUsed(pod, volume)) {
+            return Optional.empty();
+        }
         String name = volume.path("name").asText("");
         String claim = pod.asPod().claimName(volume).orElse("");
         if (!claim.isEmpty()) {
@@ -135,9 +137,11 @@ final class MissingReferences {
                                                         requiredName(reference))));
     }
 
-    private static Optional<String> absent(Informer objects, KubeObject pod, JsonNode reference) {
+    private Optional<String> absent(Informer objects, KubeObject pod, JsonNode reference) {
         String name = requiredName(reference);
-        return name.isEmpty() || objects.get(pod.namespace(), name).isPresent()
+        return name.isEmpty()
+                        || objects.get(pod.namespace(), name).isPresent()
+                        || isExcused(objects, pod, name)
                 ? Optional.empty()
                 : Optional.of(
                         "%s \"%s\" not found"
@@ -145,19 +149,37 @@ final class MissingReferences {
     }
 
     /// @param holder has the field `key`
-    private static Optional<String> absentKey(
+    private Optional<String> absentKey(
             Informer objects, KubeObject pod, JsonNode reference, JsonNode holder) {
         String key = holder.path("key").asText("");
         return objects.get(pod.namespace(), requiredName(reference))
                 .map(KubeObject::tree)
-                .filter(tree -> !tree.path("data").has(key) && !tree.path("binaryData").has(key))
+                .filter(tree -> !tree.path("data").has(key))
+                // A variable, whose reference holds the key itself, does not read binary data.
+                .filter(tree -> reference.has("key") || !tree.path("binaryData").has(key))
+                .filter(_ -> !isExcused(objects, pod, requiredName(reference)))
                 .map(_ -> key);
+    }
+
+    private boolean isExcused(Informer objects, KubeObject pod, String name) {
+        return ignores(pod)
+                || assumed.excuses(objects.kind(), new NamespacedName(pod.namespace(), name));
+    }
+
+    /// A kubelet skips a volume that no container mounts or uses as a device.
+    private static boolean isUsed(KubeObject pod, JsonNode volume) {
+        return Stream.of("volumeMounts", "volumeDevices")
+                .flatMap(list -> pod.spec().findValues(list).stream())
+                .flatMap(JsonNode::valueStream)
+                .anyMatch(use -> use.path("name").equals(volume.path("name")));
     }
 
     /// The name of the object; empty if there is no reference, or if it is optional.
     private static String requiredName(JsonNode reference) {
         String name = reference.path("secretName").asText(reference.path("name").asText(""));
-        return reference.path("optional").asBoolean() || name.equals(ROOT_CA) ? "" : name;
+        return reference.path("optional").asBoolean() || name.equals(AssumedObjects.ROOT_CA)
+                ? ""
+                : name;
     }
 
     private static Optional<String> first(

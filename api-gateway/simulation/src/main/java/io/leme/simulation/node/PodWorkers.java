@@ -9,11 +9,13 @@ import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.placement.Tolerations;
 import io.leme.machinery.view.PodPhase;
 import io.leme.machinery.view.PodView;
+import io.leme.simulation.config.SimulationSettings;
 import io.leme.simulation.informer.Controller;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.EventRecorder;
 import io.leme.simulation.informer.Informer;
 import io.leme.simulation.informer.ObjectIndex;
+import io.leme.simulation.node.assumed.AssumedObjects;
 import io.leme.simulation.node.check.PodChecks;
 import io.leme.simulation.node.ipam.PodAddresses;
 import io.leme.simulation.node.pod.PodHost;
@@ -46,6 +48,7 @@ final class PodWorkers {
     private final Informer pods;
     private final Informer nodes;
     private final PodAddresses addresses;
+    private final AssumedObjects assumed;
     private final MissingReferences references;
     private final PodChecks checks;
     private final Controller controller;
@@ -53,19 +56,20 @@ final class PodWorkers {
     /// At most one for each pod that has not ended.
     private final Map<NamespacedName, PodRecord> records = new ConcurrentHashMap<>();
 
-    private PodWorkers(ControllerContext context, Duration startDelay) {
+    private PodWorkers(ControllerContext context, SimulationSettings settings) {
         this.context = context;
-        this.startDelay = startDelay;
+        this.startDelay = settings.podStartDelay();
         this.pods = context.informer(ApiKind.POD);
         this.nodes = context.informer(ApiKind.NODE);
         this.addresses = new PodAddresses(pods);
-        this.references = new MissingReferences(context);
+        this.assumed = new AssumedObjects(context, settings.strict());
+        this.references = new MissingReferences(context, assumed);
         this.checks = new PodChecks(context);
         this.controller = context.controller("kubelet", WORKERS, this::sync);
     }
 
-    static void register(ControllerContext context, Duration startDelay) {
-        var workers = new PodWorkers(context, startDelay);
+    static void register(ControllerContext context, SimulationSettings settings) {
+        var workers = new PodWorkers(context, settings);
         var triggers = new PodTriggers(workers.pods, workers.controller);
         context.onRestored(workers.pods, workers.records::remove);
         context.listen(workers.pods, triggers::onPod);
@@ -112,6 +116,12 @@ final class PodWorkers {
                 refusal.isPresent()
                         ? PodLifecycle.reject(pod, refusal.get(), now)
                         : PodLifecycle.step(pod, new Host(pod, node, record, now), now);
+        if (pod.asPod().is(PodPhase.PENDING)) {
+            step.notices().addAll(assumed.notices(pod));
+        }
+        if (PodPhase.SUCCEEDED.is(step.status().path("phase")) && !pod.isTerminating()) {
+            assumed.beforeSuccess(pod);
+        }
         KubeObject written = client.updateStatus(pod, step.status());
         EventRecorder events = context.events(client, "kubelet").onHost(node.name());
         Stream.concat(record.unreported(step.notices()).stream(), step.events().stream())

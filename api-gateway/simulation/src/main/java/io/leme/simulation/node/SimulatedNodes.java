@@ -16,6 +16,6 @@ public final class SimulatedNodes {
         NodeRegistration.register(context, addresses, ranges, settings.nodes());
         NodeStatusController.register(context, addresses, ranges);
         NodeHeartbeats.register(context);
-        PodWorkers.register(context, settings.podStartDelay());
+        PodWorkers.register(context, settings);
     }
 }

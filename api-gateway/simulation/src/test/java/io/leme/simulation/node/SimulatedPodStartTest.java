@@ -10,6 +10,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class SimulatedPodStartTest extends SimulatedNodeFixture {
+    private static final String CLAIM =
+            "volumes: [{name: v, persistentVolumeClaim: {claimName: data}}],"
+                    + " containers: [{name: app, image: a, volumeMounts: [{name: v,"
+                    + " mountPath: /v}]}]";
+
     @Test
     void aClaimIsMountedOnceItsBindingIsCompleteUnlessItIsLost() {
         create(
@@ -21,7 +26,7 @@ class SimulatedPodStartTest extends SimulatedNodeFixture {
                   accessModes: [ReadWriteOnce]
                   resources: {requests: {storage: 1Gi}}
                 """);
-        String volumes = "volumes: [{name: v, persistentVolumeClaim: {claimName: data}}]";
+        String volumes = CLAIM;
         pod("early", "", volumes);
         patchStatus(ApiKind.VOLUME_CLAIM, "data", "phase: Lost");
         pod("late", "", volumes);
@@ -211,8 +216,10 @@ class SimulatedPodStartTest extends SimulatedNodeFixture {
                 "",
                 """
                 volumes: [{name: tls, secret: {secretName: cert}},
+                  {name: unused, secret: {secretName: absent}},
                   {name: extra, configMap: {name: absent, optional: true}}],
                 containers: [{name: app, image: a,
+                  volumeMounts: [{name: tls, mountPath: /a}, {name: extra, mountPath: /b}],
                   env: [{name: A, valueFrom: {configMapKeyRef: {name: settings, key: a}}}]}]
                 """);
         assertThat(events("web"))
@@ -221,18 +228,18 @@ class SimulatedPodStartTest extends SimulatedNodeFixture {
                                 + " not found");
 
         create(ApiKind.SECRET, "metadata: {name: cert}");
-        create(ApiKind.CONFIG_MAP, "metadata: {name: settings}");
+        create(ApiKind.CONFIG_MAP, "{metadata: {name: settings}, binaryData: {a: YQ==}}");
         assertThat(summary("web")).isEqualTo("Pending app=CreateContainerConfigError");
         assertThat(status("web", "/containerStatuses/0/state/waiting/message"))
                 .isEqualTo("couldn't find key a in ConfigMap default/settings");
 
-        patch(ApiKind.CONFIG_MAP, "settings", "data: {a: b}");
+        patch(ApiKind.CONFIG_MAP, "settings", "{data: {a: b}, binaryData: null}");
         assertThat(summary("web")).isEqualTo("Running Ready app=running");
     }
 
     @Test
     void aNamespaceCanLetItsPodsStartWithoutTheirClaims() {
-        pod("web", "", "volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]");
+        pod("web", "", CLAIM);
         assertThat(summary("web")).isEqualTo("Pending app=ContainerCreating");
 
         annotate(ApiKind.NAMESPACE, "default", "ignore-missing: true");
