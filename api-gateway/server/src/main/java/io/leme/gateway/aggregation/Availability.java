@@ -16,6 +16,15 @@ record Availability(boolean available, String reason, String message) {
     static final Availability NOT_CHECKED =
             missing("NotChecked", "the server has not been asked yet");
 
+    /// Only simulated pods stand behind the service. Kubernetes has no such reason.
+    static final Availability SIMULATED =
+            new Availability(
+                    true,
+                    "Simulated",
+                    ("only simulated pods stand behind this API, so it counts as"
+                                    + " available and has no")
+                            + " resources of theirs; --strict-simulation turns this off");
+
     private static final String TYPE = "Available";
 
     static Availability missing(String reason, String message) {

@@ -2,6 +2,7 @@ package io.leme.gateway.aggregation;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.telemetry.StateMetrics;
+import io.leme.machinery.backend.ServiceBackend;
 import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.workqueue.Backoff;
 import io.leme.machinery.workqueue.QueueThreads;
@@ -26,6 +27,10 @@ import java.util.function.Consumer;
 /// Threads: any.
 public final class RemoteServer implements AutoCloseable {
     private static final Duration WHILE_AVAILABLE = Duration.ofSeconds(30);
+
+    /// Short, because a test may send the port of a simulated pod to a program at any time.
+    private static final Duration WHILE_SIMULATED = Duration.ofSeconds(1);
+
     private static final Backoff WHILE_MISSING = Backoff.upTo(Duration.ofSeconds(1));
     private static final int MAX_RESOURCE_LIST_BYTES = 1 << 20;
 
@@ -92,6 +97,13 @@ public final class RemoteServer implements AutoCloseable {
         return availability.available();
     }
 
+    /// Why nothing answers although the server is available; empty if that is not so.
+    public Optional<String> simulationNotice() {
+        return Optional.of(availability)
+                .filter(Availability.SIMULATED::equals)
+                .map(Availability::message);
+    }
+
     /// Empty before the first check.
     Optional<StateMetrics.ApiService> state() {
         return availability.equals(Availability.NOT_CHECKED)
@@ -136,6 +148,10 @@ public final class RemoteServer implements AutoCloseable {
     private Availability discover() throws InterruptedException {
         Set<InetSocketAddress> addresses = new LinkedHashSet<>();
         try {
+            Optional<ServiceBackend.SimulatedPod> simulated = service.simulatedPod(api.service());
+            if (simulated.isPresent()) {
+                return standInFor(simulated.get());
+            }
             for (int i = 0; i < ADDRESS_DRAWS; i++) {
                 addresses.add(connections.address());
             }
@@ -154,6 +170,16 @@ public final class RemoteServer implements AutoCloseable {
             }
         }
         return last;
+    }
+
+    /// Without resources, no client and no controller asks for anything of the group.
+    private Availability standInFor(ServiceBackend.SimulatedPod pod) {
+        if (pod.strict()) {
+            return failed("no container runs in the simulated pod " + pod.pod());
+        }
+        resources = List.of();
+        checks.addAfter(api.name(), WHILE_SIMULATED);
+        return Availability.SIMULATED;
     }
 
     private Availability discoverAt(InetSocketAddress address) throws InterruptedException {

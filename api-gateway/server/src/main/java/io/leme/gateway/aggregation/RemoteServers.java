@@ -41,6 +41,7 @@ public final class RemoteServers implements RuleSink, AutoCloseable {
     private final Map<String, RemoteServer> servers = new ConcurrentHashMap<>();
     private volatile Map<GroupVersion, RemoteServer> byVersion = Map.of();
     private List<Resource> published = List.of();
+    private volatile boolean checking;
 
     /// @param identity reads the certificate of the front proxy, by which the servers know that the
     ///   names of callers are true; empty if there is none
@@ -52,12 +53,18 @@ public final class RemoteServers implements RuleSink, AutoCloseable {
             Supplier<Optional<Identity>> identity,
             InstantSource clock,
             Consumer<List<Resource>> changed) {
-        this.services = new ServiceCheck(new ServiceEndpoints(objects));
+        this.services = new ServiceCheck(new ServiceEndpoints(objects), resolver);
         this.resolver = resolver;
         this.statuses = statuses;
         this.identity = identity;
         this.clock = clock;
         this.changed = changed;
+    }
+
+    /// Lets the checks begin. Before that it is not known which services are only simulated.
+    public void startChecks() {
+        checking = true;
+        servers.values().forEach(RemoteServer::start);
     }
 
     /// The server of a group and version; empty if the gateway serves it, or nobody.
@@ -113,7 +120,9 @@ public final class RemoteServers implements RuleSink, AutoCloseable {
         }
         servers.put(api.name(), server);
         publish();
-        server.start();
+        if (checking) {
+            server.start();
+        }
     }
 
     private void checked(RemoteServer server) {

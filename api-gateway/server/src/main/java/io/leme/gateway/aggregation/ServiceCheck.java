@@ -3,14 +3,24 @@ package io.leme.gateway.aggregation;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.webhook.ServiceReference;
+import io.leme.gateway.webhook.ServiceResolver;
+import io.leme.machinery.backend.ServiceBackend;
 import io.leme.machinery.view.ServiceType;
 import io.leme.machinery.view.ServiceView;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
 /// Checks the service that leads to an aggregated API server: it has to exist, to have the port,
 /// and to have ready endpoints.
-record ServiceCheck(ServiceEndpoints endpoints) {
+record ServiceCheck(ServiceEndpoints endpoints, ServiceResolver resolver) {
+    /// The pod that a request would go to, if that is only simulated.
+    Optional<ServiceBackend.SimulatedPod> simulatedPod(ServiceReference name) throws IOException {
+        return resolver.backend(name) instanceof ServiceBackend.SimulatedPod pod
+                ? Optional.of(pod)
+                : Optional.empty();
+    }
+
     /// The reason why the service is unavailable; empty if a request may succeed.
     Optional<Availability> fault(ServiceReference name) {
         String called = "service/%s in \"%s\"".formatted(name.name(), name.namespace());

@@ -113,7 +113,7 @@ public final class LocalApiServices implements AutoCloseable {
         Set<String> left = new HashSet<>();
         for (ApiObject each : apis.listReadable("", ListOptions.ALL).items()) {
             present.add(each.meta().name());
-            if (deletes && each.meta().labels().getOrDefault(MANAGED, "").equals(WHILE_SERVED)) {
+            if (deletes && isKeptWhileServed(each)) {
                 left.add(each.meta().name());
             }
         }
@@ -127,6 +127,13 @@ public final class LocalApiServices implements AutoCloseable {
         missing.forEach(each -> ensuring.ensure(RESOURCE, "", object(each)));
         left.forEach(name -> delete(apis, name));
         return true;
+    }
+
+    /// An add-on that was applied over such an object has left the label on it, and named its
+    /// service.
+    private static boolean isKeptWhileServed(ApiObject api) {
+        return api.meta().labels().getOrDefault(MANAGED, "").equals(WHILE_SERVED)
+                && !api.tree().path("spec").hasNonNull("service");
     }
 
     private static void delete(Resource apis, String name) {

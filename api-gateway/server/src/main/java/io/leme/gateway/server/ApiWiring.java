@@ -75,9 +75,11 @@ record ApiWiring(
         return new ApiWiring(context, address, storage, access, registry, controllers, audit);
     }
 
-    /// Waits until the bootstrap roles exist, every kind has been read into the cache, and writes
-    /// are admitted. Only then does the gateway become an endpoint of the service `kubernetes`.
+    /// Begins to check the aggregated API servers, since an extension is bound by now. Waits until
+    /// the bootstrap roles exist, every kind has been read into the cache, and writes are admitted.
+    /// Only then does the gateway become an endpoint of the service `kubernetes`.
     void awaitReady() throws InterruptedException {
+        controllers.remote().startChecks();
         if (controllers.roles().isPresent()) {
             controllers.roles().get().awaitDone();
         }

@@ -165,7 +165,7 @@ record ControllerStage(
                     };
             if (activity.maintains()) {
                 LocalApiServices local = closer.add(LocalApiServices.start(catalog.local()));
-                published = published.andThen(_ -> local.follow(catalog.local()));
+                published = published.andThen(_ -> local.follow(catalog.registered()));
             }
             if (enabled.contains(BuiltInController.GARBAGE)) {
                 GarbageCollector collector =

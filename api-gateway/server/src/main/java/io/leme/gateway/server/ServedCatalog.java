@@ -9,7 +9,9 @@ import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.release.RuntimeConfig;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -20,6 +22,7 @@ import java.util.function.Supplier;
 final class ServedCatalog implements Supplier<ResourceCatalog> {
     private ResourceCatalog stored;
     private final List<Resource> computed;
+    private final Set<GroupVersionResource> standIns = new HashSet<>();
     private final RuntimeConfig config;
     private List<Resource> remote = List.of();
     private volatile ResourceCatalog local;
@@ -54,8 +57,15 @@ final class ServedCatalog implements Supplier<ResourceCatalog> {
         return local;
     }
 
+    /// Those of [#local] that get an `APIService`. The resources of an extension stand in for
+    /// add-ons such as metrics-server, which bring their own.
+    synchronized ResourceCatalog registered() {
+        return standIns.isEmpty() ? local : only(local, each -> !standIns.contains(each));
+    }
+
     synchronized void addComputed(List<Resource> resources) {
         computed.addAll(resources);
+        resources.forEach(each -> standIns.add(each.definition().resource()));
         combine();
     }
 

@@ -67,6 +67,26 @@ class LocalApiServicesTest extends EngineFixture {
         }
     }
 
+    @Test
+    void aLeftoverIsDeletedUnlessAnAddOnWasAppliedOverIt() {
+        String api =
+                """
+                {'metadata':{'name':'v1.%1$s',
+                  'labels':{'kube-aggregator.kubernetes.io/automanaged':'true'}},
+                 'spec':{'group':'%1$s','version':'v1',
+                  'groupPriorityMinimum':1,'versionPriority':1%2$s}}
+                """;
+        createIn(apis, "", api.formatted("left.example", ""));
+        createIn(apis, "", api.formatted("own.example", ",'service':{'namespace':'a','name':'b'}"));
+
+        try (var services = LocalApiServices.start(catalog)) {
+            services.follow(catalog);
+            assertEventually(() -> assertThat(present()).doesNotContain("v1.left.example"));
+        }
+
+        assertThat(present()).contains("v1.own.example");
+    }
+
     private List<String> present() {
         return names(apis.list("", ListOptions.ALL));
     }

@@ -20,5 +20,8 @@ class DeferredCatalogTest {
         served.addComputed(List.of(ComponentStatuses.resource(Optional::empty)));
 
         assertThat(deferred.get().all()).hasSize(1);
+        assertThat(served.registered().all())
+                .as("what an extension adds has no APIService")
+                .isEmpty();
     }
 }

@@ -1,5 +1,7 @@
 package io.leme.gateway.http.forward;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.aggregation.RemoteServer;
 import io.leme.gateway.aggregation.RemoteServers;
 import io.leme.gateway.http.Exchange;
@@ -8,8 +10,10 @@ import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.Request;
 import io.leme.gateway.http.request.RequestInfo;
 import io.leme.gateway.http.wire.UpgradeRequest;
+import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.meta.GroupVersion;
 import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.status.RouteErrors;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -21,6 +25,8 @@ import java.util.regex.Pattern;
 public final class ForwardingHandler implements Handler {
     private static final Pattern PATH =
             Pattern.compile("(?:/openapi/v3)?/apis/([^/]+)/([^/]+)(?:/.*)?");
+    private static final Pattern LIST = Pattern.compile("/apis/([^/]+/[^/]+)/?");
+    private static final int OK = 200;
     private static final int UNAVAILABLE = 503;
 
     private final RemoteServers servers;
@@ -75,12 +81,33 @@ public final class ForwardingHandler implements Handler {
         if (!server.isAvailable()) {
             return Reply.text(UNAVAILABLE, "service unavailable\n");
         }
+        Optional<String> notice = server.simulationNotice();
+        if (notice.isPresent()) {
+            exchange.warn(notice.get());
+            return withoutResources(exchange.info());
+        }
         var call = new ForwardedCall(exchange, server.connections());
         Optional<UpgradeRequest> upgrade = UpgradeRequest.of(exchange.request());
         return upgrade.isPresent()
                 ? streams.charged(
                         exchange.request(), () -> attempt(() -> call.upgrade(upgrade.get())))
                 : attempt(call::send);
+    }
+
+    /// The answer of a server that has an empty list of resources.
+    private static Reply withoutResources(RequestInfo info) {
+        Matcher list = LIST.matcher(info.path());
+        if (!list.matches()) {
+            throw RouteErrors.notFound();
+        }
+        ObjectNode body =
+                JsonNodeFactory.instance
+                        .objectNode()
+                        .put("kind", "APIResourceList")
+                        .put("apiVersion", "v1")
+                        .put("groupVersion", list.group(1));
+        body.putArray("resources");
+        return Reply.json(OK, JsonText.compact(body));
     }
 
     @FunctionalInterface

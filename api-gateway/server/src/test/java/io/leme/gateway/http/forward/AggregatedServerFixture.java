@@ -21,6 +21,9 @@ import io.leme.gateway.registry.CatalogLookup;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceInformer;
 import io.leme.gateway.registry.RuleListener;
+import io.leme.gateway.webhook.ServiceReference;
+import io.leme.gateway.webhook.ServiceResolver;
+import io.leme.machinery.backend.ServiceBackend;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.status.ApiErrors;
@@ -67,6 +70,7 @@ abstract class AggregatedServerFixture extends EngineFixture {
     final AtomicInteger charged = new AtomicInteger();
     volatile String resourceList = LIST;
     volatile InetSocketAddress address;
+    volatile Optional<ServiceBackend> simulated = Optional.empty();
     volatile User user = User.authenticated("jane", "", List.of("staff"));
 
     @TempDir Path folder;
@@ -107,6 +111,10 @@ abstract class AggregatedServerFixture extends EngineFixture {
                 });
         server.start();
         address = server.getAddress();
+        startGateway();
+    }
+
+    private void startGateway() throws Exception {
         var proxy = pki.identity("proxy", CertificateProfile.client("front"));
         var lookup =
                 new CatalogLookup(() -> {
@@ -118,7 +126,7 @@ abstract class AggregatedServerFixture extends EngineFixture {
         servers =
                 new RemoteServers(
                         lookup,
-                        _ -> address,
+                        new Resolver(),
                         lookup,
                         () -> Optional.of(proxy.read()),
                         Clock.systemUTC(),
@@ -126,6 +134,7 @@ abstract class AggregatedServerFixture extends EngineFixture {
                             found.clear();
                             found.addAll(resources);
                         });
+        servers.startChecks();
         informer = ResourceInformer.start(apis, new RuleListener(servers));
         handler =
                 new ForwardingHandler(
@@ -136,6 +145,18 @@ abstract class AggregatedServerFixture extends EngineFixture {
                             return connect.get();
                         },
                         _ -> Reply.text(200, "own"));
+    }
+
+    private final class Resolver implements ServiceResolver {
+        @Override
+        public InetSocketAddress resolve(ServiceReference service) {
+            return address;
+        }
+
+        @Override
+        public ServiceBackend backend(ServiceReference service) {
+            return simulated.orElseGet(() -> new ServiceBackend.Network(address));
+        }
     }
 
     @AfterEach

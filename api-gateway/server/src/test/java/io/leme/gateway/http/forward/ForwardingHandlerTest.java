@@ -2,6 +2,7 @@ package io.leme.gateway.http.forward;
 
 import static io.leme.fixtures.Eventually.assertEventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.controller.NamespaceController;
@@ -13,6 +14,7 @@ import io.leme.gateway.http.openapi.OpenApiV3Handler;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.telemetry.StateMetrics;
+import io.leme.machinery.backend.ServiceBackend;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
@@ -50,6 +52,26 @@ class ForwardingHandlerTest extends AggregatedServerFixture {
                 apis.delete(
                         RequestContext.GATEWAY, name("", "v1.a.example"), ApiDeleteOptions.DEFAULT);
         assertEventually(() -> assertThat(send("GET", "")).isEqualTo("200 own"));
+    }
+
+    @Test
+    void aSimulatedPodIsAvailableWithoutResourcesUnlessTheSimulationIsStrict() throws Exception {
+        simulated = Optional.of(simulatedPod(false));
+        awaitAvailable();
+
+        assertThat(condition()).startsWith("True Simulated").contains("--strict-simulation");
+        assertThat(found).isEmpty();
+        assertThat(send("/apis/a.example/v1", "GET", ""))
+                .startsWith("200")
+                .endsWith("\"resources\":[]}");
+        assertThatThrownBy(() -> send("GET", "")).hasMessageContaining("could not find");
+
+        simulated = Optional.of(simulatedPod(true));
+        assertEventually(() -> assertThat(condition()).startsWith("False FailedDiscoveryCheck"));
+    }
+
+    private static ServiceBackend simulatedPod(boolean strict) {
+        return new ServiceBackend.SimulatedPod(name("default", "p"), strict, call -> call.review());
     }
 
     @Test
