@@ -62,7 +62,9 @@ record FaultSelector(
         Set<String> texts = new HashSet<>();
         for (StrictField element : list.elements()) {
             String text = element.text();
-            if (text.equals("*")) {
+            if (!element.isPresent()) {
+                element.required("must be a string");
+            } else if (text.equals("*")) {
                 element.invalid("there are no wildcards; leave the list out to select all");
             }
             texts.add(text);

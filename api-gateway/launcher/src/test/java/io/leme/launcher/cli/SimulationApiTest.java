@@ -1,0 +1,75 @@
+package io.leme.launcher.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.leme.common.lifecycle.Closer;
+import io.leme.fixtures.Eventually;
+import io.leme.fixtures.LongTests;
+import io.leme.launcher.flag.UpSettings;
+import io.leme.launcher.process.RawClient;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Who is served the group `simulation.leme.io`.
+@Tag("server")
+class SimulationApiTest {
+    private static final String RULES = "/apis/simulation.leme.io/v1alpha1/faultrules";
+    private static final String RULE =
+            """
+            {"metadata": {"name": "a"},
+             "spec": {"match": {"users": ["eve"]}, "fault": "InternalError"}}
+            """;
+    private static final String EVE_IS_ADMIN =
+            """
+            {"metadata": {"name": "eve"}, "subjects": [{"kind": "User", "name": "eve"}],
+             "roleRef": {"kind": "ClusterRole", "name": "admin"}}
+            """;
+
+    @ParameterizedTest
+    @CsvSource({"--in-memory, false", "--simulation-api, true", "--nodes=0, true"})
+    void theGroupIsServedOnlyOnRequest(String flag, boolean served) {
+        var start = (UpSettings.Request.Start) UpSettings.parse(List.of(flag));
+
+        assertThat(start.settings().simulationApi()).isEqualTo(served);
+    }
+
+    @Test
+    void onlyAClusterAdministratorMakesRules(@TempDir Path data) throws Exception {
+        LongTests.require();
+        try (var closer = new Closer()) {
+            var out = new PrintStream(new ByteArrayOutputStream());
+            new UpCommand(out, out, closer::add)
+                    .run(
+                            List.of(
+                                    "--data-dir=" + data,
+                                    "--gateway-port=0",
+                                    "--client-port=0",
+                                    "--peer-port=0",
+                                    "--simulation-api"));
+            var client = closer.add(RawClient.of(Files.readString(data.resolve("kubeconfig"))));
+            String bindings = "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings";
+            String[] admin = {"Content-Type", "application/json"};
+            String[] eve = {"Content-Type", "application/json", "Impersonate-User", "eve"};
+            assertThat(client.send("POST", bindings, EVE_IS_ADMIN, admin).statusCode())
+                    .isEqualTo(201);
+            Eventually.assertEventually(() ->
+                    assertThat(client.send("GET", "/api/v1/pods", "", eve).statusCode())
+                            .isEqualTo(200));
+
+            assertThat(client.send("POST", RULES, RULE, eve).statusCode()).isEqualTo(403);
+            assertThat(client.send("POST", RULES, RULE, admin).statusCode()).isEqualTo(201);
+
+            assertThat(client.send("GET", "/api/v1/pods", "", eve).statusCode()).isEqualTo(500);
+            assertThat(client.send("GET", "/readyz", "", eve).statusCode()).isEqualTo(200);
+            assertThat(client.send("GET", "/apis", "", eve).body()).contains("simulation.leme.io");
+        }
+    }
+}
