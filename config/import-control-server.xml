@@ -78,6 +78,7 @@
     <allow pkg="io.leme.gateway.telemetry"/>
     <allow pkg="io.leme.gateway.config"/>
     <allow pkg="io.leme.gateway.aggregation"/>
+    <allow class="io.leme.gateway.webhook.ConversionWarnings"/>
     <allow pkg="io.leme.gateway.http"/>
   </subpackage>
 

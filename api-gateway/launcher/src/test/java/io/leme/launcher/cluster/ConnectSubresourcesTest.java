@@ -3,9 +3,13 @@ package io.leme.launcher.cluster;
 import static io.leme.launcher.cluster.StreamingGateway.PODS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.machinery.backend.ServiceBackend;
 import io.leme.machinery.meta.status.ApiErrors;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
@@ -169,6 +173,20 @@ class ConnectSubresourcesTest extends StreamingFixture {
         assertThat(client.awaitEnd().on(0)).startsWith("P\0HTTP/1.1 200 OK").endsWith("home");
         assertThat(client.on(3))
                 .isEqualTo("Q\0error forwarding port 81 to pod web: connection refused");
+    }
+
+    @Test
+    void aForwardedPortMayLeadToAProgramOnThisMachine() throws Exception {
+        try (var program = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            var address = (InetSocketAddress) program.getLocalSocketAddress();
+            gateway.programs.put(82, new ServiceBackend.LocalProgram(address, true));
+            var client = ChannelClient.open(gateway, PODS + "web/portforward?ports=82", V4);
+            client.send(0, "ping").join();
+            try (var accepted = program.accept()) {
+                accepted.getOutputStream().write(accepted.getInputStream().readNBytes(4));
+            }
+            assertThat(client.awaitEnd().on(0)).isEqualTo("R\0ping");
+        }
     }
 
     @Test

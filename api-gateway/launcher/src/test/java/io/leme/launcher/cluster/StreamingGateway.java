@@ -40,6 +40,7 @@ import io.leme.gateway.server.GatewayServer;
 import io.leme.gateway.storage.keyed.HeapKeySpace;
 import io.leme.gateway.storage.keyed.KeyObjectStore;
 import io.leme.gateway.telemetry.RequestMetrics;
+import io.leme.machinery.backend.ServiceBackend;
 import io.leme.machinery.codec.ObjectDecoder;
 import io.leme.machinery.codec.ProtobufWriter;
 import io.leme.machinery.codec.patch.PatchReader;
@@ -71,6 +72,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -90,6 +92,9 @@ final class StreamingGateway implements AutoCloseable {
 
     /// Off as in the product. The targets of a test are on loopback, which proxies refuse.
     volatile boolean proxiesToLoopback;
+
+    /// By the port of any simulated pod.
+    final Map<Integer, ServiceBackend.LocalProgram> programs = new ConcurrentHashMap<>();
 
     private final Path folder;
     private final ResourceCatalog catalog;
@@ -150,7 +155,7 @@ final class StreamingGateway implements AutoCloseable {
                                 SimulationAdapter.of(
                                         () -> catalog,
                                         Clock.systemUTC(),
-                                        (_, _) -> Optional.empty())),
+                                        (_, port) -> Optional.ofNullable(programs.get(port)))),
                         MemoryBudget.ofHeap(),
                         resources);
         var discovery = new DiscoveryHandler(catalog, "127.0.0.1", writer);

@@ -2,6 +2,7 @@ package io.leme.machinery.backend;
 
 import io.leme.machinery.meta.NamespacedName;
 import java.net.InetSocketAddress;
+import java.util.function.Consumer;
 
 /// What answers at a port of a Service.
 public sealed interface ServiceBackend {
@@ -24,6 +25,10 @@ public sealed interface ServiceBackend {
     ///
     /// @param strict whether the simulation may not stand in for the container unasked
     /// @param webhook answers in the place of the container
-    record SimulatedPod(NamespacedName pod, boolean strict, SimulatedWebhook webhook)
-            implements ServiceBackend {}
+    /// @param notices records as an event of the Service what was simulated; repetitions are
+    ///   dropped
+    record SimulatedPod(
+            NamespacedName pod, boolean strict, SimulatedWebhook webhook, Consumer<String> notices) implements ServiceBackend {
+/// One that records nothing.
+public SimulatedPod(NamespacedName pod, boolean strict, SimulatedWebhook webhook) { this(pod, strict, webhook, _ -> {}); } }
 }

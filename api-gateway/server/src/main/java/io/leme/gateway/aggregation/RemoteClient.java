@@ -36,7 +36,8 @@ record RemoteClient(RemoteApi api, RemoteConnections connections) {
         var body =
                 HttpResponse.BodyHandlers.limiting(
                         HttpResponse.BodyHandlers.ofByteArray(), maxBytes);
-        var answer = connections.client().sendAsync(request.build(), body);
+        HttpRequest built = request.build();
+        var answer = connections.client(built.uri()).sendAsync(built, body);
         try {
             return answer.get(MAX_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException failure) {

@@ -2,6 +2,7 @@ package io.leme.gateway.aggregation;
 
 import io.leme.gateway.webhook.ServiceReference;
 import io.leme.gateway.webhook.ServiceResolver;
+import io.leme.machinery.backend.ServiceBackend;
 import io.leme.machinery.pki.ClientTls;
 import io.leme.machinery.pki.Identity;
 import io.leme.machinery.pki.PkiException;
@@ -35,8 +36,16 @@ public final class RemoteConnections {
     private final Supplier<Optional<Identity>> identity;
     private volatile @Nullable Prepared prepared;
 
+    /// Whether the service has last led to a program on this machine.
+    private volatile boolean local;
+
+    /// @param local whether they are for such a program, and so verify no certificate
     private record Prepared(
-            Optional<Identity> identity, SSLContext tls, HttpClient client, Instant made) {}
+            Optional<Identity> identity,
+            boolean local,
+            SSLContext tls,
+            HttpClient client,
+            Instant made) {}
 
     /// @param identity reads the certificate of the front proxy
     RemoteConnections(
@@ -65,13 +74,16 @@ public final class RemoteConnections {
             LOG.warn("Keeping the certificate for {}: {}", api.name(), unreadable.getMessage());
             return;
         }
+        boolean toProgram = local;
         if (before == null
+                || before.local() != toProgram
                 || !before.identity().equals(present)
                 || (failing && now.isAfter(before.made().plus(SHORTEST_CLIENT)))) {
-            SSLContext tls = context(present);
+            SSLContext tls = toProgram ? ClientTls.trustingAll(present) : context(present);
             prepared =
                     new Prepared(
                             present,
+                            toProgram,
                             tls,
                             api.service().client(tls).connectTimeout(CONNECT_LIMIT).build(),
                             now);
@@ -88,7 +100,17 @@ public final class RemoteConnections {
 
     /// Where the next request goes. The host name is the one that the server's certificate needs.
     public InetSocketAddress address() throws IOException {
-        InetSocketAddress found = services.resolve(api.service());
+        ServiceBackend backend = services.backend(api.service());
+        local = backend instanceof ServiceBackend.LocalProgram;
+        InetSocketAddress found =
+                switch (backend) {
+                    case ServiceBackend.Network network -> network.address();
+                    case ServiceBackend.LocalProgram program -> program.address();
+                    case ServiceBackend.SimulatedPod _ ->
+                            throw new IOException(
+                                    "only simulated pods stand behind "
+                                            + api.service().authority());
+                };
         return new InetSocketAddress(
                 InetAddress.getByAddress(api.service().host(), found.getAddress().getAddress()),
                 found.getPort());
@@ -104,16 +126,22 @@ public final class RemoteConnections {
         return prepared != null;
     }
 
-    public HttpClient client() {
-        return prepared().client();
+    /// @param target made by [#uri]
+    public HttpClient client(URI target) throws IOException {
+        return prepared(InetAddress.ofLiteral(target.getHost())).client();
     }
 
     /// For connections that the client can't make.
-    public SSLContext tls() {
-        return prepared().tls();
+    public SSLContext tls(InetSocketAddress address) throws IOException {
+        return prepared(address.getAddress()).tls();
     }
 
-    private Prepared prepared() {
-        return Objects.requireNonNull(prepared, "the server has never been asked");
+    /// Until the next [#renew], the service may lead elsewhere than the connections were made for.
+    private Prepared prepared(InetAddress target) throws IOException {
+        Prepared present = Objects.requireNonNull(prepared, "the server has never been asked");
+        if (present.local() && !(local && target.isLoopbackAddress())) {
+            throw new IOException("the service no longer leads to a program on this machine");
+        }
+        return present;
     }
 }

@@ -42,10 +42,20 @@ public final class ConfiguredWebhook {
                 case ServiceBackend.LocalProgram program ->
                         client.at(program, service.get(), connections)
                                 .post(call.review(), query, call.timeout());
-                case ServiceBackend.SimulatedPod pod -> pod.webhook().answer(call);
+                case ServiceBackend.SimulatedPod pod -> simulated(pod, call);
             };
         } catch (IOException | IllegalArgumentException unreachable) {
             throw client.failure(query, unreachable);
         }
+    }
+
+    /// A `ConversionReview` has no warnings, so its caller does not read them.
+    private static ObjectNode simulated(ServiceBackend.SimulatedPod pod, SimulatedWebhook.Call call)
+            throws IOException, InterruptedException {
+        ObjectNode answer = pod.webhook().answer(call);
+        if (call.phase() == SimulatedWebhook.Phase.CONVERSION) {
+            answer.at("/response/warnings").forEach(each -> ConversionWarnings.add(each.asText()));
+        }
+        return answer;
     }
 }

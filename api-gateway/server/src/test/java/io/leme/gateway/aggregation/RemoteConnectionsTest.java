@@ -1,12 +1,17 @@
 package io.leme.gateway.aggregation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.gateway.webhook.NoServices;
 import io.leme.gateway.webhook.ServiceReference;
+import io.leme.gateway.webhook.ServiceResolver;
+import io.leme.machinery.backend.ServiceBackend;
 import io.leme.machinery.meta.GroupVersion;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.PkiDirectory;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class RemoteConnectionsTest {
+    private static final InetSocketAddress POD =
+            new InetSocketAddress(InetAddress.ofLiteral("2001:db8::1"), 443);
     private static final RemoteApi API =
             new RemoteApi(
                     "v1.a.example",
@@ -35,31 +42,65 @@ class RemoteConnectionsTest {
         var connections =
                 new RemoteConnections(API, new NoServices(), () -> Optional.of(files.get().read()));
         connections.renew(false, Instant.EPOCH);
-        SSLContext first = connections.tls();
+        SSLContext first = connections.tls(POD);
 
         connections.renew(false, Instant.EPOCH);
-        assertThat(connections.tls()).isSameAs(first);
+        assertThat(connections.tls(POD)).isSameAs(first);
 
         Files.delete(files.get().key());
         connections.renew(false, Instant.EPOCH);
-        assertThat(connections.tls()).isSameAs(first);
+        assertThat(connections.tls(POD)).isSameAs(first);
 
         files.set(pki.identity("new", CertificateProfile.client("front")));
         connections.renew(false, Instant.EPOCH);
-        assertThat(connections.tls()).isNotSameAs(first);
+        assertThat(connections.tls(POD)).isNotSameAs(first);
     }
 
     @Test
     void theClientOfAServerThatDoesNotAnswerIsReplacedAfterAWhile() throws Exception {
         var connections = new RemoteConnections(API, new NoServices(), Optional::empty);
         connections.renew(true, Instant.EPOCH);
-        HttpClient first = connections.client();
+        HttpClient first = connections.client(RemoteConnections.uri(POD, "/"));
 
         connections.renew(true, Instant.ofEpochSecond(1));
         connections.renew(false, Instant.ofEpochSecond(100));
-        assertThat(connections.client()).isSameAs(first);
+        assertThat(connections.client(RemoteConnections.uri(POD, "/"))).isSameAs(first);
 
         connections.renew(true, Instant.ofEpochSecond(100));
-        assertThat(connections.client()).isNotSameAs(first);
+        assertThat(connections.client(RemoteConnections.uri(POD, "/"))).isNotSameAs(first);
+    }
+
+    @Test
+    void onlyAProgramOnThisMachineIsReachedWithoutVerification() throws Exception {
+        var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 9443);
+        var backend =
+                new AtomicReference<ServiceBackend>(
+                        new ServiceBackend.LocalProgram(loopback, true));
+        var services =
+                new ServiceResolver() {
+                    @Override
+                    public InetSocketAddress resolve(ServiceReference service) {
+                        return POD;
+                    }
+
+                    @Override
+                    public ServiceBackend backend(ServiceReference service) {
+                        return backend.get();
+                    }
+                };
+        var placeholder =
+                new RemoteApi(API.name(), API.groupVersion(), API.service(), "Cg==", false);
+        var connections = new RemoteConnections(placeholder, services, Optional::empty);
+
+        InetSocketAddress address = connections.address();
+        connections.renew(false, Instant.EPOCH);
+        assertThat(connections.tls(address)).isNotNull();
+        assertThatThrownBy(() -> connections.tls(POD)).hasMessageContaining("no longer leads");
+
+        backend.set(new ServiceBackend.Network(loopback));
+        assertThatThrownBy(() -> connections.tls(connections.address()))
+                .hasMessageContaining("no longer leads");
+        assertThatThrownBy(() -> connections.renew(false, Instant.EPOCH))
+                .hasMessageContaining("no certificate");
     }
 }

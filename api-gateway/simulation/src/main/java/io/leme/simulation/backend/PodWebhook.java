@@ -12,6 +12,7 @@ import java.net.http.HttpTimeoutException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// Answers as the webhook in a simulated pod: as an annotation says, or else harmlessly.
@@ -23,7 +24,7 @@ record PodWebhook(
         List<KubeObject> annotated,
         int port,
         boolean strict,
-        StandInNotices notices)
+        Consumer<String> notices)
         implements SimulatedWebhook {
     private static final int FORBIDDEN = 403;
 
@@ -97,11 +98,8 @@ record PodWebhook(
                                 WebhookAnswer.ANNOTATION,
                                 LocalPortList.ANNOTATION,
                                 SimulationSettings.STRICT_FLAG);
-        JsonNode request = call.review().path("request");
-        // The event passes the webhooks too, and a dry run has no side effects.
-        if (!request.at("/resource/resource").asText().equals("events")
-                && !request.path("dryRun").asBoolean()) {
-            notices.record(service, message);
+        if (!call.review().at("/request/dryRun").asBoolean()) {
+            notices.accept(message);
         }
         return message;
     }

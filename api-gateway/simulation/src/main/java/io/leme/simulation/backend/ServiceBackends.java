@@ -22,6 +22,7 @@ import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Tells the gateway what stands behind a Service. It reads the Service anew, and selects the pods
@@ -45,6 +46,8 @@ public final class ServiceBackends implements SimulatedServices {
         this.context = context;
         this.localPorts = localPorts;
         this.strict = strict;
+        context.onReset(
+                () -> Optional.ofNullable(prepared).ifPresent(used -> used.notices().forget()));
     }
 
     @Override
@@ -84,14 +87,17 @@ public final class ServiceBackends implements SimulatedServices {
             return Optional.empty();
         }
         Endpoint chosen = simulated.get(context.random().nextInt(simulated.size()));
+        StandInNotices all = prepared().notices();
+        Consumer<String> notices = message -> all.record(service, message);
         var webhook =
                 new PodWebhook(
                         service,
                         new Workloads(context).podAndWorkload(chosen.pod()).toList(),
                         chosen.port(),
                         strict,
-                        prepared().notices());
-        return Optional.of(new ServiceBackend.SimulatedPod(chosen.pod().key(), strict, webhook));
+                        notices);
+        return Optional.of(
+                new ServiceBackend.SimulatedPod(chosen.pod().key(), strict, webhook, notices));
     }
 
     private boolean leadsToItsPodsOnly(KubeObject service) {
@@ -156,11 +162,13 @@ public final class ServiceBackends implements SimulatedServices {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while the pods were read");
         }
+        // No webhook is asked about the gateway's writes, so an event causes no further one.
         ApiClient client = context.client(User.GATEWAY);
         var made =
                 new Prepared(
                         client,
                         new StandInNotices(context.events(client, "simulation"), context.clock()));
+
         prepared = made;
         return made;
     }

@@ -8,12 +8,12 @@ import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
-/// Records on a Service that the simulation has answered for one of its webhooks, at most once in
-/// [#INTERVAL] for each.
+/// Records on a Service that the simulation has answered for its pods. A message is repeated at
+/// most once in [#INTERVAL].
 ///
 /// Threads: any.
 final class StandInNotices {
-    static final String REASON = "SimulatedWebhook";
+    private static final String REASON = "SimulatedService";
 
     private static final Duration INTERVAL = Duration.ofMinutes(10);
     private static final int MAX_REMEMBERED = 1024;
@@ -33,6 +33,11 @@ final class StandInNotices {
         if (isDue(new Notice(service.uid(), message))) {
             events.warning(service, REASON, message);
         }
+    }
+
+    /// For a reset, which removes the events.
+    synchronized void forget() {
+        recorded.clear();
     }
 
     private synchronized boolean isDue(Notice notice) {

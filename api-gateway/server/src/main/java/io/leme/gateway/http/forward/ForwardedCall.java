@@ -12,6 +12,7 @@ import io.leme.gateway.http.wire.UpgradeRequest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -69,16 +70,16 @@ record ForwardedCall(Exchange exchange, RemoteConnections connections) {
             throws IOException, InterruptedException {
         BodyPublisher content =
                 body.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body);
+        URI uri = RemoteConnections.uri(connections.address(), target);
         HttpRequest.Builder request =
-                HttpRequest.newBuilder(RemoteConnections.uri(connections.address(), target))
-                        .method(exchange.request().method(), content);
+                HttpRequest.newBuilder(uri).method(exchange.request().method(), content);
         fields.forEach(each -> request.header(each.name(), each.value()));
         if (DISCOVERY.matcher(exchange.info().path()).matches()) {
             request.timeout(DISCOVERY_LIMIT);
         }
         HttpResponse<InputStream> response =
                 connections
-                        .client()
+                        .client(uri)
                         .send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
 
         List<HttpField> answered = new ArrayList<>();
@@ -118,7 +119,7 @@ record ForwardedCall(Exchange exchange, RemoteConnections connections) {
         InetSocketAddress address = connections.address();
         List<HttpField> all = new ArrayList<>(fields);
         all.addFirst(new HttpField("host", RemoteConnections.uri(address, "").getRawAuthority()));
-        return BackendConnection.open(address, Optional.of(connections.tls()), CONNECT_LIMIT)
+        return BackendConnection.open(address, Optional.of(connections.tls(address)), CONNECT_LIMIT)
                 .send(
                         new BackendRequest(exchange.request().method(), target, all, body),
                         RESPONSE_LIMIT);
