@@ -28,7 +28,11 @@ public sealed interface ServiceBackend {
     /// @param notices records as an event of the Service what was simulated; repetitions are
     ///   dropped
     record SimulatedPod(
-            NamespacedName pod, boolean strict, SimulatedWebhook webhook, Consumer<String> notices) implements ServiceBackend {
-/// One that records nothing.
-public SimulatedPod(NamespacedName pod, boolean strict, SimulatedWebhook webhook) { this(pod, strict, webhook, _ -> {}); } }
+            NamespacedName pod, boolean strict, SimulatedWebhook webhook, Consumer<String> notices)
+            implements ServiceBackend {
+        /// One that records nothing.
+        public SimulatedPod(NamespacedName pod, boolean strict, SimulatedWebhook webhook) {
+            this(pod, strict, webhook, _ -> {});
+        }
+    }
 }
