@@ -10,6 +10,9 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 /// They are not built from the kubeconfig: to parse YAML, the library loads classes that take more
 /// time than all others.
 final class Fabric8Clients {
+    /// In place of 10 seconds. A real timeout on a busy machine is a fault that no seed repeats.
+    private static final int CHAOS_TIMEOUT_MILLIS = 120_000;
+
     private Fabric8Clients() {}
 
     /// Loads the library by building a client that is never used.
@@ -17,13 +20,19 @@ final class Fabric8Clients {
         connect(new ConfigBuilder(Config.empty()).withMasterUrl("https://localhost")).close();
     }
 
-    static KubernetesClient connect(KubernetesServer server, String token, String namespace) {
-        return connect(
+    static KubernetesClient connect(
+            KubernetesServer server, String token, String namespace, FaultSettings.Mode mode) {
+        ConfigBuilder config =
                 new ConfigBuilder(Config.empty())
                         .withMasterUrl(server.url())
                         .withCaCertData(server.authority())
                         .withOauthToken(token)
-                        .withNamespace(namespace));
+                        .withNamespace(namespace);
+        if (mode == FaultSettings.Mode.CHAOS) {
+            config.withConnectionTimeout(CHAOS_TIMEOUT_MILLIS)
+                    .withRequestTimeout(CHAOS_TIMEOUT_MILLIS);
+        }
+        return connect(config);
     }
 
     private static KubernetesClient connect(ConfigBuilder config) {

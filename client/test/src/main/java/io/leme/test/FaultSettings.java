@@ -23,26 +23,41 @@ import org.junit.platform.commons.support.ReflectionSupport;
 /// What a JUnit test, or a class for its static members, says about faults. This has to be known
 /// before its first client is made.
 ///
-/// @param ownUser whether its clients are a user that can meet faults, and not the administrator
-/// @param seed of its chaos
-record FaultSettings(boolean ownUser, OptionalLong seed) {
+/// @param seed of its chaos; empty also if that is turned off
+record FaultSettings(Mode mode, OptionalLong seed) {
     /// The only place in which JUnit tells a constructor the number of the invocation.
     private static final Pattern INVOCATION = Pattern.compile("invocation:#(\\d+)]$");
+
+    enum Mode {
+        NO_FAULTS,
+        SINGLE_FAULTS,
+        CHAOS
+    }
 
     /// @param annotations those of the class and of the classes around it, from the inside out
     static FaultSettings of(ExtensionContext context, Stream<EnableLeme> annotations) {
         Optional<ChaosTest> many =
                 AnnotationSupport.findAnnotation(context.getTestMethod(), ChaosTest.class);
         if (many.isPresent()) {
-            return new FaultSettings(true, seeds(many.get(), context).get(invocation(context)));
+            return new FaultSettings(
+                    Mode.CHAOS, seeds(many.get(), context).get(invocation(context)));
         }
         return annotations
                 .map(EnableLeme::chaos)
                 .filter(seed -> seed != EnableLeme.NO_CHAOS)
                 .findFirst()
                 .map(seed ->
-                        new FaultSettings(true, Chaos.seeds(seed, 1, override(context)).get(0)))
-                .orElseGet(() -> new FaultSettings(asksForFaults(context), OptionalLong.empty()));
+                        new FaultSettings(
+                                Mode.CHAOS, Chaos.seeds(seed, 1, override(context)).get(0)))
+                .orElseGet(() ->
+                        new FaultSettings(
+                                asksForFaults(context) ? Mode.SINGLE_FAULTS : Mode.NO_FAULTS,
+                                OptionalLong.empty()));
+    }
+
+    /// Whether the clients are a user that can meet faults, and not the administrator.
+    boolean ownUser() {
+        return mode != Mode.NO_FAULTS;
     }
 
     /// The runs of a [ChaosTest].

@@ -65,7 +65,7 @@ public final class Faults implements AutoCloseable {
             return count.isEmpty() ? 0 : Long.parseLong(count);
         }
 
-        /// A line for each of the injected faults, for up to 200.
+        /// A line for each of the injected faults, or for the last 200.
         public List<String> injected() {
             return state().items("status", "faults").stream().map(line -> line.text()).toList();
         }
@@ -157,17 +157,9 @@ public final class Faults implements AutoCloseable {
     }
 
     /// The injected faults, for the message of a failure.
-    synchronized String report() {
-        StringBuilder text = new StringBuilder();
-        for (Rule rule : rules) {
-            List<String> lines = rule.injected();
-            lines.forEach(line -> text.append("  %s%n".formatted(line)));
-            long more = rule.count() - lines.size();
-            if (more > 0) {
-                text.append("  and %d more%n".formatted(more));
-            }
-        }
-        return text.isEmpty() ? "  none%n".formatted() : text.toString();
+    String report() {
+        List<String> lines = injected();
+        return String.join("\n", lines.isEmpty() ? List.of("none") : lines).indent(2);
     }
 
     private void bindRole() {

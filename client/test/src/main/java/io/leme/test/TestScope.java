@@ -82,7 +82,9 @@ final class TestScope implements ExtensionContext.Store.CloseableResource, AutoC
             case LEME ->
                     new Leme(servers.kubernetes(), namespace(), this::store, () -> {}).as(user);
             case FAULTS -> faults();
-            case FABRIC8 -> Fabric8Clients.connect(servers.kubernetes(), token(user), namespace());
+            case FABRIC8 ->
+                    Fabric8Clients.connect(
+                            servers.kubernetes(), token(user), namespace(), settings.mode());
             case OFFICIAL -> OfficialClients.connect(servers.kubernetes(), token(user));
             case STORE -> StoreClients.connect(store());
         };

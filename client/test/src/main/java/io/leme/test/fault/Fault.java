@@ -35,7 +35,8 @@ public final class Fault {
         this.match = match;
     }
 
-    /// A write is refused with 409, as if somebody had changed the object.
+    /// A write that names a resource version is refused with 409, as if somebody had changed the
+    /// object.
     public static Fault conflict() {
         return of("Conflict");
     }
@@ -60,7 +61,8 @@ public final class Fault {
         return of("TimeoutAfterWrite");
     }
 
-    /// A get or list shows an earlier state. Unlike chaos, this hits consistent reads too.
+    /// A get or list lacks the last change that it would show. Unlike chaos, this hits consistent
+    /// reads too.
     public static Fault staleRead() {
         return of("StaleRead");
     }
