@@ -5,6 +5,8 @@ import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.placement.NodeSelector;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.Informer;
+import io.leme.simulation.scheduler.device.DynamicResources;
+import io.leme.simulation.scheduler.device.PodDevices;
 import io.leme.simulation.scheduler.filter.AntiAffinityFilter;
 import io.leme.simulation.scheduler.filter.FilterChain;
 import io.leme.simulation.scheduler.filter.NodeFilter;
@@ -48,13 +50,10 @@ final class NodeSearch {
     /// checked.
     private static final String NO_PLUGIN_STATE = " not found";
 
-    private static final String NO_DYNAMIC_RESOURCES =
-            "pod has resource claims, and the built-in scheduler does not support dynamic resource"
-                    + " allocation";
-
     private final ClusterModel model;
     private final StorageObjects storage;
     private final VolumeReservations reservations;
+    private final DynamicResources dynamicResources;
     private final Informer namespaces;
     private final NodeRanking ranking;
     private final Preemption preemption;
@@ -66,7 +65,9 @@ final class NodeSearch {
             ControllerContext context,
             ClusterModel model,
             StorageObjects storage,
-            VolumeReservations reservations) {
+            VolumeReservations reservations,
+            DynamicResources dynamicResources) {
+        this.dynamicResources = dynamicResources;
         this.model = model;
         this.storage = storage;
         this.reservations = reservations;
@@ -80,41 +81,58 @@ final class NodeSearch {
         if (nodeCount == 0) {
             return new Verdict.FitsNowhere("no nodes available to schedule pods", Set.of(), false);
         }
-        if (!pod.object().spec().path("resourceClaims").isEmpty()) {
-            return new Verdict.FitsNowhere(
-                    Diagnosis.message(nodeCount, NO_DYNAMIC_RESOURCES), Set.of(), false);
+        Set<Obstacle> obstacles = new HashSet<>();
+        if (DynamicResources.concerns(pod)) {
+            obstacles.add(Obstacle.DEVICE_CLASSES);
         }
+        Optional<PodDevices> devices = Optional.empty();
         try {
-            return search(pod);
+            devices = dynamicResources.of(pod);
+            if (devices.isPresent()) {
+                obstacles.add(Obstacle.DEVICES);
+                if (!devices.get().readClaims()) {
+                    return new Verdict.AwaitsClaim();
+                }
+            }
+            return search(pod, devices, obstacles);
         } catch (UnschedulableException everywhere) {
             String message = Diagnosis.message(nodeCount, String.valueOf(everywhere.getMessage()));
-            return new Verdict.FitsNowhere(
-                    message + NO_PLUGIN_STATE, Set.of(everywhere.obstacle()), false);
+            obstacles.add(everywhere.obstacle());
+            String after =
+                    devices.isPresent() && everywhere.obstacle() == Obstacle.DEVICE_CLASSES
+                            ? dynamicResources.afterRejection(devices.get())
+                                    + Preemption.notHelpful(nodeCount)
+                            : NO_PLUGIN_STATE;
+            return new Verdict.FitsNowhere(message + after, obstacles, false);
         }
     }
 
-    private Verdict search(PendingPod pod) throws UnschedulableException {
+    /// @param obstacles those that count whatever the nodes say; it gets the others
+    private Verdict search(PendingPod pod, Optional<PodDevices> devices, Set<Obstacle> obstacles)
+            throws UnschedulableException {
         var diagnosis = new Diagnosis(model.nodes().size());
         List<NodeInfo> candidates = candidates(pod, diagnosis);
         PodVolumes volumes = PodVolumes.of(pod, storage, reservations, model.census());
-        FilterChain filters = filters(pod, volumes);
+        FilterChain filters = filters(pod, volumes, devices);
         List<NodeInfo> feasible =
                 model.nomination(pod.key())
                         .filter(node -> node.exists() && filters.check(node) == null)
                         .map(List::of)
                         .orElseGet(() -> feasible(candidates, filters, diagnosis));
         if (!feasible.isEmpty()) {
-            NodeInfo best = ranking.best(pod, feasible);
-            return new Verdict.Fits(best, volumes.plan(best));
+            NodeInfo best = ranking.best(pod, feasible, devices);
+            return new Verdict.Fits(
+                    best, volumes.plan(best), devices.flatMap(each -> each.plan(best)));
         }
+        obstacles.addAll(diagnosis.obstacles());
+        String deallocation = devices.map(dynamicResources::afterRejection).orElse(NO_DEALLOCATION);
         return switch (preemption.plan(pod, filters, diagnosis.resolvable())) {
             case Preemption.Possible(NodeInfo node, List<KubeObject> victims) ->
-                    new Verdict.Preempts(diagnosis.message(), diagnosis.obstacles(), node, victims);
+                    new Verdict.Preempts(diagnosis.message(), obstacles, node, victims);
             case Preemption.Impossible impossible -> {
-                Set<Obstacle> obstacles = new HashSet<>(diagnosis.obstacles());
                 obstacles.addAll(impossible.obstacles());
                 yield new Verdict.FitsNowhere(
-                        diagnosis.message() + NO_DEALLOCATION + impossible.why(),
+                        diagnosis.message() + deallocation + impossible.why(),
                         obstacles,
                         impossible.keepsNomination());
             }
@@ -140,13 +158,16 @@ final class NodeSearch {
         return named;
     }
 
-    private FilterChain filters(PendingPod pod, PodVolumes volumes) {
+    private FilterChain filters(PendingPod pod, PodVolumes volumes, Optional<PodDevices> devices) {
         List<NodeFilter> filters = new ArrayList<>();
-        filters.add(new NodeFitFilter(pod));
+        filters.add(
+                new NodeFitFilter(
+                        pod, devices.map(PodDevices::extendedResources).orElse(Set.of())));
         filters.addAll(volumes.filters());
         filters.addAll(SpreadFilter.of(pod, model));
         PodAffinityFilter.of(pod, model.census(), namespaces).ifPresent(filters::add);
         filters.add(new AntiAffinityFilter(pod, model.census(), namespaces));
+        devices.ifPresent(filters::add);
         return new FilterChain(pod.footprint(), filters);
     }
 

@@ -80,6 +80,8 @@ record PodTracker(
         nominate(now.footprint(), nominated);
         if (!nominated.equals(known)
                 || !before.spec().equals(now.object().spec())
+                || !PendingPod.generatedClaims(before)
+                        .equals(PendingPod.generatedClaims(now.object()))
                 || !before.labels().equals(now.object().labels())) {
             queue.retry(queued);
         }

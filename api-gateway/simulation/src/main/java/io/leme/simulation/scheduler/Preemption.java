@@ -55,6 +55,11 @@ final class Preemption {
         this.random = context.random();
     }
 
+    /// The text for a pod that was rejected before any node was checked.
+    static String notHelpful(int nodeCount) {
+        return PREFIX + Diagnosis.message(nodeCount, nodeCount + " " + NOT_HELPFUL);
+    }
+
     /// @param nodes those on which preemption may help
     Plan plan(PendingPod pod, FilterChain filters, List<NodeInfo> nodes) {
         if (PreemptionPolicy.NEVER.is(pod.object().spec().path("preemptionPolicy"))) {

@@ -9,6 +9,7 @@ import io.leme.simulation.scheduler.model.ClusterModel;
 import io.leme.simulation.scheduler.model.NodeInfo;
 import io.leme.simulation.scheduler.model.PendingPod;
 import io.leme.simulation.scheduler.model.PodFootprint;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /// Says which waiting pods the arrival, departure or change of another pod could help.
@@ -25,7 +26,7 @@ record RetryHints(Informer namespaces) {
         boolean hadVolumes = !other.claims().isEmpty() || !other.disks().isEmpty();
         return queued ->
                 isNominatedFor(queued.pod, departed.node())
-                        || (queued.isBlockedBy(Obstacle.ROOM) && mayHaveRoom(queued.pod, departed))
+                        || (queued.isBlockedBy(Obstacle.ROOM) && mayHaveRoom(queued, departed))
                         || (queued.isBlockedBy(Obstacle.VOLUMES) && hadVolumes)
                         || (queued.isBlockedBy(Obstacle.TOPOLOGY) && relates(queued.pod, other));
     }
@@ -44,9 +45,14 @@ record RetryHints(Informer namespaces) {
     }
 
     /// Whether the pod fits the node now, or preemption could now make it fit.
-    private static boolean mayHaveRoom(PendingPod pod, ClusterModel.Placement departed) {
+    private static boolean mayHaveRoom(QueuedPod queued, ClusterModel.Placement departed) {
+        PendingPod pod = queued.pod;
+        Set<String> delegated =
+                queued.isBlockedBy(Obstacle.DEVICES)
+                        ? pod.footprint().requests().others().keySet()
+                        : Set.of();
         NodeInfo node = departed.node();
-        NodeRejection rejection = new NodeFitFilter(pod).check(node);
+        NodeRejection rejection = new NodeFitFilter(pod, delegated).check(node);
         if (rejection == null || !rejection.preemptionMayHelp()) {
             return rejection == null;
         }

@@ -3,6 +3,7 @@ package io.leme.simulation.scheduler;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.meta.User;
 import io.leme.simulation.informer.ControllerContext;
+import io.leme.simulation.scheduler.device.DynamicResources;
 import io.leme.simulation.scheduler.volume.StorageObjects;
 import java.util.List;
 
@@ -24,7 +25,8 @@ public final class Scheduler {
                         storage,
                         inbox,
                         new PodBinder(context, client, storage, inbox),
-                        new FailureWriter(context, client, inbox));
+                        new FailureWriter(context, client, inbox),
+                        new DynamicResources(context, client, inbox));
         inbox.listen(context, storage, loop::wake);
     }
 }

@@ -7,9 +7,11 @@ import io.leme.machinery.placement.EffectiveRequests;
 import io.leme.simulation.informer.Change;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.Informer;
+import io.leme.simulation.scheduler.device.DynamicResources;
 import io.leme.simulation.scheduler.filter.Obstacle;
 import io.leme.simulation.scheduler.model.PendingPod;
 import io.leme.simulation.scheduler.volume.StorageObjects;
+import io.leme.simulation.scheduler.volume.VolumePlan;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;
@@ -22,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// once, and a pod has at most one write under way; that bounds the inbox.
 ///
 /// Threads: any.
-final class SchedulerInbox {
+final class SchedulerInbox implements DynamicResources.Listener {
     private final SequencedSet<Notice> notices = new LinkedHashSet<>();
     private volatile Runnable wakeLoop = () -> {};
 
@@ -39,6 +41,11 @@ final class SchedulerInbox {
 
     /// A binding or preemption has failed.
     record WriteFailed(NamespacedName key, String uid, String message) implements Notice {}
+
+    record DeviceClaimChanged(NamespacedName key) implements Notice {}
+
+    /// The claims of an assumed pod are written, so that it can be bound.
+    record DevicesWritten(NamespacedName key, String uid, VolumePlan volumes) implements Notice {}
 
     record VictimsDeleted(NamespacedName key, String uid) implements Notice {}
 
@@ -63,6 +70,16 @@ final class SchedulerInbox {
                         storage.capacities())) {
             context.listen(informer, _ -> add(new OtherChanged(Set.of(Obstacle.VOLUMES))));
         }
+    }
+
+    @Override
+    public void changed(Obstacle obstacle) {
+        add(new OtherChanged(Set.of(obstacle)));
+    }
+
+    @Override
+    public void claimChanged(NamespacedName claim) {
+        add(new DeviceClaimChanged(claim));
     }
 
     void add(Notice notice) {
@@ -114,6 +131,7 @@ final class SchedulerInbox {
                 || !PendingPod.nominatedNode(before).equals(PendingPod.nominatedNode(after))
                 || !before.labels().equals(after.labels())
                 || !before.spec().equals(after.spec())
+                || !PendingPod.generatedClaims(before).equals(PendingPod.generatedClaims(after))
                 || !EffectiveRequests.of(before).equals(EffectiveRequests.of(after));
     }
 }

@@ -1,16 +1,21 @@
 package io.leme.simulation.scheduler;
 
 import io.leme.machinery.apiclient.ApiKind;
+import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.placement.DeviceClaims;
 import io.leme.simulation.informer.Controller;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.Informer;
 import io.leme.simulation.scheduler.SchedulerInbox.Notice;
+import io.leme.simulation.scheduler.device.AllocationException;
+import io.leme.simulation.scheduler.device.DynamicResources;
 import io.leme.simulation.scheduler.filter.Obstacle;
 import io.leme.simulation.scheduler.model.ClusterModel;
 import io.leme.simulation.scheduler.model.NodeInfo;
 import io.leme.simulation.scheduler.model.PodFootprint;
 import io.leme.simulation.scheduler.volume.StorageObjects;
+import io.leme.simulation.scheduler.volume.VolumePlan;
 import io.leme.simulation.scheduler.volume.VolumeReservations;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,6 +42,7 @@ final class SchedulingLoop {
     private final SchedulerInbox inbox;
     private final PodBinder binder;
     private final FailureWriter failures;
+    private final DynamicResources devices;
     private final Informer pods;
     private final Informer nodes;
     private final InstantSource wallTime;
@@ -49,17 +55,19 @@ final class SchedulingLoop {
             StorageObjects storage,
             SchedulerInbox inbox,
             PodBinder binder,
-            FailureWriter failures) {
+            FailureWriter failures,
+            DynamicResources devices) {
         var reservations = new VolumeReservations();
         var hints = new RetryHints(context.informer(ApiKind.NAMESPACE));
         this.inbox = inbox;
         this.binder = binder;
         this.failures = failures;
+        this.devices = devices;
         this.pods = context.informer(ApiKind.POD);
         this.nodes = context.informer(ApiKind.NODE);
         this.wallTime = context.clock().wallTimers();
         this.tracker = new PodTracker(model, queue, reservations, hints);
-        this.search = new NodeSearch(context, model, storage, reservations);
+        this.search = new NodeSearch(context, model, storage, reservations, devices);
         this.controller = context.controller("scheduler", 1, _ -> sync());
         context.onReset(this::requeueAll);
     }
@@ -111,6 +119,15 @@ final class SchedulingLoop {
                     queue.hint(queued -> !Collections.disjoint(queued.obstacles, obstacles));
             case SchedulerInbox.WriteFailed(NamespacedName key, String uid, String message) ->
                     queued(key, uid).ifPresent(queued -> fail(queued, message));
+            case SchedulerInbox.DeviceClaimChanged(NamespacedName key) ->
+                    queue.hint(queued ->
+                            queued.isBlockedBy(Obstacle.DEVICES)
+                                    && DeviceClaims.of(queued.pod.object()).contains(key));
+            case SchedulerInbox.DevicesWritten(
+                            NamespacedName key,
+                            String uid,
+                            VolumePlan volumes) ->
+                    queued(key, uid).ifPresent(queued -> binder.bind(queued.pod.object(), volumes));
             case SchedulerInbox.VictimsDeleted(NamespacedName key, String uid) ->
                     queued(key, uid).ifPresent(queue::endPreempting);
         }
@@ -124,6 +141,9 @@ final class SchedulingLoop {
         Verdict verdict;
         try {
             verdict = search.attempt(queued.pod);
+        } catch (AllocationException failure) {
+            fail(queued, String.valueOf(failure.getMessage()));
+            return;
         } catch (RuntimeException broken) {
             if (queued.errors == 0) {
                 LOG.warn("Scheduling failed on {}, will retry.", queued.pod.object(), broken);
@@ -135,11 +155,27 @@ final class SchedulingLoop {
             case Verdict.Fits fits -> {
                 tracker.assume(queued.pod, fits.volumes());
                 failures.cancel(queued.pod.key());
-                binder.bind(queued.pod.object(), fits.volumes());
+                bind(queued.pod.object(), fits);
             }
+            case Verdict.AwaitsClaim _ -> queue.await(queued, Set.of(Obstacle.DEVICES));
             case Verdict.FitsNowhere nowhere -> reject(queued, nowhere);
             case Verdict.Preempts preempts -> preempt(queued, preempts);
         }
+    }
+
+    private void bind(KubeObject pod, Verdict.Fits fits) {
+        if (fits.devices().isEmpty()) {
+            binder.bind(pod, fits.volumes());
+            return;
+        }
+        devices.write(
+                fits.devices().get(),
+                () ->
+                        inbox.add(
+                                new SchedulerInbox.DevicesWritten(
+                                        pod.key(), pod.uid(), fits.volumes())),
+                message ->
+                        inbox.add(new SchedulerInbox.WriteFailed(pod.key(), pod.uid(), message)));
     }
 
     private void reject(QueuedPod queued, Verdict.FitsNowhere verdict) {

@@ -1,15 +1,21 @@
 package io.leme.simulation.scheduler;
 
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.simulation.scheduler.device.DevicePlan;
 import io.leme.simulation.scheduler.filter.Obstacle;
 import io.leme.simulation.scheduler.model.NodeInfo;
 import io.leme.simulation.scheduler.volume.VolumePlan;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// The result of one attempt to schedule a pod.
 sealed interface Verdict {
-    record Fits(NodeInfo node, VolumePlan volumes) implements Verdict {}
+    record Fits(NodeInfo node, VolumePlan volumes, Optional<DevicePlan> devices)
+            implements Verdict {}
+
+    /// A resource claim of the pod is not there yet. As in kube-scheduler, that is not reported.
+    record AwaitsClaim() implements Verdict {}
 
     /// @param keepsNomination whether the room that is being made for the pod stays reserved
     record FitsNowhere(String message, Set<Obstacle> obstacles, boolean keepsNomination)

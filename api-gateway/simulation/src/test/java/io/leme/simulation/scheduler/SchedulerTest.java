@@ -102,15 +102,6 @@ class SchedulerTest extends SchedulerFixture {
     }
 
     @Test
-    void aPodWithResourceClaimsStaysPending() {
-        node("a", "");
-
-        pod("web", "resourceClaims: [{name: gpu, resourceClaimName: gpu}]");
-
-        assertThat(whyPending("web")).contains("does not support dynamic resource allocation");
-    }
-
-    @Test
     void freeRoomGoesToTheHighestPriorityAndThenToTheOldest() {
         node("a", "", "pods: 1");
         pod("running", "priority: 9");

@@ -8,11 +8,14 @@ import io.leme.simulation.scheduler.model.NodeInfo;
 import io.leme.simulation.scheduler.model.PendingPod;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The checks that need only the node itself, in the order of kube-scheduler: NodeUnschedulable,
 /// TaintToleration, NodeAffinity, NodePorts and NodeResourcesFit.
-public record NodeFitFilter(PendingPod pod) implements NodeFilter {
+///
+/// @param delegated the extended resources that devices supply on a node that has none of them
+public record NodeFitFilter(PendingPod pod, Set<String> delegated) implements NodeFilter {
     private static final Taint CORDON =
             new Taint("node.kubernetes.io/unschedulable", TaintEffect.NO_SCHEDULE);
     private static final NodeRejection CORDONED =
@@ -45,6 +48,11 @@ public record NodeFitFilter(PendingPod pod) implements NodeFilter {
 
     private @Nullable NodeRejection checkResources(NodeInfo node) {
         ResourceVector requests = pod.footprint().requests();
+        for (String resource : delegated) {
+            if (node.allocatable().get(resource) == 0) {
+                requests = requests.with(resource, 0);
+            }
+        }
         List<String> lacking = requests.exceeding(node.free());
         if (lacking.isEmpty() && !node.hasMaxPods()) {
             return null;

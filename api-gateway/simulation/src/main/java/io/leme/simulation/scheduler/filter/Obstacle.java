@@ -12,5 +12,9 @@ public enum Obstacle {
     /// The state of the pod's own claims.
     CLAIMS,
     /// Volumes, storage classes, CSI objects, or the use of volumes by other pods.
-    VOLUMES
+    VOLUMES,
+    /// Resource claims, slices, device taints, or the use of devices by other claims.
+    DEVICES,
+    /// Device classes, which may also stand for extended resources.
+    DEVICE_CLASSES
 }

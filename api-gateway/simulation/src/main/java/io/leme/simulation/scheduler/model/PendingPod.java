@@ -1,5 +1,6 @@
 package io.leme.simulation.scheduler.model;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.placement.RequiredNodeAffinity;
@@ -29,6 +30,11 @@ public record PendingPod(
     /// The node that the status of a pod names as nominated; empty if there is none.
     public static String nominatedNode(KubeObject pod) {
         return pod.status().path("nominatedNodeName").asText("");
+    }
+
+    /// The names that the claims of a pod have got from their templates.
+    public static JsonNode generatedClaims(KubeObject pod) {
+        return pod.status().path("resourceClaimStatuses");
     }
 
     public NamespacedName key() {

@@ -3,11 +3,13 @@ package io.leme.simulation.scheduler.score;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.Informer;
+import io.leme.simulation.scheduler.device.PodDevices;
 import io.leme.simulation.scheduler.model.ClusterModel;
 import io.leme.simulation.scheduler.model.NodeInfo;
 import io.leme.simulation.scheduler.model.PendingPod;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -19,6 +21,7 @@ public final class NodeRanking {
     private static final int TAINT_WEIGHT = 3;
     private static final int AFFINITY_WEIGHT = 2;
     private static final int SPREAD_WEIGHT = 2;
+    private static final int DEVICE_WEIGHT = 2;
 
     private final ClusterModel model;
     private final Informer namespaces;
@@ -33,7 +36,7 @@ public final class NodeRanking {
     }
 
     /// @param nodes not empty
-    public NodeInfo best(PendingPod pod, List<NodeInfo> nodes) {
+    public NodeInfo best(PendingPod pod, List<NodeInfo> nodes, Optional<PodDevices> devices) {
         if (nodes.size() == 1) {
             return nodes.getFirst();
         }
@@ -45,10 +48,17 @@ public final class NodeRanking {
         add(totals, 1, ResourceScores.leastAllocated(pod.footprint(), nodes));
         add(totals, 1, ResourceScores.balancedAllocation(pod.footprint(), nodes));
         add(totals, 1, ImageLocalityScore.of(pod.object().spec(), nodes, model));
+        devices.ifPresent(each -> add(totals, DEVICE_WEIGHT, preferredDevices(each, nodes)));
         long highest = Arrays.stream(totals).max().orElseThrow();
         int[] winners =
                 IntStream.range(0, totals.length).filter(i -> totals[i] == highest).toArray();
         return nodes.get(winners[random.nextInt(winners.length)]);
+    }
+
+    private static long[] preferredDevices(PodDevices devices, List<NodeInfo> nodes) {
+        long[] scores = each(nodes, devices::preference);
+        long highest = Math.max(1, Arrays.stream(scores).max().orElseThrow());
+        return Arrays.stream(scores).map(score -> score * MAX_SCORE / highest).toArray();
     }
 
     static long[] each(List<NodeInfo> nodes, ToLongFunction<NodeInfo> score) {
