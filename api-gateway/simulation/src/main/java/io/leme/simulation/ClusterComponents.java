@@ -9,12 +9,14 @@ import io.leme.machinery.meta.User;
 import io.leme.simulation.backend.LocalPortSeal;
 import io.leme.simulation.backend.LocalPorts;
 import io.leme.simulation.backend.ServiceBackends;
+import io.leme.simulation.config.GatewayFacilities;
 import io.leme.simulation.config.SimulationSettings;
 import io.leme.simulation.controller.autoscaling.AutoscalerController;
 import io.leme.simulation.controller.certificate.CertificateControllers;
 import io.leme.simulation.controller.cronjob.CronJobController;
 import io.leme.simulation.controller.daemonset.DaemonSetController;
 import io.leme.simulation.controller.deployment.DeploymentController;
+import io.leme.simulation.controller.device.ResourceClaimControllers;
 import io.leme.simulation.controller.disruption.DisruptionController;
 import io.leme.simulation.controller.election.Standby;
 import io.leme.simulation.controller.endpoint.EndpointControllers;
@@ -47,11 +49,15 @@ public final class ClusterComponents implements AutoCloseable {
     private final ControllerContext nodes;
 
     /// @param memory in which the objects of informers count
-    public ClusterComponents(ApiTransport.Factory api, MemoryBudget memory, ClusterClock clock) {
+    public ClusterComponents(
+            ApiTransport.Factory api,
+            MemoryBudget memory,
+            ClusterClock clock,
+            GatewayFacilities gateway) {
         var reader = User.authenticated("system:kube-controller-manager", "", List.of());
         var informers = new Informers(api.open(reader, ""), memory::addResident);
         this.clock = clock;
-        this.shared = new ControllerContext.Shared(api, informers, clock, new Random());
+        this.shared = new ControllerContext.Shared(api, informers, clock, new Random(), gateway);
         this.root = new ControllerContext(shared, "leme");
         this.nodes = new ControllerContext(shared, "kubelet");
         this.thread = ClockThread.start(clock);
@@ -108,6 +114,7 @@ public final class ClusterComponents implements AutoCloseable {
         AutoscalerController.register(context);
         NodeControllers.register(context);
         VolumeControllers.register(context);
+        ResourceClaimControllers.register(context);
         CertificateControllers.register(
                 context, settings.signer(), settings.network().clusterCidr());
     }

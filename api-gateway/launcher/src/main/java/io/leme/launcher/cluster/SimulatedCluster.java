@@ -13,6 +13,7 @@ import io.leme.machinery.clock.ClusterClock;
 import io.leme.simulation.ClusterComponents;
 import io.leme.simulation.backend.LocalPortSeal;
 import io.leme.simulation.backend.LocalPorts;
+import io.leme.simulation.config.GatewayFacilities;
 import io.leme.simulation.config.SimulationSettings;
 import java.io.IOException;
 import java.time.Clock;
@@ -39,7 +40,9 @@ public record SimulatedCluster(
     private static SimulatedCluster attach(
             ServedApi api, ClusterClock clock, SimulationSettings settings) {
         ClusterComponents.restoreTime(api, clock);
-        var components = new ClusterComponents(api, api.memory(), clock);
+        var facilities =
+                new GatewayFacilities(api.features(), api.aggregated(), new LazyDeviceMatcher());
+        var components = new ClusterComponents(api, api.memory(), clock, facilities);
         var seal = LocalPortSeal.of(settings);
         LocalPorts localPorts = components.localPorts(seal);
         return new SimulatedCluster(

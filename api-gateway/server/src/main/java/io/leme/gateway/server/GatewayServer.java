@@ -1,6 +1,7 @@
 package io.leme.gateway.server;
 
 import io.leme.common.lifecycle.Closer;
+import io.leme.gateway.aggregation.RemoteReader;
 import io.leme.gateway.cache.CachedObjectStores;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.serving.RequestLimits;
@@ -196,7 +197,8 @@ public final class GatewayServer implements AutoCloseable {
                                 catalog.get(), flows, Clock.systemUTC(), maintains));
         var served =
                 new ServedApi(catalog, api.access().authorizer(), schemas, memory)
-                        .audited(api.audit());
+                        .audited(api.audit())
+                        .aggregating(new RemoteReader(api.controllers().remote()));
         E extension = closer.add(extend.apply(served));
         api.access().simulation().bind(extension.services(), extension.admission());
         catalog.addComputed(extension.resources());
