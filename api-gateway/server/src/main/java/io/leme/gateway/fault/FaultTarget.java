@@ -23,9 +23,9 @@ record FaultTarget(
         String name,
         String selectors,
         Optional<WatchSignal.ChangeType> event) {
-    /// What `generateName` appends.
+    /// What `generateName` appends, or the time that client-go appends to the name of an Event.
     private static final Pattern RANDOM_SUFFIX =
-            Pattern.compile("[bcdfghjklmnpqrstvwxz2456789]{5}$");
+            Pattern.compile("[bcdfghjklmnpqrstvwxz2456789]{5}$|\\.[0-9a-f]{16}$");
 
     /// An event of this watch.
     FaultTarget of(WatchSignal.Changed change) {

@@ -70,6 +70,10 @@ class ChaosMixTest {
     void aGeneratedNameIsDecidedByItsPrefix() {
         assertThat(picks(target("job-b7x2k", Optional.empty()), FaultType.STALE_READ))
                 .isEqualTo(picks(target("job-zz4fq", Optional.empty()), FaultType.STALE_READ))
+                .isEqualTo(
+                        picks(
+                                target("job-.18f551e38862effe", Optional.empty()),
+                                FaultType.STALE_READ))
                 .isNotEqualTo(picks(target("web-zz4fq", Optional.empty()), FaultType.STALE_READ));
     }
 
