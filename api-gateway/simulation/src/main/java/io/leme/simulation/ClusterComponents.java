@@ -10,6 +10,7 @@ import io.leme.simulation.backend.LocalPortSeal;
 import io.leme.simulation.backend.LocalPorts;
 import io.leme.simulation.backend.ServiceBackends;
 import io.leme.simulation.config.GatewayFacilities;
+import io.leme.simulation.config.NetworkSettings;
 import io.leme.simulation.config.SimulationSettings;
 import io.leme.simulation.controller.autoscaling.AutoscalerController;
 import io.leme.simulation.controller.certificate.CertificateControllers;
@@ -30,6 +31,8 @@ import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.Informers;
 import io.leme.simulation.network.IngressAddresses;
 import io.leme.simulation.network.LoadBalancerController;
+import io.leme.simulation.network.proxy.PodServers;
+import io.leme.simulation.network.proxy.ServiceProxy;
 import io.leme.simulation.node.SimulatedNodes;
 import io.leme.simulation.node.UsageMetrics;
 import io.leme.simulation.node.volume.SimulatedProvisioner;
@@ -83,7 +86,8 @@ public final class ClusterComponents implements AutoCloseable {
         return new ServiceBackends(root, localPorts, strict);
     }
 
-    public void start(SimulationSettings settings) throws InterruptedException {
+    /// @param servers what the proxy connects clients to
+    public void start(SimulationSettings settings, PodServers servers) throws InterruptedException {
         TimeScaleController.register(root, thread, settings.timeScale());
         Standby.register(
                 root,
@@ -93,12 +97,23 @@ public final class ClusterComponents implements AutoCloseable {
         Standby.register(root, shared, "kube-scheduler", Scheduler::register);
         SimulatedNodes.register(nodes, settings);
         SimulatedProvisioner.register(nodes);
-        if (!settings.strict()) {
-            LoadBalancerController.register(root);
-            IngressAddresses.register(root, shared);
-        }
+        addNetwork(settings, servers);
         root.start();
         nodes.start();
+    }
+
+    private void addNetwork(SimulationSettings settings, PodServers servers) {
+        NetworkSettings.ProxyMode proxy = settings.network().proxy();
+        boolean external = proxy == NetworkSettings.ProxyMode.ALL;
+        if (proxy != NetworkSettings.ProxyMode.OFF) {
+            ServiceProxy.register(root, shared, external, servers);
+        }
+        if (!settings.strict()) {
+            IngressAddresses.register(root, shared);
+            if (!external) {
+                LoadBalancerController.register(root);
+            }
+        }
     }
 
     /// The controllers that kube-controller-manager replaces.

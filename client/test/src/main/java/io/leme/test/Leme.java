@@ -76,6 +76,17 @@ public final class Leme implements AutoCloseable {
         return endpoints.get();
     }
 
+    /// The URL at which a port of a Service answers on this machine, such as
+    /// `http://127.0.0.1:41877`. It waits until a simulated pod is ready there, and adds the
+    /// annotation `simulation.leme.io/listen` to the Service.
+    ///
+    /// @param service its name in the [#namespace] of this object, or `NAMESPACE/NAME`
+    /// @throws IllegalStateException without simulated nodes, if the Service lacks the port, or if
+    ///   no pod is ready within a minute
+    public String serviceUrl(String service, int port) {
+        return new ServiceUrl(kubernetes.requests(), namespace, service, port).await();
+    }
+
     /// Creates a user whose requests can be given faults. It has the rights of an administrator and
     /// the [#namespace] of this object.
     public Faults newFaults() {

@@ -101,6 +101,9 @@ final class LemeServers implements AutoCloseable {
         arguments.addAll(FOR_TESTS);
         arguments.addAll(List.of("--gateway-port=0", "--client-port=0", "--peer-port=0"));
         arguments.add("--simulation-api");
+        if (options.stream().anyMatch(option -> option.split("=", 2)[0].equals("--nodes"))) {
+            arguments.add("--proxy-annotated");
+        }
         arguments.addAll(options);
         LemeProcess process = start(arguments);
         KubernetesRequests.load();

@@ -20,7 +20,6 @@ import io.leme.machinery.pki.AtomicFiles;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PkiDirectory;
 import io.leme.machinery.workqueue.PeriodicTask;
-import io.leme.simulation.ClusterComponents;
 import io.leme.simulation.config.SimulationSettings;
 import io.leme.store.StoreServer;
 import io.leme.store.cli.MemoryDirectory;
@@ -159,10 +158,10 @@ public final class UpCommand implements CommandRunner.Command {
         }
         IdentityFiles signer = SignerKeys.in(settings.data().keys()).authority();
         SimulationSettings simulation = settings.cluster().get().withSigner(signer);
-        ClusterComponents cluster = SimulatedCluster.servedBy(gateway, simulation).components();
+        SimulatedCluster cluster = SimulatedCluster.servedBy(gateway, simulation);
         cluster.start(simulation);
         progress.stage("starting the nodes");
-        cluster.awaitIdle(NODES_WAIT);
+        cluster.components().awaitIdle(NODES_WAIT);
     }
 
     private static Map<String, Integer> ports(UpSettings settings) {

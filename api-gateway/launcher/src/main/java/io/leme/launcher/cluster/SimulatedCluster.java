@@ -53,6 +53,11 @@ public record SimulatedCluster(
                 new LocalPortAdmission(api.authorizer(), seal));
     }
 
+    /// Starts the cluster's components.
+    public void start(SimulationSettings settings) throws InterruptedException {
+        components.start(settings, new SimulatedPodServers(simulation));
+    }
+
     @Override
     public List<Resource> resources() {
         List<Resource> resources = new ArrayList<>(SimulatedMetrics.resources(components.usage()));

@@ -19,14 +19,34 @@ final class SimulatedNetworkOptions {
                     "With --nodes: the network of pods, of which each node gets a /24."
                             + " Empty to give nodes no ranges.");
 
-    static final List<Option> ALL = List.of(CLUSTER_CIDR);
+    private static final Option PROXY =
+            Option.ofSwitch(
+                    NetworkSettings.PROXY_FLAG,
+                    "false",
+                    "With --nodes: node ports and load balancers listen on the loopback"
+                            + " interface, and lead to the simulated pods.");
+    private static final Option PROXY_ANNOTATED =
+            Option.ofSwitch(
+                    "--proxy-annotated",
+                    "false",
+                    "With --nodes: like --proxy, but only Services with the annotation"
+                            + " simulation.leme.io/listen=true listen, on free ports.");
+
+    static final List<Option> ALL = List.of(CLUSTER_CIDR, PROXY, PROXY_ANNOTATED);
 
     private SimulatedNetworkOptions() {}
 
     static NetworkSettings settings(OptionValues values, int nodes, List<String> problems) {
         return new NetworkSettings(
-                clusterCidr(values.text(CLUSTER_CIDR), nodes, problems),
-                NetworkSettings.ProxyMode.OFF);
+                clusterCidr(values.text(CLUSTER_CIDR), nodes, problems), proxyMode(values));
+    }
+
+    private static NetworkSettings.ProxyMode proxyMode(OptionValues values) {
+        boolean annotated = values.isOn(PROXY_ANNOTATED);
+        if (values.isOn(PROXY)) {
+            return NetworkSettings.ProxyMode.ALL;
+        }
+        return annotated ? NetworkSettings.ProxyMode.ANNOTATED : NetworkSettings.ProxyMode.OFF;
     }
 
     private static Optional<IpNetwork> clusterCidr(String text, int nodes, List<String> problems) {

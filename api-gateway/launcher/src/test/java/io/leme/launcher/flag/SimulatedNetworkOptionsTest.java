@@ -19,6 +19,14 @@ class SimulatedNetworkOptionsTest {
         assertThat(network("--nodes=1 --cluster-cidr=").clusterCidr()).isEmpty();
     }
 
+    @Test
+    void theWiderProxyFlagWins() {
+        assertThat(network("--nodes=1 --proxy-annotated").proxy())
+                .isEqualTo(NetworkSettings.ProxyMode.ANNOTATED);
+        assertThat(network("--nodes=1 --proxy-annotated --proxy").proxy())
+                .isEqualTo(NetworkSettings.ProxyMode.ALL);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "--cluster-cidr=10.0.0.0/8, --cluster-cidr needs --nodes",

@@ -14,6 +14,9 @@ public record NetworkSettings(Optional<IpNetwork> clusterCidr, ProxyMode proxy) 
     /// The prefix length of a node's range.
     public static final int NODE_PREFIX_LENGTH = 24;
 
+    /// The flag for [ProxyMode#ALL], for the events that name it.
+    public static final String PROXY_FLAG = "--proxy";
+
     public static final NetworkSettings STANDARD =
             new NetworkSettings(IpNetwork.parse(DEFAULT_CLUSTER_CIDR), ProxyMode.OFF);
 

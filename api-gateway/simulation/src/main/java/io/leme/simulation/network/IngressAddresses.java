@@ -7,11 +7,11 @@ import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.User;
 import io.leme.simulation.config.SimulationSettings;
-import io.leme.simulation.informer.Controller;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.Informer;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 
 /// Gives each Ingress without an address that of an ingress controller that does not exist.
 ///
@@ -30,47 +30,30 @@ public final class IngressAddresses {
     private static final User USER =
             User.authenticated("system:leme:ingress-controller", "", List.of(User.MASTERS));
 
-    private final ControllerContext parent;
-    private final ControllerContext.Shared shared;
-    private volatile boolean begun;
-
-    private IngressAddresses(ControllerContext parent, ControllerContext.Shared shared) {
-        this.parent = parent;
-        this.shared = shared;
-    }
+    private IngressAddresses() {}
 
     public static void register(ControllerContext context, ControllerContext.Shared shared) {
-        var self = new IngressAddresses(context, shared);
-        Controller starter = context.controller("ingress-start", 1, _ -> self.begin());
-        starter.watch(
-                context.informer(ApiKind.SERVICE),
-                change -> !self.begun && !change.object().key().equals(API_SERVICE));
-        starter.enqueueAfterWallTime(API_SERVICE, LATEST_BEGIN);
+        var component =
+                new DeferredComponent(
+                        context, shared, "ingress-controller", IngressAddresses::begin);
+        component.startWithService(service -> !service.key().equals(API_SERVICE));
+        component.startAfter(LATEST_BEGIN);
     }
 
-    private void begin() {
+    private static void begin(ControllerContext context) {
         // All controllers would wait for the informer of a kind that is not served.
-        if (begun || parent.client(USER).discover(INGRESS.apiVersion(), INGRESS.kind()).isEmpty()) {
+        if (context.client(USER).discover(INGRESS.apiVersion(), INGRESS.kind()).isEmpty()) {
             return;
         }
-        begun = true;
-        var context = new ControllerContext(shared, "ingress-controller");
-        parent.onStop(context::close);
         Informer ingresses = context.informer(INGRESS);
-        context.controller(
-                        "ingress",
-                        2,
-                        key ->
-                                ingresses
-                                        .get(key)
-                                        .filter(IngressAddresses::needsAddress)
-                                        .ifPresent(ingress -> provide(context, ingress)))
+        Consumer<NamespacedName> sync =
+                key ->
+                        ingresses
+                                .get(key)
+                                .filter(IngressAddresses::needsAddress)
+                                .ifPresent(ingress -> provide(context, ingress));
+        context.controller("ingress", 2, sync)
                 .watch(ingresses, change -> needsAddress(change.object()));
-        try {
-            context.start();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     private static boolean needsAddress(KubeObject ingress) {

@@ -1,0 +1,60 @@
+package io.leme.simulation.network;
+
+import io.leme.machinery.apiclient.ApiKind;
+import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.meta.NamespacedName;
+import io.leme.simulation.informer.Controller;
+import io.leme.simulation.informer.ControllerContext;
+import java.time.Duration;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/// Starts a component when it is first needed, so that it adds nothing to the start of the cluster.
+public final class DeferredComponent {
+    private final ControllerContext parent;
+    private final ControllerContext.Shared shared;
+    private final NamespacedName name;
+    private final Consumer<ControllerContext> component;
+    private final Controller starter;
+    private volatile boolean started;
+
+    /// @param parent with which the component ends
+    /// @param component registers its controllers
+    public DeferredComponent(
+            ControllerContext parent,
+            ControllerContext.Shared shared,
+            String name,
+            Consumer<ControllerContext> component) {
+        this.parent = parent;
+        this.shared = shared;
+        this.name = new NamespacedName("", name);
+        this.component = component;
+        this.starter = parent.controller(name + "-start", 1, _ -> start());
+    }
+
+    public void startWithService(Predicate<KubeObject> needsIt) {
+        starter.watch(
+                parent.informer(ApiKind.SERVICE),
+                change -> !started && needsIt.test(change.object()));
+    }
+
+    /// @param delay in wall time
+    void startAfter(Duration delay) {
+        starter.enqueueAfterWallTime(name, delay);
+    }
+
+    private void start() {
+        if (started) {
+            return;
+        }
+        var context = new ControllerContext(shared, name.name());
+        component.accept(context);
+        parent.onStop(context::close);
+        started = true;
+        try {
+            context.start();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
