@@ -1,5 +1,6 @@
 package io.leme.gateway.storage.etcd;
 
+import io.leme.gateway.storage.keyed.StorageFailure;
 import static io.leme.gateway.storage.etcd.EtcdKeySpace.call;
 
 import io.leme.client.LemeClient;
@@ -87,7 +88,13 @@ public final class KeyRestorer {
     /// Nobody else may write meanwhile. After a failure, another call completes the work.
     public Restored restore(KeyJournal journal) throws InterruptedException {
         long begin = call(() -> client.kv().put(marker, ByteSequence.empty()).revision());
-        List<Difference> differences = journal.differencesAt(begin, JOURNAL_WAIT);
+        List<Difference> differences;
+ try {
+ differences = journal.differencesAt(begin, JOURNAL_WAIT);
+ } catch (StorageFailure lost) {
+ call(() -> client.kv().delete(marker));
+ throw lost;
+ }
         List<Operation> deletes = new ArrayList<>();
         List<Operation> puts = new ArrayList<>();
         for (Difference each : differences) {

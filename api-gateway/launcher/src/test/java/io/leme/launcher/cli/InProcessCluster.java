@@ -1,0 +1,35 @@
+package io.leme.launcher.cli;
+
+import java.util.List;
+import java.nio.file.Path;
+import io.leme.launcher.process.RawClient;
+import java.nio.file.Files;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import io.leme.common.lifecycle.Closer;
+import java.io.ByteArrayOutputStream;
+
+/// `leme up` in this process.
+public final class InProcessCluster implements AutoCloseable {
+    private final Closer closer = new Closer();
+    private final RawClient client;
+
+    /// @param data its data directory
+    public InProcessCluster(Path data, String... flags) throws Exception {
+        List<String> all = new ArrayList<>(List.of("--data-dir=" + data, "--gateway-port=0", "--client-port=0", "--peer-port=0"));
+        all.addAll(List.of(flags));
+        var out = new PrintStream(new ByteArrayOutputStream());
+        new UpCommand(out, out, closer::add).run(all);
+        client = closer.add(RawClient.of(Files.readString(data.resolve("kubeconfig"))));
+    }
+
+    /// Of the administrator.
+    public RawClient client() {
+        return client;
+    }
+
+    @Override
+    public void close() {
+        closer.close();
+    }
+}
