@@ -37,6 +37,12 @@ final class WorkloadsCommand implements Callable<Integer> {
     @Option(names = "--replicas", description = "pods of each Deployment (${DEFAULT-VALUE})")
     private int replicas = 3;
 
+    @Option(
+            names = "--resets",
+            description =
+                    "test cases at the end of a round, each followed by a reset (${DEFAULT-VALUE})")
+    private int resets;
+
     @Option(names = "--rounds", description = "rounds, each on a new server (${DEFAULT-VALUE})")
     private int rounds = 5;
 
@@ -61,8 +67,11 @@ final class WorkloadsCommand implements Callable<Integer> {
             throw new IllegalArgumentException(
                     "--nodes, --deployments, --replicas and --rounds must be at least 1");
         }
+        if (resets < 0 || (resets > 0 && against != null)) {
+            throw new IllegalArgumentException("--resets must be at least 0, and 0 with --against");
+        }
         List<String> options = ServerProgram.javaOptions(javaOptions);
-        var run = new DeploymentRun(nodes, deployments, replicas, options, directory);
+        var run = new DeploymentRun(nodes, deployments, replicas, resets, options, directory);
         if (against != null) {
             var millis = run.deployAll(against, System.err::println).stream();
             System.out.print(
@@ -100,6 +109,14 @@ final class WorkloadsCommand implements Callable<Integer> {
                             "later Deployments, ms",
                             all.stream().flatMapToDouble(times -> millis(times).skip(1))));
             rows.add(row("all Deployments, ms", all, times -> millis(times).sum()));
+        }
+        if (resets > 0) {
+            rows.add(
+                    row(
+                            "resets, ms",
+                            all.stream()
+                                    .flatMap(times -> times.resetMillis().stream())
+                                    .mapToDouble(Double::doubleValue)));
         }
         rows.add(row("processor time, ms", all, times -> times.cpuSeconds() * 1000));
         rows.add(row("peak resident memory, MB", all, times -> times.peakBytes() / MEBIBYTE));

@@ -1,13 +1,13 @@
 package io.leme.launcher.cli;
 
-import java.util.List;
-import java.nio.file.Path;
-import io.leme.launcher.process.RawClient;
-import java.nio.file.Files;
-import java.io.PrintStream;
-import java.util.ArrayList;
 import io.leme.common.lifecycle.Closer;
+import io.leme.launcher.process.RawClient;
 import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /// `leme up` in this process.
 public final class InProcessCluster implements AutoCloseable {
@@ -16,7 +16,13 @@ public final class InProcessCluster implements AutoCloseable {
 
     /// @param data its data directory
     public InProcessCluster(Path data, String... flags) throws Exception {
-        List<String> all = new ArrayList<>(List.of("--data-dir=" + data, "--gateway-port=0", "--client-port=0", "--peer-port=0"));
+        List<String> all =
+                new ArrayList<>(
+                        List.of(
+                                "--data-dir=" + data,
+                                "--gateway-port=0",
+                                "--client-port=0",
+                                "--peer-port=0"));
         all.addAll(List.of(flags));
         var out = new PrintStream(new ByteArrayOutputStream());
         new UpCommand(out, out, closer::add).run(all);

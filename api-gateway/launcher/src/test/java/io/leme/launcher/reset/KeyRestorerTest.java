@@ -1,31 +1,31 @@
 package io.leme.launcher.reset;
 
-import io.leme.client.kv.PutOptions;
-import io.leme.client.kv.ByteSequence;
-import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Tag;
-import io.leme.gateway.storage.etcd.KeyRestorer;
-import io.leme.client.kv.KeyRange;
-import java.nio.file.Path;
-import io.leme.launcher.cli.TestStore;
-import java.util.stream.Collectors;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
-import io.leme.client.kv.KeyValue;
-import io.leme.gateway.storage.etcd.KeyJournal;
-import java.time.Duration;
-import io.leme.client.kv.DeleteOptions;
-import io.leme.client.kv.RangeOptions;
-import java.util.UUID;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static io.leme.client.kv.ByteSequence.utf8;
 import static io.leme.fixtures.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.leme.client.kv.ByteSequence;
+import io.leme.client.kv.DeleteOptions;
+import io.leme.client.kv.KeyRange;
+import io.leme.client.kv.KeyValue;
 import io.leme.client.kv.Kv;
+import io.leme.client.kv.PutOptions;
+import io.leme.client.kv.RangeOptions;
+import io.leme.gateway.storage.etcd.KeyJournal;
+import io.leme.gateway.storage.etcd.KeyRestorer;
+import io.leme.launcher.cli.TestStore;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 @Tag("server")
 class KeyRestorerTest {

@@ -1,15 +1,15 @@
 package io.leme.machinery.workqueue;
 
-import java.util.List;
-import io.leme.machinery.meta.status.ApiException;
-import org.junit.jupiter.api.Test;
-import java.time.Duration;
+import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static io.leme.fixtures.Eventually.eventually;
 
+import io.leme.machinery.meta.status.ApiException;
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Test;
 
 class WorkGateTest {
     private final WorkGate gate = new WorkGate();
@@ -34,18 +34,24 @@ class WorkGateTest {
         gate.arm();
         var begun = new CountDownLatch(1);
         var closed = new CountDownLatch(1);
-        WorkQueue.Processor<String> ignoringConflicts = _ -> {
-            begun.countDown();
-            closed.await();
-            try {
-                return write();
-            } catch (ApiException conflict) {
-                return true;
-            }
-        };
+        WorkQueue.Processor<String> ignoringConflicts =
+                _ -> {
+                    begun.countDown();
+                    closed.await();
+                    try {
+                        return write();
+                    } catch (ApiException conflict) {
+                        return true;
+                    }
+                };
         try (WorkQueue<String> queue =
                 ScopedValue.where(WorkGate.OF_CONTROLLERS, gate)
-                        .call(() -> new WorkQueue<>(QueueThreads.virtual("test"), 1, Backoff.upTo(Duration.ofSeconds(1)), ignoringConflicts))) {
+                        .call(() ->
+                                new WorkQueue<>(
+                                        QueueThreads.virtual("test"),
+                                        1,
+                                        Backoff.upTo(Duration.ofSeconds(1)),
+                                        ignoringConflicts))) {
             queue.add("a");
             begun.await();
             assertThat(gate.isIdle()).isFalse();

@@ -1,6 +1,5 @@
 package io.leme.gateway.storage.etcd;
 
-import io.leme.gateway.storage.keyed.StorageFailure;
 import static io.leme.gateway.storage.etcd.EtcdKeySpace.call;
 
 import io.leme.client.LemeClient;
@@ -12,6 +11,7 @@ import io.leme.client.kv.PutOptions;
 import io.leme.client.kv.Txn;
 import io.leme.client.watch.WatchEvent;
 import io.leme.gateway.storage.etcd.KeyJournal.Difference;
+import io.leme.gateway.storage.keyed.StorageFailure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,12 +89,12 @@ public final class KeyRestorer {
     public Restored restore(KeyJournal journal) throws InterruptedException {
         long begin = call(() -> client.kv().put(marker, ByteSequence.empty()).revision());
         List<Difference> differences;
- try {
- differences = journal.differencesAt(begin, JOURNAL_WAIT);
- } catch (StorageFailure lost) {
- call(() -> client.kv().delete(marker));
- throw lost;
- }
+        try {
+            differences = journal.differencesAt(begin, JOURNAL_WAIT);
+        } catch (StorageFailure lost) {
+            call(() -> client.kv().delete(marker));
+            throw lost;
+        }
         List<Operation> deletes = new ArrayList<>();
         List<Operation> puts = new ArrayList<>();
         for (Difference each : differences) {
