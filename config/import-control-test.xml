@@ -25,6 +25,9 @@
   <file name="LemeExtension">
     <allow pkg="org.junit"/>
   </file>
+  <file name="ResettingServer">
+    <allow pkg="org.junit"/>
+  </file>
   <file name="TestScope">
     <allow pkg="org.junit"/>
   </file>

@@ -52,6 +52,11 @@ public @interface EnableLeme {
     /// Further options of `leme up`, such as `--time-scale=60`.
     String[] options() default {};
 
+    /// Whether each test begins with the cluster as it was after the `@BeforeAll` methods. The
+    /// class gets a server of its own. Its tests run one at a time, and have the namespace of the
+    /// class.
+    boolean reset() default false;
+
     /// A seed for a mix of faults, which all injected clients meet unless they are marked
     /// [Calm][io.leme.test.fault.Calm]. A test that fails prints the seed and the faults. The
     /// system property `leme.chaos` replaces the seed with another, or with `off`.

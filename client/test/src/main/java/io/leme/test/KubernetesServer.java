@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
@@ -16,6 +17,9 @@ import java.util.regex.Pattern;
 /// A running API server, known by the kubeconfig that it has written.
 final class KubernetesServer {
     private static final String CONTEXT = "  context:\n";
+
+    private static final String SIMULATION = "simulation.leme.io/v1alpha1";
+    private static final String SNAPSHOT = "leme-test";
 
     private final Path kubeconfig;
     private final String yaml;
@@ -82,6 +86,21 @@ final class KubernetesServer {
 
     String kubeconfigYaml(String namespace) {
         return yaml.replace(CONTEXT, CONTEXT + "    namespace: " + namespace + "\n");
+    }
+
+    /// Replaces the snapshot of the cluster.
+    void save() {
+        String snapshots = "/apis/" + SIMULATION + "/clustersnapshots";
+        requests.delete(snapshots + "/" + SNAPSHOT);
+        requests.post(snapshots, ofSnapshot("ClusterSnapshot"));
+    }
+
+    void reset() {
+        requests.post("/apis/" + SIMULATION + "/clusterresets", ofSnapshot("ClusterReset"));
+    }
+
+    private static Map<String, ?> ofSnapshot(String kind) {
+        return Map.of("apiVersion", SIMULATION, "kind", kind, "metadata", Map.of("name", SNAPSHOT));
     }
 
     /// Creates a namespace with a new name.

@@ -24,6 +24,8 @@ public final class Leme implements AutoCloseable {
     /// The user of the kubeconfig; null for the administrator.
     private @Nullable Faults user;
 
+    private boolean shared;
+
     /// @param namespace the default one of the kubeconfig
     /// @param endpoints starts the store with etcd's API when it is first called
     /// @param end what closing this object does
@@ -100,6 +102,38 @@ public final class Leme implements AutoCloseable {
     /// @throws AssertionError at the first failure, with the seed and the injected faults
     public void underChaos(int seeds, Faults.Scenario scenario) {
         Chaos.run(kubernetes, seeds, scenario);
+    }
+
+    /// Saves the state of the cluster for [#reset], in the place of the one that was saved before.
+    /// It waits up to five seconds for the built-in controllers to come to rest.
+    ///
+    /// @throws IllegalStateException if other classes use the same server
+    public void save() {
+        requireOwnServer();
+        kubernetes.save();
+    }
+
+    /// Returns all objects of the cluster to their saved state. Open watches end, so that informers
+    /// list again.
+    ///
+    /// @throws IllegalStateException if nothing was saved, or other classes use the same server
+    public void reset() {
+        requireOwnServer();
+        kubernetes.reset();
+    }
+
+    private void requireOwnServer() {
+        if (shared) {
+            throw new IllegalStateException(
+                    "other tests use this server; give the class its own with"
+                            + " @EnableLeme(reset = true)");
+        }
+    }
+
+    /// Says whether other classes use the server, before the object is handed out.
+    Leme shared(boolean byOthers) {
+        shared = byOthers;
+        return this;
     }
 
     /// Gives the kubeconfig this user, before the object is handed out.

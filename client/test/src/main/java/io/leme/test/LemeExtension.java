@@ -17,6 +17,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -51,6 +52,7 @@ public final class LemeExtension
     @Override
     public void beforeAll(ExtensionContext context) {
         Class<?> test = context.getRequiredTestClass();
+        prepareResets(context);
         LemeServers servers = servers(context);
         prepare(test, servers);
         AnnotationSupport.findAnnotation(test, EnableLeme.class)
@@ -128,6 +130,46 @@ public final class LemeExtension
 
     /// A nested class without nodes and options has the servers of the class around it.
     private static LemeServers servers(ExtensionContext context) {
+        return resetting(context)
+                .map(ResettingServer::servers)
+                .orElseGet(() ->
+                        SERVERS_BY_OPTIONS.computeIfAbsent(
+                                options(context), key -> new LemeServers(null, key)));
+    }
+
+    /// The server of the innermost class that resets, unless one further in has other options.
+    private static Optional<ResettingServer> resetting(ExtensionContext context) {
+        Optional<EnableLeme> own =
+                AnnotationSupport.findAnnotation(context.getTestClass(), EnableLeme.class);
+        return own.filter(each -> !each.reset() && !options(each).isEmpty()).isPresent()
+                ? Optional.empty()
+                : Optional.ofNullable(
+                                context.getStore(STORE)
+                                        .get(List.of(context.getUniqueId()), ResettingServer.class))
+                        .or(() -> context.getParent().flatMap(LemeExtension::resetting));
+    }
+
+    /// Gives a class that resets its server. What a nested class added to the server of the class
+    /// around it would be gone before its first test.
+    private static void prepareResets(ExtensionContext context) {
+        Class<?> test = context.getRequiredTestClass();
+        Optional<EnableLeme> own = AnnotationSupport.findAnnotation(test, EnableLeme.class);
+        if (own.filter(EnableLeme::reset).isPresent()) {
+            context.getStore(STORE)
+                    .put(List.of(context.getUniqueId()), new ResettingServer(options(context)));
+        } else if (resetting(context).isPresent()
+                && (own.filter(each -> each.crds().length > 0).isPresent()
+                        || !AnnotationSupport.findAnnotatedMethods(
+                                        test, BeforeAll.class, HierarchyTraversalMode.TOP_DOWN)
+                                .isEmpty())) {
+            throw new IllegalStateException(
+                    test.getName()
+                            + " has crds or @BeforeAll methods, whose work a reset would undo;"
+                            + " give it @EnableLeme(reset = true)");
+        }
+    }
+
+    private static List<String> options(ExtensionContext context) {
         List<String> options =
                 annotations(context)
                         .map(LemeExtension::options)
@@ -138,7 +180,7 @@ public final class LemeExtension
         if (!version.isEmpty() && options.stream().noneMatch(each -> each.startsWith(VERSION))) {
             options.add(VERSION + "=" + version);
         }
-        return SERVERS_BY_OPTIONS.computeIfAbsent(options, key -> new LemeServers(null, key));
+        return options;
     }
 
     private static List<String> options(EnableLeme annotation) {
@@ -180,12 +222,25 @@ public final class LemeExtension
         return Objects.requireNonNull(
                 context.getStore(STORE)
                         .getOrComputeIfAbsent(
-                                context.getUniqueId(),
-                                id ->
-                                        new TestScope(
-                                                servers(context),
-                                                FaultSettings.of(context, annotations(context))),
-                                TestScope.class));
+                                context.getUniqueId(), id -> newScope(context), TestScope.class));
+    }
+
+    /// The reset comes before anything of a test is made, such as its user.
+    private static TestScope newScope(ExtensionContext context) {
+        FaultSettings faults = FaultSettings.of(context, annotations(context));
+        ResettingServer resetting = resetting(context).orElse(null);
+        if (resetting == null || !isTest(context)) {
+            return new TestScope(servers(context), faults, resetting, () -> {});
+        }
+        resetting.beginTest();
+        return new TestScope(resetting.servers(), faults, resetting, resetting::endTest);
+    }
+
+    /// The context around the invocations of a parameterized test has a method too.
+    private static boolean isTest(ExtensionContext context) {
+        String id = context.getUniqueId();
+        return context.getTestMethod().isPresent()
+                && !id.startsWith("[test-template:", id.lastIndexOf("/[") + 1);
     }
 
     /// Sets the static fields of a class, or the other fields of an instance.

@@ -1,7 +1,6 @@
 package io.leme.test;
 
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
@@ -9,11 +8,6 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 /// and each begins with the state that the first one found.
 @SuppressWarnings("deprecation") // JUnit before 5.13 closes no other type.
 final class ResettingServer implements ExtensionContext.Store.CloseableResource, AutoCloseable {
-    private static final String VERSION = "simulation.leme.io/v1alpha1";
-    private static final String SNAPSHOTS = "/apis/" + VERSION + "/clustersnapshots";
-    private static final String RESETS = "/apis/" + VERSION + "/clusterresets";
-    private static final String SNAPSHOT = "leme-test";
-
     private final LemeServers servers;
     private final Once<String> namespace;
     private final Semaphore turn = new Semaphore(1);
@@ -23,20 +17,6 @@ final class ResettingServer implements ExtensionContext.Store.CloseableResource,
         var own = new LemeServers(null, options);
         this.servers = own;
         this.namespace = new Once<>(() -> own.kubernetes().createNamespace());
-    }
-
-    /// Replaces the snapshot of a server.
-    static void save(KubernetesServer server) {
-        server.requests().delete(SNAPSHOTS + "/" + SNAPSHOT);
-        server.requests().post(SNAPSHOTS, object("ClusterSnapshot"));
-    }
-
-    static void reset(KubernetesServer server) {
-        server.requests().post(RESETS, object("ClusterReset"));
-    }
-
-    private static Map<String, ?> object(String kind) {
-        return Map.of("apiVersion", VERSION, "kind", kind, "metadata", Map.of("name", SNAPSHOT));
     }
 
     LemeServers servers() {
@@ -54,10 +34,10 @@ final class ResettingServer implements ExtensionContext.Store.CloseableResource,
         turn.acquireUninterruptibly();
         try {
             if (saved) {
-                reset(servers.kubernetes());
+                servers.kubernetes().reset();
             } else {
                 namespace();
-                save(servers.kubernetes());
+                servers.kubernetes().save();
                 saved = true;
             }
         } catch (RuntimeException failure) {

@@ -13,13 +13,23 @@ final class TestScope implements ExtensionContext.Store.CloseableResource, AutoC
     private final LemeServers servers;
     private final List<Long> logStart;
     private final FaultSettings settings;
+    private final @Nullable ResettingServer resetting;
+    private final Runnable end;
     private final Map<Injectable, Object> values = new EnumMap<>(Injectable.class);
     private final Map<Injectable, Object> valuesWithFaults = new EnumMap<>(Injectable.class);
     private @Nullable Faults faults;
     private @Nullable String namespace;
     private @Nullable String store;
 
-    TestScope(LemeServers servers, FaultSettings settings) {
+    /// @param resetting null if the servers are shared by classes
+    /// @param end runs last when the scope is closed
+    TestScope(
+            LemeServers servers,
+            FaultSettings settings,
+            @Nullable ResettingServer resetting,
+            Runnable end) {
+        this.resetting = resetting;
+        this.end = end;
         this.servers = servers;
         this.settings = settings;
         this.logStart = servers.logPosition();
@@ -56,6 +66,14 @@ final class TestScope implements ExtensionContext.Store.CloseableResource, AutoC
 
     @Override
     public synchronized void close() throws Exception {
+        try {
+            release();
+        } finally {
+            end.run();
+        }
+    }
+
+    private void release() throws Exception {
         for (Map<Injectable, Object> made : List.of(valuesWithFaults, values)) {
             for (Object value : made.values()) {
                 if (value instanceof AutoCloseable closeable) {
@@ -80,7 +98,9 @@ final class TestScope implements ExtensionContext.Store.CloseableResource, AutoC
     private Object create(Injectable type, @Nullable Faults user) {
         return switch (type) {
             case LEME ->
-                    new Leme(servers.kubernetes(), namespace(), this::store, () -> {}).as(user);
+                    new Leme(servers.kubernetes(), namespace(), this::store, () -> {})
+                            .as(user)
+                            .shared(resetting == null);
             case FAULTS -> faults();
             case FABRIC8 ->
                     Fabric8Clients.connect(
@@ -107,6 +127,9 @@ final class TestScope implements ExtensionContext.Store.CloseableResource, AutoC
     }
 
     private String namespace() {
+        if (resetting != null) {
+            return resetting.namespace();
+        }
         if (namespace == null) {
             namespace = servers.kubernetes().createNamespace();
         }

@@ -50,7 +50,7 @@ final class ResetWorkloads {
                     case 4 ->
                             api.patch(
                                     object,
-                                    "{'metadata': {'labels': null, 'finalizers': ['example.com/keep']}}");
+                                    "{'metadata': {'labels': null, 'finalizers': ['a.io/keep']}}");
                     case 5 ->
                             api.patch(
                                     APPS + "deployments/web",
