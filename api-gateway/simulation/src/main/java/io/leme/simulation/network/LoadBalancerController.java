@@ -6,6 +6,7 @@ import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.view.ServiceType;
+import io.leme.simulation.config.NetworkSettings;
 import io.leme.simulation.config.SimulationSettings;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.Informer;
@@ -42,14 +43,15 @@ public final class LoadBalancerController {
         ObjectNode status = balancer.service().copyOfStatus();
         LoadBalancer.setAddress(status, balancer.unroutedAddress());
         KubeObject written = client.updateStatus(balancer.service(), status);
+        String message =
+                "The address "
+                        + balancer.unroutedAddress()
+                        + " is simulated, and nothing listens there without "
+                        + NetworkSettings.PROXY_FLAG
+                        + ". With "
+                        + SimulationSettings.STRICT_FLAG
+                        + " the Service gets none";
         context.events(client, "service-controller")
-                .normal(
-                        written,
-                        "SimulatedLoadBalancer",
-                        ("The address %s is simulated, and nothing listens there. With"
-                                        + " %s the Service gets none")
-                                .formatted(
-                                        balancer.unroutedAddress(),
-                                        SimulationSettings.STRICT_FLAG));
+                .normal(written, "SimulatedLoadBalancer", message);
     }
 }

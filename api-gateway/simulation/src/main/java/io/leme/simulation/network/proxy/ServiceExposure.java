@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.regex.Pattern;
 
 /// One sync of a Service: opens and closes the frontends of its ports, and collects the status that
 /// leads to them.
@@ -27,6 +28,8 @@ final class ServiceExposure {
     /// it.
     static final String CONDITION = SimulationKeys.PREFIX + "Listening";
 
+    private static final Pattern ANNOUNCEMENT = Pattern.compile("([0-9]+) at [0-9.]+:([0-9]{1,5})");
+    private static final int MAX_PORT = 65_535;
     private static final InetAddress LOCALHOST =
             InetAddress.ofLiteral(LoadBalancer.SHARED_LOOPBACK);
 
@@ -70,7 +73,7 @@ final class ServiceExposure {
             port.close(Entrance.SUBSTITUTE);
         }
         if (isAnnotated(service)) {
-            open(port, Entrance.ANNOTATED, LOCALHOST, 0)
+            open(port, Entrance.ANNOTATED, LOCALHOST, announcedPort(spec))
                     .ifPresent(number -> announce(spec, port, number));
         } else {
             port.close(Entrance.ANNOTATED);
@@ -93,7 +96,11 @@ final class ServiceExposure {
         }
         int earlier = own.ports().path(balancerPorts.size()).path("port").asInt(0);
         OptionalInt substitute =
-                open(port, Entrance.SUBSTITUTE, balancerAddress, earlier == number ? 0 : earlier);
+                open(
+                        port,
+                        Entrance.SUBSTITUTE,
+                        balancerAddress,
+                        earlier == number ? 0 : portOrAny(earlier));
         if (right.isEmpty() && substitute.isPresent()) {
             problems.add(
                     problems.removeLast()
@@ -122,6 +129,22 @@ final class ServiceExposure {
         if (listening.isEmpty()) {
             entry.put("error", SimulationKeys.PREFIX + "NotListening");
         }
+    }
+
+    /// The port that the condition names, as after a restart; 0 for none.
+    private int announcedPort(JsonNode spec) {
+        return ANNOUNCEMENT
+                .matcher(service.condition(CONDITION).message())
+                .results()
+                .filter(entry -> entry.group(1).equals(spec.path("port").asText()))
+                .mapToInt(entry -> portOrAny(Integer.parseInt(entry.group(2))))
+                .findFirst()
+                .orElse(0);
+    }
+
+    /// Users can write any number into a status.
+    private static int portOrAny(int number) {
+        return number > 0 && number <= MAX_PORT ? number : 0;
     }
 
     private void announce(JsonNode spec, ProxiedPort port, int number) {

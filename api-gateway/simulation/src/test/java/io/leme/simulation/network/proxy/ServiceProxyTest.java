@@ -151,7 +151,7 @@ class ServiceProxyTest extends ProxyFixture {
 
     @Test
     void withoutExternalPortsOnlyTheAnnotationOpensOne() throws IOException {
-        startProxy(false);
+        ControllerContext first = startProxy(false);
         InetSocketAddress nodePort = createNodePort(SELECTOR);
         patch(
                 ApiKind.SERVICE,
@@ -163,6 +163,10 @@ class ServiceProxyTest extends ProxyFixture {
                         LOCALHOST, Integer.parseInt(message.replace("80 at 127.0.0.1:", "")));
         assertThat(greetings(port, 1)).containsExactly("a:8080");
         assertRefused(nodePort);
+
+        first.close();
+        startProxy(false);
+        assertThat(greetings(port, 1)).containsExactly("a:8080");
 
         patch(ApiKind.SERVICE, "web", "metadata: {annotations: null}");
         assertRefused(port);
