@@ -6,6 +6,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -13,9 +14,12 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A running API server, known by the kubeconfig that it has written.
 final class KubernetesServer {
+    private static final String LOCAL_PORTS = "simulation.leme.io/local-ports";
     private static final String CONTEXT = "  context:\n";
 
     private static final String SIMULATION = "simulation.leme.io/v1alpha1";
@@ -113,6 +117,30 @@ final class KubernetesServer {
     /// Deletes a namespace and everything in it, without waiting.
     void deleteNamespace(String name) {
         requests.deleteNamespace(name);
+    }
+
+    /// Replaces the entry of one port in the annotation of a Service.
+    ///
+    /// @param target empty to remove it
+    synchronized void routeService(String namespace, String service, int port, String target) {
+        String path = "/api/v1/namespaces/" + namespace + "/services/" + service;
+        String present = requests.get(path).text("metadata", "annotations", LOCAL_PORTS);
+        String entries =
+                Stream.concat(
+                                Stream.of(present.split(","))
+                                        .map(String::strip)
+                                        .filter(each -> !each.startsWith(port + "=")),
+                                Stream.of(target.isEmpty() ? "" : port + "=" + target))
+                        .filter(each -> !each.isEmpty())
+                        .collect(Collectors.joining(","));
+        Map<String, ?> annotations =
+                Collections.singletonMap(LOCAL_PORTS, entries.isEmpty() ? null : entries);
+        Json written = requests.patch(path, Map.of("metadata", Map.of("annotations", annotations)));
+        if (!entries.isEmpty()
+                && written.text("metadata", "annotations", LOCAL_PORTS + "-seal").isEmpty()) {
+            throw new IllegalStateException(
+                    "only a cluster with nodes routes Services: use @EnableLeme(nodes = 3)");
+        }
     }
 
     /// Adds the custom resource definitions of files and folders, and returns when their objects

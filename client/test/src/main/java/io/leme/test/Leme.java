@@ -89,6 +89,32 @@ public final class Leme implements AutoCloseable {
         return new ServiceUrl(kubernetes.requests(), namespace, service, port).await();
     }
 
+    /// Sends a port of a Service to a program on this machine, such as the operator under test. Its
+    /// webhooks, conversions and aggregated API are then called through the Service of its chart.
+    /// The program speaks TLS with any certificate. The cluster needs nodes, and the Service a
+    /// ready pod.
+    ///
+    /// @param service its name in the [#namespace] of this object, or `NAMESPACE/NAME`
+    /// @param port of the Service
+    /// @param localPort on 127.0.0.1
+    /// @throws IllegalStateException if there is no such Service or port
+    public void routeService(String service, int port, int localPort) {
+        routeService(service, port, Integer.toString(localPort));
+    }
+
+    /// Like [#routeService(String, int, int)].
+    ///
+    /// @param target such as `[::1]:9443`, or `http://127.0.0.1:8080` for webhooks in plain HTTP;
+    ///   empty to let the simulated pods answer again
+    public void routeService(String service, int port, String target) {
+        int slash = service.indexOf('/');
+        kubernetes.routeService(
+                slash < 0 ? namespace : service.substring(0, slash),
+                service.substring(slash + 1),
+                port,
+                target);
+    }
+
     /// Creates a user whose requests can be given faults. It has the rights of an administrator and
     /// the [#namespace] of this object.
     public Faults newFaults() {
