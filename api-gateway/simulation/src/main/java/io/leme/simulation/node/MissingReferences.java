@@ -58,7 +58,7 @@ final class MissingReferences {
                 .or(() -> first(container.path("env"), each -> variableFailure(pod, each)));
     }
 
-    private boolean ignores(KubeObject pod) {
+    boolean ignores(KubeObject pod) {
         return pod.annotation(IGNORE)
                 .or(() ->
                         namespaces.get("", pod.namespace()).flatMap(own -> own.annotation(IGNORE)))

@@ -17,6 +17,7 @@ import io.leme.simulation.informer.Informer;
 import io.leme.simulation.informer.ObjectIndex;
 import io.leme.simulation.node.assumed.AssumedObjects;
 import io.leme.simulation.node.check.PodChecks;
+import io.leme.simulation.node.check.TrustBundles;
 import io.leme.simulation.node.ipam.PodAddresses;
 import io.leme.simulation.node.pod.PodHost;
 import io.leme.simulation.node.pod.PodLifecycle;
@@ -115,7 +116,7 @@ final class PodWorkers {
         PodStep step =
                 refusal.isPresent()
                         ? PodLifecycle.reject(pod, refusal.get(), now)
-                        : PodLifecycle.step(pod, new Host(pod, node, record, now), now);
+                        : PodLifecycle.step(pod, new Host(pod, node, client, record, now), now);
         if (pod.asPod().is(PodPhase.PENDING)) {
             step.notices().addAll(assumed.notices(pod));
         }
@@ -159,12 +160,14 @@ final class PodWorkers {
     private final class Host implements PodHost {
         private final KubeObject pod;
         private final SimulatedNode node;
+        private final ApiClient client;
         private final PodRecord record;
         private final Instant now;
 
-        Host(KubeObject pod, SimulatedNode node, PodRecord record, Instant now) {
+        Host(KubeObject pod, SimulatedNode node, ApiClient client, PodRecord record, Instant now) {
             this.pod = pod;
             this.node = node;
+            this.client = client;
             this.record = record;
             this.now = now;
         }
@@ -191,7 +194,19 @@ final class PodWorkers {
 
         @Override
         public Optional<String> mountFailure() {
-            return references.mountFailure(pod).or(() -> checks.mountFailure(pod));
+            return references
+                    .mountFailure(pod)
+                    .or(() -> checks.mountFailure(pod))
+                    .or(this::bundleFailure);
+        }
+
+        private Optional<String> bundleFailure() {
+            Optional<String> failure =
+                    new TrustBundles(client)
+                            .mountFailure(pod)
+                            .filter(_ -> !references.ignores(pod));
+            failure.ifPresent(_ -> controller.enqueueAt(pod.key(), now.plus(TrustBundles.RETRY)));
+            return failure;
         }
 
         @Override

@@ -2,9 +2,16 @@ package io.leme.simulation.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.ApiKind;
+import io.leme.machinery.pki.PkiDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class KubeletRefusalTest extends SimulatedNodeFixture {
     private static final String RUNNING = "Running Ready app=running";
@@ -225,6 +232,40 @@ class KubeletRefusalTest extends SimulatedNodeFixture {
                 .singleElement()
                 .asString()
                 .endsWith("volume v has volumeMode Block, but is specified in volumeMounts");
+    }
+
+    @Test
+    void aPodWaitsForItsTrustBundles(@TempDir Path folder) throws IOException {
+        String spec =
+                "volumes: [{name: v, projected: {sources: [{clusterTrustBundle: {%s}}]}}], "
+                        + app("volumeMounts: [{name: v, mountPath: /v}]");
+        pod("named", "", spec.formatted("path: a, name: 'a.io:s:1'"));
+        pod("selected", "", spec.formatted("path: a, signerName: a.io/s, labelSelector: {}"));
+        pod("other", "", spec.formatted("path: a, signerName: a.io/t, labelSelector: {}"));
+        pod("optional", "", spec.formatted("path: a, name: b, optional: true"));
+        pod("ignoring", "ignore-missing: true", spec.formatted("path: a, name: b"));
+        assertThat(Stream.of("named", "selected").map(this::summary))
+                .containsOnly("Pending app=ContainerCreating");
+
+        ObjectNode bundle = yaml("{metadata: {name: 'a.io:s:1'}, spec: {signerName: a.io/s}}");
+        bundle.withObjectProperty("spec")
+                .put(
+                        "trustBundle",
+                        Files.readString(
+                                PkiDirectory.open(folder, clock, new SecureRandom())
+                                        .authorityCertificate()));
+        admin.create(
+                new ApiKind(
+                        "certificates.k8s.io", "v1", "ClusterTrustBundle", "clustertrustbundles"),
+                bundle);
+        advanceSeconds(2);
+
+        assertThat(Stream.of("named", "selected", "optional", "ignoring").map(this::summary))
+                .containsOnly(RUNNING);
+        assertThat(events("other"))
+                .singleElement()
+                .asString()
+                .endsWith("matched zero ClusterTrustBundles");
     }
 
     @Test

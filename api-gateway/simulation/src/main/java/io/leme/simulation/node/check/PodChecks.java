@@ -8,6 +8,7 @@ import io.leme.machinery.view.ContainerView;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.Informer;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The checks that a kubelet makes on the way to the start of a container, apart from those of
@@ -37,9 +38,9 @@ public final class PodChecks {
         return pod.asPod()
                 .volumes()
                 .valueStream()
-                .flatMap(volume ->
-                        modeFailure(pod, volume).or(() -> downwardApiFailure(pod, volume)).stream())
-                .findFirst();
+                .flatMap(volume -> modeFailure(pod, volume).stream())
+                .findFirst()
+                .or(() -> setUpFailure(pod, volume -> absentContainer(pod, volume)));
     }
 
     /// A claim for a block device can't be mounted, and one for a file system is no device.
@@ -61,11 +62,20 @@ public final class PodChecks {
         return volumeMode.equals("Block") ? "volumeMounts" : "volumeDevices";
     }
 
-    private static Optional<String> downwardApiFailure(KubeObject pod, JsonNode volume) {
-        String name = volume.path("name").asText("");
-        return absentContainer(pod, volume)
-                .filter(_ -> isListed(pod, "volumeMounts", name))
-                .map(why -> "MountVolume.SetUp failed for volume \"%s\" : %s".formatted(name, why));
+    /// The first failure of a volume that some container mounts; a kubelet skips the others.
+    static Optional<String> setUpFailure(
+            KubeObject pod, Function<JsonNode, Optional<String>> check) {
+        for (JsonNode volume : pod.asPod().volumes()) {
+            String name = volume.path("name").asText("");
+            Optional<String> why =
+                    check.apply(volume).filter(_ -> isListed(pod, "volumeMounts", name));
+            if (why.isPresent()) {
+                return Optional.of(
+                        "MountVolume.SetUp failed for volume \"%s\" : %s"
+                                .formatted(name, why.get()));
+            }
+        }
+        return Optional.empty();
     }
 
     private static boolean isListed(KubeObject pod, String list, String volume) {
