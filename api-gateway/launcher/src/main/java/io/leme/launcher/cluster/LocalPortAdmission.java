@@ -120,6 +120,12 @@ record LocalPortAdmission(Authorizer authorizer, LocalPortSeal seal) implements 
             throw request.forbidden(
                     "a binding may not have the annotation " + PORTS + " or its seal");
         }
+        if (role == Role.COPY && isChanged(request) && !isOfOwner(request, object)) {
+            throw request.forbidden("admission may not set the annotation " + PORTS);
+        }
+        if (role == Role.TEMPLATE && isChanged(request)) {
+            request.warnings().accept("the annotation " + PORTS + " has no effect on this kind");
+        }
         if (role == Role.BEARER && isChanged(request)) {
             requireAdministrator(request);
             if (!isSealed(request, object)) {

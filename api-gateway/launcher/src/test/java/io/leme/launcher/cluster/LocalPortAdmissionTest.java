@@ -80,6 +80,8 @@ class LocalPortAdmissionTest {
         webhook = object -> annotations(object).put(PORTS, "80=1002");
         assertThatThrownBy(() -> write(ADMIN, null, sealed))
                 .hasMessageContaining("admission may not set");
+        assertThatThrownBy(() -> write(EDITOR, null, object("ReplicaSet")))
+                .hasMessageContaining("admission may not set");
         webhook = object -> annotations(object).setAll(annotations(sealed));
         assertThatThrownBy(() -> write(EDITOR, null, object("Pod")))
                 .hasMessageContaining("only an administrator");
