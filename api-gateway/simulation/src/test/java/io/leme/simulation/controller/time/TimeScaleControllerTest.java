@@ -64,6 +64,18 @@ class TimeScaleControllerTest extends ClusterFixture {
     }
 
     @Test
+    void aBoundThatAResetHasLoweredIsRaisedAgain() {
+        annotate(TimeScaleController.OFFSET, "86400");
+        TimeScaleController.restore(shared.transports(), clock);
+        run(context -> TimeScaleController.register(context, thread, 1));
+
+        annotate(TimeScaleController.OFFSET, "0");
+
+        assertThat(get(ApiKind.NAMESPACE, "kube-system").annotation(TimeScaleController.OFFSET))
+                .contains("86401");
+    }
+
+    @Test
     void aWrongScaleIsReportedAndMeansNormalSpeed() {
         annotate(TimeScaleController.SCALE, "fast");
 
