@@ -21,9 +21,8 @@ record Availability(boolean available, String reason, String message) {
             new Availability(
                     true,
                     "Simulated",
-                    ("only simulated pods stand behind this API, so it counts as"
-                                    + " available and has no")
-                            + " resources of theirs; --strict-simulation turns this off");
+                    "only simulated pods stand behind the service, so it counts as available"
+                            + " without a check (see --strict-simulation)");
 
     private static final String TYPE = "Available";
 

@@ -178,6 +178,7 @@ public final class RemoteServer implements AutoCloseable {
             return failed("no container runs in the simulated pod " + pod.pod());
         }
         resources = List.of();
+        pod.notices().accept("APIService " + api.name() + ": " + Availability.SIMULATED.message());
         checks.addAfter(api.name(), WHILE_SIMULATED);
         return Availability.SIMULATED;
     }

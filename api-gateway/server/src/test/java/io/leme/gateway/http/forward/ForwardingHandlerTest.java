@@ -24,8 +24,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,22 +59,25 @@ class ForwardingHandlerTest extends AggregatedServerFixture {
 
     @Test
     void aSimulatedPodIsAvailableWithoutResourcesUnlessTheSimulationIsStrict() throws Exception {
-        simulated = Optional.of(simulatedPod(false));
+        Set<String> notices = ConcurrentHashMap.newKeySet();
+        simulated = Optional.of(simulatedPod(false, notices::add));
         awaitAvailable();
 
         assertThat(condition()).startsWith("True Simulated").contains("--strict-simulation");
+        assertThat(notices).singleElement().asString().startsWith("APIService v1.a.example: only");
         assertThat(found).isEmpty();
         assertThat(send("/apis/a.example/v1", "GET", ""))
                 .startsWith("200")
                 .endsWith("\"resources\":[]}");
         assertThatThrownBy(() -> send("GET", "")).hasMessageContaining("could not find");
 
-        simulated = Optional.of(simulatedPod(true));
+        simulated = Optional.of(simulatedPod(true, notices::add));
         assertEventually(() -> assertThat(condition()).startsWith("False FailedDiscoveryCheck"));
     }
 
-    private static ServiceBackend simulatedPod(boolean strict) {
-        return new ServiceBackend.SimulatedPod(name("default", "p"), strict, call -> call.review());
+    private static ServiceBackend simulatedPod(boolean strict, Consumer<String> notices) {
+        return new ServiceBackend.SimulatedPod(
+                name("default", "p"), strict, call -> call.review(), notices);
     }
 
     @Test
