@@ -17,7 +17,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 /// @param failures of tests and classes
 public record JupiterRun(List<String> passed, List<Throwable> failures) {
     /// They mostly wait, for the backoff of their client.
-    private static final String THREADS = "12";
+    private static final String THREADS = "20";
 
     private static final String PARALLEL = "junit.jupiter.execution.parallel.";
 
