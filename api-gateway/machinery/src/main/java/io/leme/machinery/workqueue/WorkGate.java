@@ -65,6 +65,14 @@ public final class WorkGate {
     }
 
     /// Makes a task for another thread a part of the work of this one.
+    public static <T> Supplier<T> carry(Supplier<T> task) {
+        return currentEpoch()
+                .<Supplier<T>>map(
+                        current -> () -> ScopedValue.where(EPOCH, current).call(task::get))
+                .orElse(task);
+    }
+
+    /// Like [#carry], without a result.
     public static Runnable inCurrentEpoch(Runnable task) {
         return currentEpoch()
                 .<Runnable>map(current -> () -> ScopedValue.where(EPOCH, current).run(task))

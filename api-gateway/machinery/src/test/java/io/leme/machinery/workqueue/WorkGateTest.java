@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class WorkGateTest {
@@ -19,11 +20,13 @@ class WorkGateTest {
     void workThatAResetHasOvertakenCannotWriteOnAnyThread() throws Exception {
         gate.arm();
         Runnable task = gate.pass(() -> WorkGate.inCurrentEpoch(this::write));
+        Supplier<Boolean> request = gate.pass(() -> WorkGate.carry(this::write));
         gate.close();
         assertThatThrownBy(this::write).hasMessageContaining("was reset");
         gate.open(7);
 
         assertThatThrownBy(task::run).hasMessageContaining("was reset");
+        assertThatThrownBy(request::get).hasMessageContaining("was reset");
 
         gate.pass(this::write);
         assertThat(written).containsExactly(7L);

@@ -11,6 +11,7 @@ import io.leme.machinery.codec.patch.PatchType;
 import io.leme.machinery.memory.RequestMemory;
 import io.leme.machinery.memory.Reservation;
 import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.workqueue.WorkGate;
 import java.util.Optional;
 
 /// Charges a request for its body and its response. What depends on stored objects is charged where
@@ -44,7 +45,7 @@ final class MemoryFilter implements Filter {
         memory.charge(cost - result);
         memory.requireWorkspace(result);
         return RequestMemory.preemptibly(
-                body.length, RequestMeasurement.carry(() -> next.handle(exchange)));
+                body.length, WorkGate.carry(RequestMeasurement.carry(() -> next.handle(exchange))));
     }
 
     /// The readers of YAML and protobuf charge for their trees themselves. YAML that begins like
