@@ -78,12 +78,17 @@ record KubeletAdmission(KubeObject pod, KubeObject node, List<KubeObject> neighb
                 .map(name -> new PodHost.Refusal("Deferred", shortage(name, wanted, used)));
     }
 
-    /// A kubelet ignores the extended resources that its node does not have at all, and those that a claim supplies.
+    /// A kubelet ignores the extended resources that its node does not have at all, and those that
+    /// a claim supplies.
     private ResourceVector wanted(KubeObject asking) {
         ResourceVector wanted = EffectiveRequests.of(asking);
-List<String> claimed = asking.status().path("extendedResourceClaimStatus").findValuesAsText("resourceName");
+        List<String> claimed =
+                asking.status()
+                        .path("extendedResourceClaimStatus")
+                        .findValuesAsText("resourceName");
         for (String name : wanted.others().keySet()) {
-            if (name.contains("/") && (!node.asNode().allocatable().has(name) || claimed.contains(name))) {
+            if (name.contains("/")
+                    && (!node.asNode().allocatable().has(name) || claimed.contains(name))) {
                 wanted = wanted.with(name, 0);
             }
         }

@@ -92,7 +92,10 @@ final class SchedulerInbox implements DynamicResources.Listener {
     /// Drops the outcomes of writes.
     void forgetWrites() {
         synchronized (notices) {
-            notices.removeIf(each -> each instanceof WriteFailed || each instanceof VictimsDeleted);
+            notices.removeIf(each ->
+                    each instanceof WriteFailed
+                            || each instanceof VictimsDeleted
+                            || each instanceof DevicesWritten);
         }
     }
 

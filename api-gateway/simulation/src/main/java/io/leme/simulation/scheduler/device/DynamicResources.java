@@ -54,6 +54,15 @@ public final class DynamicResources {
         this.client = client;
         this.listener = listener;
         this.writer = context.controller("scheduler-claims", 1, this::sync);
+        context.onReset(this::forgetWrites);
+    }
+
+    /// Decisions from before a reset of the cluster must not reach the restored claims.
+    private void forgetWrites() {
+        for (Write each = plans.poll(); each != null; each = plans.poll()) {
+            reservations.release(each.plan());
+        }
+        givenUp.clear();
     }
 
     /// Whether a device class may matter to the pod.
