@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /// Keeps an `APIService` for each group and version that the gateway serves itself, as
 /// kube-apiserver does.
@@ -89,8 +90,10 @@ public final class LocalApiServices implements AutoCloseable {
     }
 
     /// Adapts the objects to what is served from now on.
-    public void follow(ResourceCatalog served) {
-        wanted = served;
+    ///
+    /// @param served read under a lock, so that of two concurrent calls the newer catalog stays
+    public synchronized void follow(Supplier<ResourceCatalog> served) {
+        wanted = served.get();
         knowsCustomKinds = true;
         wake();
     }

@@ -163,10 +163,13 @@ record ControllerStage(
                         catalog.setStored(all);
                         access.quotas().follow(all);
                     };
-            if (activity.maintains()) {
-                LocalApiServices local = closer.add(LocalApiServices.start(catalog.local()));
-                published = published.andThen(_ -> local.follow(catalog.registered()));
-            }
+            Optional<LocalApiServices> local =
+                    activity.maintains()
+                            ? Optional.of(closer.add(LocalApiServices.start(catalog.local())))
+                            : Optional.empty();
+            published =
+                    published.andThen(
+                            _ -> local.ifPresent(each -> each.follow(catalog::registered)));
             if (enabled.contains(BuiltInController.GARBAGE)) {
                 GarbageCollector collector =
                         closer.add(
@@ -182,6 +185,8 @@ record ControllerStage(
                             access.services(),
                             published,
                             activity));
+            // Without definitions nothing is published, and leftovers have to go all the same.
+            local.ifPresent(each -> each.follow(catalog::registered));
         }
 
         private void startControllers() {

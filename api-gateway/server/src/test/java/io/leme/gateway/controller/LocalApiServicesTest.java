@@ -37,10 +37,10 @@ class LocalApiServicesTest extends EngineFixture {
                             .contains("v1.", "v1.apps", "v2.autoscaling")
                             .doesNotContain("v1.apiregistration.k8s.io"));
 
-            services.follow(new ResourceCatalog(more));
+            services.follow(() -> new ResourceCatalog(more));
             assertEventually(() -> assertThat(present()).contains("v1.custom.example"));
 
-            services.follow(catalog);
+            services.follow(() -> catalog);
             assertEventually(() ->
                     assertThat(present()).doesNotContain("v1.custom.example").contains("v1.apps"));
         }
@@ -80,7 +80,7 @@ class LocalApiServicesTest extends EngineFixture {
         createIn(apis, "", api.formatted("own.example", ",'service':{'namespace':'a','name':'b'}"));
 
         try (var services = LocalApiServices.start(catalog)) {
-            services.follow(catalog);
+            services.follow(() -> catalog);
             assertEventually(() -> assertThat(present()).doesNotContain("v1.left.example"));
         }
 
