@@ -1,5 +1,9 @@
 package io.leme.gateway.fault;
 
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.filter.FilteringParserDelegate;
+import com.fasterxml.jackson.core.filter.JsonPointerBasedFilter;
+import com.fasterxml.jackson.core.filter.TokenFilter;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Request;
 import io.leme.gateway.http.RequestInterceptor;
@@ -11,12 +15,14 @@ import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.memory.MemoryKind;
 import io.leme.machinery.codec.BodyFormat;
 import io.leme.machinery.codec.DecodedObject;
+import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.codec.ObjectDecoder;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.option.FieldValidation;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -83,12 +89,33 @@ public final class FaultInjector implements RequestInterceptor {
         }
         byte[] body = request.body().get();
         try {
+            if (format.get() == BodyFormat.JSON || (body.length > 0 && body[0] == '{')) {
+                return nameInJson(body);
+            }
             DecodedObject decoded =
                     decoder.decode(format.get(), body, definition.kind(), FieldValidation.IGNORE);
             ObjectMeta meta = ObjectMeta.of(decoded.object());
             return meta.name().isEmpty() ? meta.generateName() : meta.name();
-        } catch (ApiException _) {
+        } catch (ApiException | IOException _) {
             return "";
+        }
+    }
+
+    /// Builds no tree, because the request is not charged for one yet. The readers of the other
+    /// formats charge for theirs.
+    private static String nameInJson(byte[] body) throws IOException {
+        String name = textAt(body, "/metadata/name");
+        return name.isEmpty() ? textAt(body, "/metadata/generateName") : name;
+    }
+
+    private static String textAt(byte[] json, String pointer) throws IOException {
+        try (var parser =
+                new FilteringParserDelegate(
+                        JsonText.parser(json),
+                        new JsonPointerBasedFilter(pointer),
+                        TokenFilter.Inclusion.ONLY_INCLUDE_ALL,
+                        false)) {
+            return parser.nextToken() == JsonToken.VALUE_STRING ? parser.getText() : "";
         }
     }
 

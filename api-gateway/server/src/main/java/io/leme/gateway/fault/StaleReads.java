@@ -10,6 +10,7 @@ import io.leme.machinery.meta.option.ResourceVersionMatch;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
+import io.leme.machinery.workqueue.WorkGate;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
@@ -26,6 +27,31 @@ record StaleReads(Resource resource, Fault fault) {
 
     /// The work of a list itself, in objects.
     private static final int LIST_OBJECTS = 32;
+
+    /// Each list stays charged to the request until its end. After so many bytes the search for a
+    /// deletion is given up, and the answer may lack more than the last change.
+    private static final long SEARCH_BYTES = 8 << 20;
+
+    /// The lists of one search.
+    private static final class Lists {
+        private final LongFunction<ResourceList> read;
+        private long bytes;
+
+        Lists(LongFunction<ResourceList> read) {
+            this.read = read;
+        }
+
+        /// @param revision 0 for the present one
+        ResourceList at(long revision) {
+            ResourceList list = read.apply(revision);
+            bytes += list.items().stream().mapToLong(ApiObject::jsonLength).sum();
+            return list;
+        }
+
+        boolean mayGoOn() {
+            return bytes < SEARCH_BYTES;
+        }
+    }
 
     /// @throws ApiException NotFound, if the object was created by its last change
     Optional<ApiObject> get(NamespacedName name, String subresource, String resourceVersion) {
@@ -65,9 +91,13 @@ record StaleReads(Resource resource, Fault fault) {
                 : ResourceVersion.problem(notOlderThan).isPresent()) {
             return Optional.empty();
         }
-        long oldest = consistent ? 1 : Math.max(1, ResourceVersion.parse(notOlderThan));
+        // What was there before a reset belongs to another test.
+        long reset = WorkGate.currentEpoch().map(WorkGate.Epoch::firstRevision).orElse(0L);
+        long oldest =
+                Math.max(reset, consistent ? 1 : Math.max(1, ResourceVersion.parse(notOlderThan)));
         try {
-            return beforeLastChange(version -> listAt(namespace, selection, version), oldest)
+            return beforeLastChange(
+                            new Lists(version -> listAt(namespace, selection, version)), oldest)
                     .filter(_ -> fault.inject("answered with the state before the last change"));
         } catch (ApiException failure) {
             failure.throwUnless(StatusReason.EXPIRED);
@@ -75,38 +105,35 @@ record StaleReads(Resource resource, Fault fault) {
         }
     }
 
-    /// @param at lists at a revision, or at the present one for 0
-    private static Optional<ResourceList> beforeLastChange(
-            LongFunction<ResourceList> at, long oldest) {
-        ResourceList now = at.apply(0);
+    private static Optional<ResourceList> beforeLastChange(Lists lists, long oldest) {
+        ResourceList now = lists.at(0);
         long newest = now.items().stream().mapToLong(ApiObject::resourceVersion).max().orElse(0);
         int size = now.items().size();
         long bottom = Math.max(newest, oldest);
         long same = now.resourceVersion();
         long step = 1;
         // The last change is the newest write, unless a deletion has followed it.
-        while (same > bottom) {
+        while (same > bottom && lists.mayGoOn()) {
             long revision = Math.max(bottom, same - step);
-            ResourceList earlier = at.apply(revision);
+            ResourceList earlier = lists.at(revision);
             if (earlier.items().size() != size) {
-                return Optional.of(lastLarger(at, earlier, same, size));
+                return Optional.of(lastLarger(lists, earlier, same, size));
             }
             same = revision;
             if (now.resourceVersion() - same >= FULL_SEARCH_OBJECTS / (size + LIST_OBJECTS)) {
                 step *= 2;
             }
         }
-        return newest > oldest ? Optional.of(at.apply(newest - 1)) : Optional.empty();
+        return newest > oldest ? Optional.of(lists.at(newest - 1)) : Optional.empty();
     }
 
     /// Bisects between a list with more objects than now and a revision with as many.
-    private static ResourceList lastLarger(
-            LongFunction<ResourceList> at, ResourceList larger, long same, int size) {
+    private static ResourceList lastLarger(Lists lists, ResourceList larger, long same, int size) {
         ResourceList low = larger;
         long high = same;
-        while (high - low.resourceVersion() > 1) {
+        while (high - low.resourceVersion() > 1 && lists.mayGoOn()) {
             long middle = (low.resourceVersion() + high) / 2;
-            ResourceList list = at.apply(middle);
+            ResourceList list = lists.at(middle);
             if (list.items().size() == size) {
                 high = middle;
             } else {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.fixtures.Eventually;
 import io.leme.gateway.fault.FaultyApi.Answer;
 import io.leme.gateway.http.HttpField;
+import io.leme.machinery.workqueue.WorkGate;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -109,6 +110,24 @@ class RequestFaultsTest {
                 .isEqualTo(code);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+                    {'data': {'name': 'b'}, 'metadata': {'name': 'a'}} | 429
+                    {'metadata': {'name': '', 'generateName': 'a'}}    | 429
+                    {'metadata': {'generateName': 'a', 'name': 'b'}}   | 201
+                    {'metadata': {'name': {'a': 'a'}}}                 | 400
+                    {'metadata': {'na                                  | 400
+                    """)
+    void aCreateIsSelectedByTheNameInItsBody(String body, int code) {
+        api.rule("'fault': 'TooManyRequests'", "'names': ['a']");
+
+        assertThat(api.asUser("POST", api.maps, body).code()).isEqualTo(code);
+    }
+
     @Test
     void aTimeoutFollowsOnlyAWriteThatWasStored() {
         String rule = api.rule("'fault': 'TimeoutAfterWrite'");
@@ -124,14 +143,15 @@ class RequestFaultsTest {
     @Test
     void aDelayHoldsNoSeatAndEndsWithItsRule() {
         String rule = api.rule("'fault': 'Delay', 'duration': '1h'");
-        var delayed = CompletableFuture.supplyAsync(() -> api.asUser("POST", api.maps, named("a")));
+        // A write would compete for the only seat with the deletion that releases it.
+        var delayed = CompletableFuture.supplyAsync(() -> api.asUser("GET", api.maps, ""));
         Eventually.eventually(() -> !api.faults(rule).isEmpty());
 
-        api.put("b", "1");
+        api.admin("GET", api.maps, "");
         assertThat(delayed).isNotDone();
         api.admin("DELETE", rule, "");
 
-        assertThat(delayed.join().code()).isEqualTo(201);
+        assertThat(delayed.join().code()).isEqualTo(200);
     }
 
     @Test
@@ -176,6 +196,19 @@ class RequestFaultsTest {
         assertThat(api.asUser("GET", api.maps + "/a", "").text("/data/v")).isEqualTo("2");
         assertThat(api.asUser("GET", api.maps + "/never", "").code()).isEqualTo(404);
         assertThat(api.faults(rule)).hasSize(1);
+    }
+
+    @Test
+    void noReadIsOlderThanTheLastReset() throws InterruptedException {
+        api.put("a", "of the former test");
+        var gate = new WorkGate();
+        gate.close();
+        gate.open(Long.parseLong(api.put("a", "saved").version()));
+        api.rule("'fault': 'StaleRead'");
+
+        assertThat(gate.pass(() -> values(""))).containsExactly("saved");
+        api.put("a", "new");
+        assertThat(gate.pass(() -> values(""))).containsExactly("saved");
     }
 
     @Test
