@@ -206,16 +206,23 @@ record FaultyResource(Resource real, FaultTarget target, FaultRules rules) imple
     }
 
     /// Kubernetes repeats a write that names no version until it succeeds, so only others conflict.
+    /// The object gets a new version, because a client may rely on the event that follows a
+    /// conflict, and must not get through by sending the same version again.
     ///
     /// @param basis the version that the request names, given the present object; empty for none
     private void conflict(
             List<Fault> faults, NamespacedName name, Function<ObjectNode, String> basis) {
         for (Fault fault : ofType(faults, FaultType.CONFLICT)) {
             if (find(name)
-                    .filter(present ->
-                            ObjectMeta.of(present).resourceVersion().equals(basis.apply(present)))
-                    .isPresent()) {
-                fault.fail("answered with 409", ApiErrors.modified(target.resource(), name.name()));
+                            .filter(present ->
+                                    ObjectMeta.of(present)
+                                            .resourceVersion()
+                                            .equals(basis.apply(present)))
+                            .isPresent()
+                    && fault.inject("the object got a new version, answered with 409")) {
+                real.rewrite(name);
+                throw new ApiException(
+                        fault.signed(ApiErrors.modified(target.resource(), name.name())));
             }
         }
     }

@@ -92,6 +92,12 @@ public interface Resource {
         throw unsupported("patch");
     }
 
+    /// Stores an object again as it is, without admission, as a migration of the storage does. It
+    /// gets a new version, and watches get an event.
+    default void rewrite(NamespacedName name) {
+        throw unsupported("update");
+    }
+
     /// Performs the action of a POST to a subresource.
     ///
     /// @param body decoded, of the subresource's kind

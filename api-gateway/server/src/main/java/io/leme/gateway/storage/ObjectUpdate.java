@@ -34,7 +34,13 @@ public interface ObjectUpdate {
             }
         }
 
-        /// Leave the object unchanged.
-        record Keep() implements Decision {}
+        /// Leave the content of the object unchanged.
+        ///
+        /// @param rewrite whether it is stored again, and so gets a new revision
+        record Keep(boolean rewrite) implements Decision {
+            public Keep() {
+                this(false);
+            }
+        }
     }
 }

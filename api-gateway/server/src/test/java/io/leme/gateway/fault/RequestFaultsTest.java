@@ -110,6 +110,23 @@ class RequestFaultsTest {
                 .isEqualTo(code);
     }
 
+    @Test
+    void afterAConflictTheObjectHasANewVersionAndNothingElse() {
+        Answer before = api.put("a", "1");
+        api.rule("'fault': 'Conflict', 'count': 1");
+        String patch = "{'metadata': {'resourceVersion': '%s'}}";
+
+        assertThat(api.asUser("PATCH", api.maps + "/a", patch.formatted(before.version())).code())
+                .isEqualTo(409);
+
+        Answer after = api.asUser("GET", api.maps + "/a", "");
+        assertThat(after.version()).isNotEqualTo(before.version());
+        before.body().withObject("/metadata").put("resourceVersion", after.version());
+        assertThat(after.body()).isEqualTo(before.body());
+        assertThat(api.asUser("PATCH", api.maps + "/a", patch.formatted(after.version())).code())
+                .isEqualTo(200);
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

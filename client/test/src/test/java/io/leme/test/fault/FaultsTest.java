@@ -96,7 +96,7 @@ class FaultsTest {
         assertThatExceptionOfType(KubernetesClientException.class)
                 .isThrownBy(() -> client.resource(settings).update())
                 .withMessageContaining("injected by FaultRule");
-        admin.resource(settings).update();
+        admin.resource(admin.resource(settings).get()).update();
     }
 
     @EnableLeme
@@ -110,7 +110,7 @@ class FaultsTest {
 
             assertThatThrownBy(() -> client.resource(settings).update())
                     .hasMessageContaining("409");
-            client.resource(settings).update();
+            client.resource(client.resource(settings).get()).update();
 
             assertThat(rule.count()).isEqualTo(1);
         }

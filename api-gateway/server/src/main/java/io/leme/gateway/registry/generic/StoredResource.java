@@ -273,6 +273,11 @@ public final class StoredResource implements Resource {
                         context, name, subresource, applied, UpdateOperation.Mode.APPLY, options));
     }
 
+    @Override
+    public void rewrite(NamespacedName name) {
+        updates.rewrite(name);
+    }
+
     /// Updates the object, through the view of the subresource if it has one.
     private Written write(UpdateOperation.UpdateRequest request) {
         Optional<SubresourceView> view = resource.strategy().view(request.subresource());

@@ -88,6 +88,10 @@ final class UpdateOperation {
                 outcome.effect() == UpdateOutcome.Effect.CREATED);
     }
 
+    void rewrite(NamespacedName name) {
+        var _ = resource.store().guaranteedUpdate(name, _ -> new Decision.Keep(true));
+    }
+
     /// Updates the object, and releases the reservations that it no longer needs.
     private UpdateOutcome write(UpdateRequest request, ObjectUpdate update) {
         var reservations = new UpdateReservations(resource.strategy(), update);

@@ -103,9 +103,12 @@ final class GuaranteedUpdate {
             return new AttemptResult.Retry(confirmed);
         }
         return switch (decision) {
-            case ObjectUpdate.Decision.Keep _ -> keep(state);
+            case ObjectUpdate.Decision.Keep(boolean rewrite) ->
+                    rewrite && state.object().isPresent()
+                            ? write(state, state.object().get().copy(), List.of(), true)
+                            : keep(state);
             case ObjectUpdate.Decision.Write(ObjectNode next, var guards) ->
-                    write(state, next, guards);
+                    write(state, next, guards, false);
             case ObjectUpdate.Decision.Delete(ObjectNode last, var guards) ->
                     delete(state, last, guards);
         };
@@ -121,9 +124,13 @@ final class GuaranteedUpdate {
                 state.object().orElseThrow(() -> ApiErrors.notFound(type.resource(), name.name())));
     }
 
-    private AttemptResult write(State state, ObjectNode next, List<WriteGuard> guards) {
+    private AttemptResult write(
+            State state, ObjectNode next, List<WriteGuard> guards, boolean evenIfSame) {
         NewValue value = values.prepare(name, next, state.stored());
-        if (state.object().filter(each -> value.isSameAs(each, state.stored())).isPresent()) {
+        if (!evenIfSame
+                && state.object()
+                        .filter(each -> value.isSameAs(each, state.stored()))
+                        .isPresent()) {
             State present = confirmed(state);
             if (present.revision() != state.revision()) {
                 return new AttemptResult.Retry(present);
