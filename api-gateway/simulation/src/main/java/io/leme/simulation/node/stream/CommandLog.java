@@ -33,9 +33,9 @@ final class CommandLog extends OutputStream implements ShellClock {
         this.now = started;
     }
 
-    /// Empty if the container has no command, or if it prints nothing.
+    /// Empty if the container has no command, or one that prints nothing or waits for its input.
     static List<LogLine> of(PodContainer container, Instant started) {
-        if (container.command().isEmpty()) {
+        if (container.command().isEmpty() || container.waitsForInput()) {
             return List.of();
         }
         var log = new CommandLog(started);

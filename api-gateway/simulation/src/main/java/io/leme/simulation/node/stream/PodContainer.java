@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.SimulationKeys;
+import io.leme.simulation.node.stream.shell.ShellStatement;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -53,6 +54,11 @@ record PodContainer(ObjectNode pod, String name) {
     /// `command` and `args` together.
     List<String> command() {
         return entries(spec(), List.of("command", "args")).map(JsonNode::asText).toList();
+    }
+
+    /// Whether the command runs only when a client attaches.
+    boolean waitsForInput() {
+        return spec().path("stdin").asBoolean() && ShellStatement.readsInput(command());
     }
 
     boolean isRunning() {

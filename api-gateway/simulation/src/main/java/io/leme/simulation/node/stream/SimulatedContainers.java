@@ -65,16 +65,13 @@ public final class SimulatedContainers {
         return SimulatedShell.exec(machine, command, stdio);
     }
 
-    /// Runs a shell or `cat` if the container is one that reads its input. Otherwise it sends the
-    /// new lines of the log.
+    /// Runs a shell, a script or `cat` if the container is one that reads its input. Otherwise it
+    /// sends the new lines of the log.
     public void attach(ObjectNode pod, String container, Stdio stdio)
             throws IOException, InterruptedException {
         var target = new PodContainer(pod, container);
-        List<String> command = target.command();
-        if (target.spec().path("stdin").asBoolean() && ShellStatement.readsInput(command)) {
-            boolean cat =
-                    !command.isEmpty() && SimulatedShell.baseName(command.getFirst()).equals("cat");
-            int exitCode = exec(pod, container, List.of(cat ? "cat" : "sh"), stdio);
+        if (target.waitsForInput()) {
+            int exitCode = exec(pod, container, inputReader(target), stdio);
             if (target.spec().path("stdinOnce").asBoolean()) {
                 endRun(target, exitCode);
             }
@@ -84,6 +81,16 @@ public final class SimulatedContainers {
         try (InputStream lines = log(pod, container, NEW_LINES)) {
             lines.transferTo(stdio.withLineDiscipline().out());
         }
+    }
+
+    private static List<String> inputReader(PodContainer container) {
+        List<String> command = container.command();
+        if (ShellStatement.isScriptOnInput(command)) {
+            return ContainerEnvironment.expandedCommand(container);
+        }
+        boolean cat =
+                !command.isEmpty() && SimulatedShell.baseName(command.getFirst()).equals("cat");
+        return List.of(cat ? "cat" : "sh");
     }
 
     /// Tells the node that this run of the container has ended, for which `kubectl run -i` waits.

@@ -94,6 +94,9 @@ class CommandOutcomeTest {
         assertThat(outcome("Never", true, "sh")).isEqualTo("endless");
         assertThat(outcome("Never", true)).isEqualTo("endless");
         assertThat(outcome("Never", true, "nslookup", "db")).isEqualTo("0ms:0");
+        assertThat(outcome("Never", true, "sh", "-c", "cat && echo x")).isEqualTo("endless");
+        assertThat(outcome("Never", true, "sh", "-c", "cat /a")).isEqualTo("0ms:0");
+        assertThat(outcome("Never", true, "sh", "-c", "cat >a; psql a")).isEqualTo("0ms:0");
     }
 
     @Test

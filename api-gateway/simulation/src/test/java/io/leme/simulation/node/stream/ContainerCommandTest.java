@@ -11,6 +11,7 @@ import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.option.PodLogOptions;
 import io.leme.simulation.node.stream.shell.Stdio;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -81,6 +82,19 @@ class ContainerCommandTest {
                                 "0s",
                                 "simulation.leme.io/exit-code",
                                 "5"));
+    }
+
+    @Test
+    void aScriptThatReadsItsInputRunsWhenAClientAttaches() throws Exception {
+        setContainer("main", "stdin: true, stdinOnce: true, args: [sh, -c, 'cat && echo x']");
+        var input = new ByteArrayInputStream("hi\n".getBytes(StandardCharsets.UTF_8));
+        var output = new ByteArrayOutputStream();
+
+        assertThat(log()).hasContent("Started simulated container main with image app\n");
+        containers.attach(pod, "main", new Stdio(input, output, output, false));
+
+        assertThat(output.toString(StandardCharsets.UTF_8)).isEqualTo("hi\nx\n");
+        assertThat(annotated).containsEntry("simulation.leme.io/exit-code.main", "0");
     }
 
     private void setContainer(String name, String fields) throws IOException {

@@ -113,8 +113,26 @@ public record ShellStatement(List<String> words, boolean failureEnds) {
     /// is taken for one that starts a shell, as busybox does.
     public static boolean readsInput(List<String> command) {
         String program = command.isEmpty() ? "sh" : SimulatedShell.baseName(command.getFirst());
-        return (SHELLS.contains(program) || program.equals("cat"))
-                && command.stream().skip(1).allMatch(word -> word.matches("-[il-]*"));
+        return isScriptOnInput(command)
+                || ((SHELLS.contains(program) || program.equals("cat"))
+                        && command.stream().skip(1).allMatch(word -> word.matches("-[il-]*")));
+    }
+
+    /// Whether a command is `sh -c` with a script in which `cat` reads the input, and whose other
+    /// programs the simulated shell has too.
+    public static boolean isScriptOnInput(List<String> command) {
+        if (command.size() < 3
+                || !SimulatedShell.isShell(command.getFirst())
+                || !command.get(1).matches("-[a-z]*c[a-z]*")) {
+            return false;
+        }
+        List<ShellStatement> script = parse(command.get(2), false);
+        return script.stream().anyMatch(ShellStatement::copiesInput)
+                && script.stream().allMatch(each -> Builtins.exists(each.program()));
+    }
+
+    private boolean copiesInput() {
+        return program().equals("cat") && List.of("-", ">", ">>").contains(argument("-"));
     }
 
     public static boolean isErrexit(String option) {
