@@ -10,8 +10,6 @@ import io.leme.fixtures.FreePorts;
 import io.leme.fixtures.LongTests;
 import io.leme.launcher.process.RawClient;
 import io.leme.store.rpc.SnapshotDownload;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.SocketTimeoutException;
@@ -19,9 +17,7 @@ import java.net.URI;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -214,17 +210,7 @@ class BackupTest {
     }
 
     private static RawClient up(Closer closer, Path data, String... flags) throws Exception {
-        List<String> all =
-                new ArrayList<>(
-                        List.of(
-                                "--data-dir=" + data,
-                                "--gateway-port=0",
-                                "--client-port=0",
-                                "--peer-port=0"));
-        all.addAll(List.of(flags));
-        var out = new PrintStream(new ByteArrayOutputStream());
-        new UpCommand(out, out, closer::add).run(all);
-        return closer.add(RawClient.of(Files.readString(data.resolve("kubeconfig"))));
+        return closer.add(new InProcessCluster(data, flags)).client();
     }
 
     private static HttpResponse<String> send(

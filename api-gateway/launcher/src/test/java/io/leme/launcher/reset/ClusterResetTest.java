@@ -96,13 +96,7 @@ class ClusterResetTest {
     void watchesEndAndCannotResumeFromBeforeTheReset() throws Exception {
         String maps = CORE + "configmaps";
         long before = version(api.get(maps));
-        var watch =
-                HttpRequest.newBuilder(
-                        URI.create(
-                                cluster.client().url()
-                                        + maps
-                                        + "?watch=1&resourceVersion="
-                                        + before));
+        var watch = watchFrom(maps, before);
         HttpResponse<Stream<String>> open =
                 cluster.client().http().send(watch.build(), HttpResponse.BodyHandlers.ofLines());
 
@@ -113,13 +107,7 @@ class ClusterResetTest {
                 .contains("\"code\":410");
         long listed = version(api.get(maps + "?resourceVersion=0"));
         api.create(maps, "metadata: {name: later}");
-        var resumed =
-                HttpRequest.newBuilder(
-                        URI.create(
-                                cluster.client().url()
-                                        + maps
-                                        + "?watch=1&resourceVersion="
-                                        + listed));
+        var resumed = watchFrom(maps, listed);
         try (Stream<String> events =
                 cluster.client()
                         .http()
@@ -131,6 +119,11 @@ class ClusterResetTest {
 
     private static long version(JsonNode object) {
         return object.at("/metadata/resourceVersion").asLong();
+    }
+
+    private static HttpRequest.Builder watchFrom(String path, long version) {
+        return HttpRequest.newBuilder(
+                URI.create(cluster.client().url() + path + "?watch=1&resourceVersion=" + version));
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -57,6 +58,20 @@ public final class DeviceClaims {
                 .valueStream()
                 .filter(each -> each.path("name").equals(entry.path("name")))
                 .findFirst();
+    }
+
+    /// The generation of the pool that a ResourceSlice belongs to.
+    public static long poolGeneration(KubeObject slice) {
+        return slice.spec().at("/pool/generation").asLong();
+    }
+
+    /// The slices of one pool that have its newest generation, in the order of their names.
+    public static List<KubeObject> newestOfPool(List<KubeObject> slices) {
+        long newest = slices.stream().mapToLong(DeviceClaims::poolGeneration).max().orElse(0);
+        return slices.stream()
+                .filter(slice -> poolGeneration(slice) == newest)
+                .sorted(Comparator.comparing(KubeObject::name))
+                .toList();
     }
 
     public static boolean isAllocated(KubeObject claim) {

@@ -1,11 +1,20 @@
 package io.leme.machinery.view;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.machinery.meta.SimulationKeys;
 
 /// A node.
 public record NodeView(JsonNode tree) {
     public Condition ready() {
         return Condition.find(tree.path("status"), "Ready");
+    }
+
+    public boolean isSimulated() {
+        return tree.path("metadata")
+                .path("labels")
+                .path(SimulationKeys.NODE_LABEL)
+                .asText()
+                .equals("true");
     }
 
     public boolean isUnschedulable() {

@@ -13,6 +13,11 @@ public record ServiceView(JsonNode spec) {
         return spec.path("clusterIP").asText("");
     }
 
+    /// @param port of a Service, an EndpointSlice or a container
+    public static boolean isTcp(JsonNode port) {
+        return port.path("protocol").asText("TCP").equals("TCP");
+    }
+
     public boolean isHeadless() {
         return clusterIp().equals("None");
     }

@@ -3,13 +3,14 @@ package io.leme.simulation.backend;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.view.ContainerView;
+import io.leme.machinery.view.ServiceView;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /// The TCP ports that a pod declares.
 record PodPorts(KubeObject pod) {
     static Stream<JsonNode> ofService(KubeObject service) {
-        return service.asService().ports().valueStream().filter(PodPorts::isTcp);
+        return service.asService().ports().valueStream().filter(ServiceView::isTcp);
     }
 
     /// The port of the pod for a port of a Service; empty if the pod lacks a port of that name.
@@ -42,14 +43,10 @@ record PodPorts(KubeObject pod) {
     private Stream<JsonNode> declared() {
         return ContainerView.running(pod.spec())
                 .flatMap(ContainerView::ports)
-                .filter(PodPorts::isTcp);
+                .filter(ServiceView::isTcp);
     }
 
     private static int number(JsonNode port) {
         return port.path("containerPort").asInt();
-    }
-
-    private static boolean isTcp(JsonNode port) {
-        return port.path("protocol").asText("TCP").equals("TCP");
     }
 }

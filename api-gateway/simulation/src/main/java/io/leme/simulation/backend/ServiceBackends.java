@@ -9,7 +9,6 @@ import io.leme.machinery.backend.ServiceBackend;
 import io.leme.machinery.backend.ServiceBackend.LocalProgram;
 import io.leme.machinery.backend.SimulatedServices;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.meta.SimulationKeys;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.view.PodPhase;
@@ -133,7 +132,7 @@ public final class ServiceBackends implements SimulatedServices {
     private boolean isSimulated(Endpoint endpoint) {
         return context.informer(ApiKind.NODE)
                 .get("", endpoint.pod().asPod().nodeName())
-                .filter(node -> "true".equals(node.label(SimulationKeys.NODE_LABEL)))
+                .filter(node -> node.asNode().isSimulated())
                 .isPresent();
     }
 

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.leme.machinery.backend.SimulatedWebhook;
 import io.leme.machinery.meta.SimulationKeys;
-import java.util.Comparator;
+import io.leme.simulation.config.AnnotationMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,15 +43,7 @@ sealed interface WebhookAnswer {
             }
             answers.put(key, Parser.answer(each));
         });
-        return Optional.ofNullable(answers.get(webhook))
-                .or(() ->
-                        answers.keySet().stream()
-                                .filter(key ->
-                                        key.endsWith("*")
-                                                && webhook.startsWith(
-                                                        key.substring(0, key.length() - 1)))
-                                .max(Comparator.comparingInt(String::length))
-                                .map(answers::get));
+        return AnnotationMap.matchingKey(value, List.of(webhook)).map(answers::get);
     }
 
     /// Loaded with the first annotation.

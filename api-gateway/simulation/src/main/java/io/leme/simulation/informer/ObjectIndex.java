@@ -3,6 +3,7 @@ package io.leme.simulation.informer;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.apiclient.OwnerReference;
+import io.leme.machinery.placement.DeviceId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,10 @@ public final class ObjectIndex {
     /// Pods by their node; those without one are under the empty text.
     public static final ObjectIndex NODE_NAME =
             new ObjectIndex(pod -> List.of(pod.asPod().nodeName()));
+
+    /// ResourceSlices by their pool.
+    public static final ObjectIndex DEVICE_POOL =
+            new ObjectIndex(slice -> List.of(DeviceId.poolOf(slice)));
 
     static final ObjectIndex NAMESPACE = new ObjectIndex(object -> List.of(object.namespace()));
 

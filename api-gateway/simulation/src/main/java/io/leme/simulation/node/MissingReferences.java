@@ -10,11 +10,11 @@ import io.leme.machinery.view.ClaimView;
 import io.leme.simulation.informer.ControllerContext;
 import io.leme.simulation.informer.Informer;
 import io.leme.simulation.node.assumed.AssumedObjects;
+import io.leme.simulation.node.check.PodChecks;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /// Finds the ConfigMaps, Secrets and claims that a pod needs and that are not there. The messages
 /// are those of a kubelet.
@@ -67,7 +67,7 @@ final class MissingReferences {
     }
 
     private Optional<String> volumeFailure(KubeObject pod, JsonNode volume) {
-        if (!isUsed(pod, volume)) {
+        if (!PodChecks.isUsed(pod, volume)) {
             return Optional.empty();
         }
         String name = volume.path("name").asText("");
@@ -164,14 +164,6 @@ final class MissingReferences {
     private boolean isExcused(Informer objects, KubeObject pod, String name) {
         return ignores(pod)
                 || assumed.excuses(objects.kind(), new NamespacedName(pod.namespace(), name));
-    }
-
-    /// A kubelet skips a volume that no container mounts or uses as a device.
-    private static boolean isUsed(KubeObject pod, JsonNode volume) {
-        return Stream.of("volumeMounts", "volumeDevices")
-                .flatMap(list -> pod.spec().findValues(list).stream())
-                .flatMap(JsonNode::valueStream)
-                .anyMatch(use -> use.path("name").equals(volume.path("name")));
     }
 
     /// The name of the object; empty if there is no reference, or if it is optional.

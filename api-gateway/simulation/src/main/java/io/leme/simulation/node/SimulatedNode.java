@@ -27,7 +27,7 @@ record SimulatedNode(KubeObject object) {
     }
 
     static Optional<SimulatedNode> of(KubeObject node) {
-        return "true".equals(node.label(SimulationKeys.NODE_LABEL))
+        return node.asNode().isSimulated()
                 ? Optional.of(new SimulatedNode(node))
                 : Optional.empty();
     }

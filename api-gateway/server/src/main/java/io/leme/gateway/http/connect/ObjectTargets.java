@@ -4,12 +4,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.meta.ObjectMeta;
-import io.leme.machinery.meta.SimulationKeys;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.GoText;
 import io.leme.machinery.meta.status.StatusReason;
+import io.leme.machinery.view.NodeView;
 import io.leme.machinery.view.PodView;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -60,7 +59,7 @@ record ObjectTargets(
     }
 
     private static boolean isSimulated(ObjectNode node) {
-        return "true".equals(ObjectMeta.of(node).label(SimulationKeys.NODE_LABEL));
+        return new NodeView(node).isSimulated();
     }
 
     private SimulatedKubelet simulated(String nodeName) {

@@ -29,8 +29,7 @@ import java.util.stream.Stream;
 /// Threads: any.
 final class DeviceTaintEviction {
     private static final String NAME = "device-taint-eviction-controller";
-    private static final ObjectIndex SLICES_BY_POOL =
-            new ObjectIndex(slice -> List.of(DeviceId.poolOf(slice)));
+
     private static final ObjectIndex CLAIMS_BY_POOL =
             new ObjectIndex(claim ->
                     results(claim).map(each -> DeviceId.of(each).poolId()).distinct().toList());
@@ -91,11 +90,10 @@ final class DeviceTaintEviction {
 
     private Stream<Instant> evictionTimes(JsonNode result) {
         DeviceId id = DeviceId.of(result);
-        List<KubeObject> pool = slices.indexed(SLICES_BY_POOL, id.poolId());
-        long newest = pool.stream().mapToLong(DeviceTaintEviction::generation).max().orElse(0);
+        List<KubeObject> pool = slices.indexed(ObjectIndex.DEVICE_POOL, id.poolId());
+
         JsonNode device =
-                pool.stream()
-                        .filter(slice -> generation(slice) == newest)
+                DeviceClaims.newestOfPool(pool).stream()
                         .flatMap(slice -> slice.spec().path("devices").valueStream())
                         .filter(each -> each.path("name").asText().equals(id.device()))
                         .findFirst()
@@ -103,10 +101,6 @@ final class DeviceTaintEviction {
         return DeviceTaint.of(id, device, rules.map(Informer::all).orElse(List.of()))
                 .filter(DeviceTaint::evicts)
                 .flatMap(taint -> evictionTime(taint, result.path("tolerations")).stream());
-    }
-
-    private static long generation(KubeObject slice) {
-        return slice.spec().at("/pool/generation").asLong();
     }
 
     /// Empty if the taint is tolerated for ever.

@@ -35,7 +35,7 @@ final class SilencedNodes {
 
     private static boolean isSilenced(KubeObject node) {
         return node.annotation(SimulationKeys.NODE_STATE).orElse("").equals(SimulationKeys.SILENT)
-                && "true".equals(node.label(SimulationKeys.NODE_LABEL));
+                && node.asNode().isSimulated();
     }
 
     private void sync(NamespacedName key) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.SimulationKeys;
+import io.leme.machinery.view.ServiceView;
 import io.leme.simulation.informer.Informer;
 import io.leme.simulation.informer.ObjectIndex;
 import io.leme.simulation.node.ipam.PodAddresses;
@@ -83,14 +84,10 @@ record EndpointPods(Informer slices, Informer pods, Informer nodes) {
                 .valueStream()
                 .filter(port ->
                         port.path("name").asText("").equals(name)
-                                && isTcp(port)
+                                && ServiceView.isTcp(port)
                                 && port.hasNonNull("port"))
                 .mapToInt(port -> port.path("port").asInt())
                 .findFirst();
-    }
-
-    static boolean isTcp(JsonNode port) {
-        return port.path("protocol").asText("TCP").equals("TCP");
     }
 
     private static Stream<JsonNode> endpoints(KubeObject slice) {
@@ -112,8 +109,7 @@ record EndpointPods(Informer slices, Informer pods, Informer nodes) {
     }
 
     private Optional<KubeObject> simulatedNode(KubeObject pod) {
-        return nodes.get("", pod.asPod().nodeName())
-                .filter(node -> "true".equals(node.label(SimulationKeys.NODE_LABEL)));
+        return nodes.get("", pod.asPod().nodeName()).filter(node -> node.asNode().isSimulated());
     }
 
     /// The pod of a backend; empty if it has ended, or if its node is silent.

@@ -6,6 +6,7 @@ import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.view.ServiceType;
+import io.leme.machinery.view.ServiceView;
 import io.leme.simulation.config.NetworkSettings;
 import io.leme.simulation.informer.Change;
 import io.leme.simulation.informer.Controller;
@@ -149,13 +150,13 @@ public final class ServiceProxy {
         JsonNode specs = service.asService().ports();
         Set<Integer> removed = new HashSet<>(ports.keySet());
         specs.valueStream()
-                .filter(EndpointPods::isTcp)
+                .filter(ServiceView::isTcp)
                 .forEach(spec -> removed.remove(spec.path("port").asInt()));
         removed.forEach(number -> Objects.requireNonNull(ports.remove(number)).close());
 
         var exposure = new ServiceExposure(service, external && hasExternalPorts(service));
         for (JsonNode spec : specs) {
-            if (EndpointPods.isTcp(spec)) {
+            if (ServiceView.isTcp(spec)) {
                 ProxiedPort port =
                         ports.computeIfAbsent(
                                 spec.path("port").asInt(),

@@ -6,7 +6,6 @@ import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.apiclient.OwnerReference;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.meta.SimulationKeys;
 import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.view.PodPhase;
@@ -100,9 +99,7 @@ final class WriterSearch {
     /// Empty for a pod of a real node, which writes what it wants by itself.
     private Optional<PodCommands> started(KubeObject pod) {
         return nodes.get("", pod.asPod().nodeName())
-                .filter(node ->
-                        "true".equals(node.label(SimulationKeys.NODE_LABEL))
-                                && !pod.asPod().is(PodPhase.FAILED))
+                .filter(node -> node.asNode().isSimulated() && !pod.asPod().is(PodPhase.FAILED))
                 .flatMap(_ -> PodCommands.ofStarted(pod));
     }
 

@@ -78,6 +78,12 @@ public final class PodChecks {
         return Optional.empty();
     }
 
+    /// A kubelet skips a volume that no container mounts or uses as a device.
+    public static boolean isUsed(KubeObject pod, JsonNode volume) {
+        String name = volume.path("name").asText("");
+        return isListed(pod, "volumeMounts", name) || isListed(pod, "volumeDevices", name);
+    }
+
     private static boolean isListed(KubeObject pod, String list, String volume) {
         return ContainerView.all(pod.spec())
                 .flatMap(container -> container.json().path(list).valueStream())

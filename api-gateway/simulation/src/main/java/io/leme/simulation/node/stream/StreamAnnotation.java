@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
-import java.util.Comparator;
+import io.leme.simulation.config.AnnotationMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,19 +40,7 @@ record StreamAnnotation(String key, String text) {
     ///
     /// @param texts the preferred one first
     static Optional<JsonNode> match(JsonNode map, List<String> texts) {
-        return texts.stream()
-                .filter(map::has)
-                .findFirst()
-                .or(() ->
-                        map.propertyStream()
-                                .map(Map.Entry::getKey)
-                                .filter(key -> texts.stream().anyMatch(text -> begins(key, text)))
-                                .max(Comparator.comparingInt(String::length)))
-                .map(map::get);
-    }
-
-    private static boolean begins(String pattern, String text) {
-        return pattern.endsWith("*") && text.startsWith(pattern.substring(0, pattern.length() - 1));
+        return AnnotationMap.matchingKey(map, texts).map(map::get);
     }
 
     /// An answer as a map. A plain text is short for a map with only the first of the fields.

@@ -23,8 +23,7 @@ record DeviceObjects(Informer claims, Informer classes, Informer slices, Optiona
             ApiKind.v1(DeviceClaims.GROUP, "DeviceClass", "deviceclasses");
     private static final ObjectIndex BY_NODE =
             new ObjectIndex(slice -> List.of(slice.spec().path("nodeName").asText()));
-    private static final ObjectIndex BY_POOL =
-            new ObjectIndex(slice -> List.of(DeviceId.poolOf(slice)));
+
     private static final ObjectIndex BY_DEVICE =
             new ObjectIndex(claim ->
                     exclusive(claim.status().path("allocation")).map(DeviceId::toString).toList());
@@ -79,7 +78,7 @@ record DeviceObjects(Informer claims, Informer classes, Informer slices, Optiona
     }
 
     List<KubeObject> slicesOf(String pool) {
-        return slices.indexed(BY_POOL, pool);
+        return slices.indexed(ObjectIndex.DEVICE_POOL, pool);
     }
 
     List<KubeObject> taintRules() {

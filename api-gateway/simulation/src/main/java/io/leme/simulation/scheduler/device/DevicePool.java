@@ -2,11 +2,11 @@ package io.leme.simulation.scheduler.device;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.placement.DeviceClaims;
 import io.leme.machinery.placement.DeviceId;
 import io.leme.simulation.scheduler.model.NodeInfo;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,9 +47,12 @@ record DevicePool(
                                 .add(slice));
         List<DevicePool> pools = new ArrayList<>();
         byPool.forEach((id, ofNode) -> {
-            List<KubeObject> seen = newest(ofNode);
-            List<KubeObject> whole = isComplete(seen) ? seen : newest(objects.slicesOf(id));
-            if (!whole.isEmpty() && generation(whole.getFirst()) == generation(seen.getFirst())) {
+            List<KubeObject> seen = DeviceClaims.newestOfPool(ofNode);
+            List<KubeObject> whole =
+                    isComplete(seen) ? seen : DeviceClaims.newestOfPool(objects.slicesOf(id));
+            if (!whole.isEmpty()
+                    && DeviceClaims.poolGeneration(whole.getFirst())
+                            == DeviceClaims.poolGeneration(seen.getFirst())) {
                 pools.add(of(id, whole, node));
             }
         });
@@ -80,18 +83,6 @@ record DevicePool(
         List<Device> reachable =
                 all.stream().filter(each -> Device.reaches(each.placement(), node)).toList();
         return new DevicePool(id, State.USABLE, reachable, all, counters);
-    }
-
-    private static List<KubeObject> newest(List<KubeObject> slices) {
-        long newest = slices.stream().mapToLong(DevicePool::generation).max().orElse(0);
-        return slices.stream()
-                .filter(slice -> generation(slice) == newest)
-                .sorted(Comparator.comparing(KubeObject::name))
-                .toList();
-    }
-
-    private static long generation(KubeObject slice) {
-        return slice.spec().at("/pool/generation").asLong();
     }
 
     private static boolean isComplete(List<KubeObject> slices) {
