@@ -47,8 +47,8 @@ public record SimulatedCluster(
         LocalPorts localPorts = components.localPorts(seal);
         return new SimulatedCluster(
                 components,
-                (SimulationAdapter) SimulationAdapter.of(api.catalog(), clock, localPorts::find),
-                SimulationApi.attach(api, clock),
+                SimulationAdapter.of(api.catalog(), clock, localPorts::find),
+                new SimulationApi(api, clock),
                 components.services(localPorts, settings.strict()),
                 new LocalPortAdmission(api.authorizer(), seal));
     }

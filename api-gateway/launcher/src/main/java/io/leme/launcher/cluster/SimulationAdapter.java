@@ -33,7 +33,7 @@ record SimulationAdapter(SimulatedContainers containers, CatalogPods pods, Progr
         Optional<ServiceBackend.LocalProgram> find(KubeObject pod, int port);
     }
 
-    static ContainerSimulation of(
+    static SimulationAdapter of(
             Supplier<ResourceCatalog> catalog, InstantSource clock, Programs programs) {
         var pods = new CatalogPods(catalog);
         return new SimulationAdapter(new SimulatedContainers(pods, clock), pods, programs);

@@ -29,10 +29,5 @@ public sealed interface ServiceBackend {
     ///   dropped
     record SimulatedPod(
             NamespacedName pod, boolean strict, SimulatedWebhook webhook, Consumer<String> notices)
-            implements ServiceBackend {
-        /// One that records nothing.
-        public SimulatedPod(NamespacedName pod, boolean strict, SimulatedWebhook webhook) {
-            this(pod, strict, webhook, _ -> {});
-        }
-    }
+            implements ServiceBackend {}
 }
