@@ -9,7 +9,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// A value in an answer of the API server. A library for JSON could conflict with the project's.
+/// Reads and writes the JSON of API requests. leme-test uses no JSON library, because its version
+/// could conflict with the one in the user's project.
 final class Json {
     private final @Nullable Object value;
 

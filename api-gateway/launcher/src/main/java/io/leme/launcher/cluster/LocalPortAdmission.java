@@ -32,14 +32,14 @@ record LocalPortAdmission(Authorizer authorizer, LocalPortSeal seal) implements 
 
     /// What the annotation means on the objects of a kind.
     private enum Role {
-        /// It has its effect.
+        /// The annotation takes effect on this kind.
         BEARER,
         /// A ReplicaSet, which gets the annotations of its Deployment, and gives them back in a
         /// rollback.
         COPY,
         /// A Binding, whose annotations go to its pod.
         BINDING,
-        /// It would reach pods from a template.
+        /// A kind with a pod template, from which the annotation would reach pods.
         TEMPLATE,
         NONE
     }
@@ -149,7 +149,7 @@ record LocalPortAdmission(Authorizer authorizer, LocalPortSeal seal) implements 
         };
     }
 
-    /// The gateway writes on behalf of others.
+    /// Refuses the gateway's own user too, because it writes on behalf of others.
     private void requireAdministrator(AdmissionRequest request) {
         User user = request.requester();
         if (user.equals(User.GATEWAY)

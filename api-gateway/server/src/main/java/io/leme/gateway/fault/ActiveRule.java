@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 ///
 /// Threads: any, event loops too; the lock is never held for long.
 final class ActiveRule {
-    /// Beyond these, the target that was not seen for the longest time is counted from 1 again.
+    /// Beyond this many, the least recently seen target is forgotten, and counts from 1 again.
     private static final int MAX_TALLIES = 20_000;
 
     private static final int MAX_LINES = 200;

@@ -57,7 +57,7 @@ record FaultTarget(
         return String.join("\n", user.name(), action(), namespace, name, selectors);
     }
 
-    /// For people.
+    /// The text for the status of a rule.
     String describe() {
         String object;
         if (name.isEmpty()) {

@@ -205,7 +205,7 @@ record FaultyResource(Resource real, FaultTarget target, FaultRules rules) imple
         }
     }
 
-    /// Kubernetes repeats a write that names no version until it succeeds, so only others conflict.
+    /// Fails only writes that name a resourceVersion, because Kubernetes retries the others itself.
     /// The object gets a new version, because a client may rely on the event that follows a
     /// conflict, and must not get through by sending the same version again.
     ///

@@ -21,11 +21,11 @@ import java.util.function.LongFunction;
 /// It is found by lists at earlier revisions. Each method returns empty if the read is not stale,
 /// because there is no such state, or because the fault must not happen.
 record StaleReads(Resource resource, Fault fault) {
-    /// A deleted object is searched in each of the newest revisions, and then in ever fewer, where
-    /// a short-lived one can be missed. This is the work for the first part, in listed objects.
+    /// The search for a deletion reads every revision until it has listed this many objects. Then
+    /// it doubles its steps, and so can miss a short-lived object.
     private static final int FULL_SEARCH_OBJECTS = 2048;
 
-    /// The work of a list itself, in objects.
+    /// The fixed cost of one list, counted as this many objects.
     private static final int LIST_OBJECTS = 32;
 
     /// Each list stays charged to the request until its end. After so many bytes the search for a
@@ -112,7 +112,7 @@ record StaleReads(Resource resource, Fault fault) {
         long bottom = Math.max(newest, oldest);
         long same = now.resourceVersion();
         long step = 1;
-        // The last change is the newest write, unless a deletion has followed it.
+        // Looks for a deletion after the newest write, because that would be the last change.
         while (same > bottom && lists.mayGoOn()) {
             long revision = Math.max(bottom, same - step);
             ResourceList earlier = lists.at(revision);

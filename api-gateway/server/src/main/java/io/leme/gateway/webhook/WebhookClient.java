@@ -112,13 +112,13 @@ public final class WebhookClient {
         this.authorization = authorization;
     }
 
-    /// The same webhook, whose service has been resolved.
+    /// A client for this webhook that calls the service at this address.
     WebhookClient at(InetSocketAddress resolved) {
         return new WebhookClient(
                 this, target -> toService("https", target, resolved), connector, authorization);
     }
 
-    /// The same webhook, whose service leads to a program on this machine.
+    /// A client for this webhook that calls a program on this machine instead of the service.
     WebhookClient at(
             ServiceBackend.LocalProgram program,
             ServiceReference service,

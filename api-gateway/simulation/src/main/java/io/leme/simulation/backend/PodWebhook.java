@@ -71,7 +71,7 @@ record PodWebhook(
         return Optional.empty();
     }
 
-    /// Tells that no annotation has said what to do.
+    /// Reports that the simulation answers by default, or fails the call in a strict simulation.
     ///
     /// @return the text of the warning
     private String standIn(Call call) throws IOException {

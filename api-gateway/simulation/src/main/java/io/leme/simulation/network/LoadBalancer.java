@@ -49,7 +49,7 @@ public record LoadBalancer(KubeObject service) {
         return entry().path("ip").asText("");
     }
 
-    /// The ports in the status, in the order of the Service's; none unless the proxy wrote them.
+    /// The ports in the status, ordered like `spec.ports`. Only the proxy writes them.
     public JsonNode ports() {
         return entry().path("ports");
     }

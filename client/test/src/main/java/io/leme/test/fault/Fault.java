@@ -140,7 +140,7 @@ public final class Fault {
         return with("probability", share);
     }
 
-    /// The seed for [#probability]. It is 0 by default.
+    /// Sets the seed that decides which requests [#probability] picks. The default is 0.
     public Fault seed(long seed) {
         return with("seed", seed);
     }

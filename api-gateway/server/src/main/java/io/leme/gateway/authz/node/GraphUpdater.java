@@ -20,8 +20,8 @@ import java.util.function.BiFunction;
 /// Keeps the edges that follow from the objects of one kind in the [NodeGraph].
 ///
 /// Finding the edges of all pods would delay the start of a large cluster by seconds. So the
-/// objects of the first list are only sorted by node. A thread adds their edges afterwards, and a
-/// decision about a node first adds those that it needs.
+/// objects of the first list are only grouped by node, and a background thread adds their edges. A
+/// decision about a node adds that node's edges first.
 ///
 /// Threads: any.
 final class GraphUpdater implements ResourceInformer.Listener {

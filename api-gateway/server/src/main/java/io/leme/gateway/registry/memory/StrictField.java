@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/// A field of an object, which may be absent. Reading it checks its type; a wrong value is reported
-/// and read as absent.
+/// Reads a field of an object and checks its type. A value of the wrong type is reported as an
+/// error, and then treated as absent.
 ///
 /// @param errors receives the mistakes
 public record StrictField(String path, JsonNode value, Consumer<FieldError> errors) {

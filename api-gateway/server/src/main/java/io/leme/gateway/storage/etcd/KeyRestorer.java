@@ -20,7 +20,7 @@ import java.util.function.LongPredicate;
 /// Opens [KeyJournal]s of the gateway's keys, and writes their saved values back as new revisions.
 /// Values are not decoded, so encrypted ones come back as they were.
 ///
-/// The signs of life of nodes and gateways are left as they are, because old ones would make them
+/// The Leases of nodes and gateways are left as they are, because old renewal times would make them
 /// look dead.
 ///
 /// Failures are [StorageFailure]s.

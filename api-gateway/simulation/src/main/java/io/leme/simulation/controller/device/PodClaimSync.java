@@ -142,7 +142,8 @@ final class PodClaimSync {
         }
     }
 
-    /// Both names are shortened in proportion, so that each stays recognizable.
+    /// The `generateName` of a claim. If it is too long, the names of the pod and of the entry are
+    /// shortened in proportion, so that each stays recognizable.
     private static String prefix(String pod, String entry) {
         String whole = pod + "-" + entry + "-";
         return whole.length() <= MAX_PREFIX_CHARS

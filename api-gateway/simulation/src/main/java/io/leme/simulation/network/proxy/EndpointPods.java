@@ -94,12 +94,12 @@ record EndpointPods(Informer slices, Informer pods, Informer nodes) {
         return slice.tree().path("endpoints").valueStream();
     }
 
-    /// Kubernetes gives further addresses no meaning.
+    /// The first address, because Kubernetes ignores the others.
     private static String address(JsonNode endpoint) {
         return endpoint.path("addresses").path(0).asText("");
     }
 
-    /// The reference only decides among the pods that share the address of their node.
+    /// Finds the pod by its address. `targetRef` only tells apart pods on their node's network.
     private Optional<KubeObject> podOf(JsonNode endpoint) {
         String uid = endpoint.at("/targetRef/uid").asText("");
         return PodAddresses.holders(pods, address(endpoint)).stream()

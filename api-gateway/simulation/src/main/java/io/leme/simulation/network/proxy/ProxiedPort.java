@@ -26,7 +26,7 @@ final class ProxiedPort {
     private final Map<Entrance, Frontend> frontends = new EnumMap<>(Entrance.class);
     private volatile List<IpNetwork> sourceRanges = List.of();
 
-    /// What all ports of the proxy share.
+    /// The listeners, connections and endpoints that all ports of the proxy share.
     ///
     /// @param clock cluster time
     record Dependencies(

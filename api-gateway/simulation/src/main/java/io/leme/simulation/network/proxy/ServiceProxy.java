@@ -84,7 +84,7 @@ public final class ServiceProxy {
         context.onStop(self.dependencies.listeners()::close);
     }
 
-    /// One that only has the condition is synced to lose it.
+    /// Includes a Service that only has the condition left, so that its sync removes it.
     private static boolean concerns(KubeObject service, boolean external) {
         return (external && hasExternalPorts(service))
                 || ServiceExposure.isAnnotated(service)

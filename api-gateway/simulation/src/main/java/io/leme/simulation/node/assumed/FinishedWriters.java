@@ -27,8 +27,7 @@ record FinishedWriters(ControllerContext context, ApiClient client) {
         return found;
     }
 
-    /// A pod that says which objects it is about writes only those, so that a reference with
-    /// another name is still found out.
+    /// If a pod names objects, only those are assumed, so that a misspelt reference still fails.
     private List<String> written(
             String namespace, ConfigKind kind, PodCommands commands, AccountRights rights) {
         List<String> names = new ArrayList<>(commands.names(kind));
@@ -46,7 +45,7 @@ record FinishedWriters(ControllerContext context, ApiClient client) {
         return names;
     }
 
-    /// The usual Job runs as the account `default`, and is spared the reads.
+    /// Reads no roles for the account `default` unless the pod is a hook, because most Jobs use it.
     private AccountRights rights(KubeObject pod) {
         NamespacedName account = NamespaceRights.accountOf(pod);
         return account.name().equals("default") && !isHook(pod)

@@ -103,8 +103,8 @@ final class WriterSearch {
                 .flatMap(_ -> PodCommands.ofStarted(pod));
     }
 
-    /// The writers of the Secrets that custom objects ask of a running controller, as a Certificate
-    /// does.
+    /// Maps each Secret that a custom object such as a Certificate asks for to its writer. Only
+    /// kinds with a running controller count.
     private Map<String, String> declared() {
         if (declared == null) {
             declared =

@@ -1,7 +1,6 @@
 /// IP address management: the pod ranges of nodes, and the addresses of simulated pods in them.
 ///
-/// What is in use is read from the informers, so nothing is lost at a restart. Only IPv4 is handed
-/// out.
+/// Used addresses are read from nodes and pods, so a restart loses nothing. Only IPv4 is allocated.
 @NullMarked
 package io.leme.simulation.node.ipam;
 
