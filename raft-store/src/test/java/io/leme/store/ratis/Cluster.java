@@ -33,6 +33,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.Campaign;
 
@@ -86,10 +87,25 @@ public final class Cluster implements AutoCloseable {
         return new Cluster(root, founders, size, Retention.DEFAULT, Optional.empty());
     }
 
+    /// On a slow machine a member may be elected before the campaign begins, and is deposed by it.
+    /// So the cluster is handed over only when all founders follow one leader.
     private static Cluster startAll(Cluster cluster) {
         cluster.members().forEach(cluster::start);
         Campaign.begin(cluster.node(1).division());
+        eventually("all founders follow one leader", cluster::hasSettledLeader);
         return cluster;
+    }
+
+    private boolean hasSettledLeader() {
+        List<DivisionInfo> all =
+                members().stream().limit(founders).map(m -> node(m).division().getInfo()).toList();
+        DivisionInfo first = all.getFirst();
+        return all.stream().anyMatch(DivisionInfo::isLeader)
+                && all.stream()
+                        .allMatch(each ->
+                                !each.isCandidate()
+                                        && each.getLeaderId() != null
+                                        && each.getCurrentTerm() == first.getCurrentTerm());
     }
 
     /// A member that runs: its log, its state, and why it would have ended its process.
