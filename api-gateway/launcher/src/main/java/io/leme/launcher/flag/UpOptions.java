@@ -46,7 +46,8 @@ final class UpOptions {
             Option.ofSwitch(
                     "--simulation-api",
                     "false",
-                    "For tests: serve the API group simulation.leme.io, which injects faults."
+                    ("For tests: serve the API group simulation.leme.io, which injects"
+                                    + " faults, and saves and resets the cluster.")
                             + " --nodes implies it.");
     private static final Option FROM =
             new Option(

@@ -23,6 +23,7 @@ import io.leme.gateway.http.probe.VersionHandler;
 import io.leme.gateway.http.resource.ResourceHandler;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.telemetry.RequestMetrics;
+import io.leme.gateway.webhook.ConversionWarnings;
 import io.leme.machinery.codec.ObjectDecoder;
 import io.leme.machinery.codec.ProtobufWriter;
 import io.leme.machinery.codec.patch.PatchReader;
@@ -102,13 +103,20 @@ final class GatewayRoutes {
             ApiWiring api, KubeletSettings kubelets, Optional<ContainerSimulation> simulation) {
         ServedCatalog catalog = api.registry().catalog();
         KindSchemas schemas = api.context().schemas();
-        var objects =
+        Handler stored =
                 new ResourceHandler(
                         catalog::enabled,
                         new ObjectDecoder(schemas),
                         new PatchReader(schemas.builtIn()),
                         new ProtobufWriter(schemas.builtIn()),
                         api.context().clock());
+        // Only simulated webhooks send warnings with their conversions.
+        Handler objects =
+                simulation.isEmpty()
+                        ? stored
+                        : exchange ->
+                                ConversionWarnings.to(
+                                        exchange::warn, () -> stored.handle(exchange));
         var binding = new KubeletClientBinding(catalog, api.access().authorizer());
         boolean createsRoles = api.controllers().roles().isPresent();
         var backends = Backends.of(kubelets, createsRoles ? binding::ensure : _ -> {});

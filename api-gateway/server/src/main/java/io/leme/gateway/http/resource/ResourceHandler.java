@@ -10,7 +10,6 @@ import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.generic.UnservedKinds;
-import io.leme.gateway.webhook.ConversionWarnings;
 import io.leme.machinery.codec.ObjectDecoder;
 import io.leme.machinery.codec.ProtobufWriter;
 import io.leme.machinery.codec.patch.PatchReader;
@@ -94,9 +93,7 @@ public final class ResourceHandler implements Handler {
         }
         var call = new ResourceCall(exchange, info, exchange.decorated(resource.get()));
         ResourceAudit.deprecated(call);
-        return builtIn
-                ? verb.apply(call)
-                : ConversionWarnings.to(exchange::warn, () -> verb.apply(call));
+        return verb.apply(call);
     }
 
     private Reply notFound(ResourceCatalog catalog, RequestInfo.OfResource info) {
