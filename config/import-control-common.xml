@@ -23,6 +23,10 @@
     <allow pkg="org.bouncycastle"/>
   </subpackage>
 
+  <subpackage name="time">
+    <allow pkg="io.leme.common.syntax"/>
+  </subpackage>
+
   <subpackage name="x509">
     <allow pkg="org.bouncycastle"/>
     <allow pkg="io.leme.common.x509"/>

@@ -1,0 +1,6 @@
+/// Times as people type and read them on a command line. The present time and the local zone are
+/// parameters.
+@NullMarked
+package io.leme.common.time;
+
+import org.jspecify.annotations.NullMarked;
