@@ -29,6 +29,7 @@
     <module>api-gateway/machinery</module>
     <module>api-gateway/server</module>
     <module>api-gateway/simulation</module>
+    <module>api-gateway/console</module>
     <module>api-gateway/launcher</module>
     <module>client/test</module>
     <module>bench</module>
@@ -243,6 +244,11 @@
         <artifactId>leme-gateway-simulation</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.leme</groupId>
+        <artifactId>leme-gateway-console</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.leme</groupId>

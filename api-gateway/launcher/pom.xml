@@ -33,6 +33,11 @@
     </dependency>
     <dependency>
       <groupId>io.leme</groupId>
+      <artifactId>leme-gateway-console</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.leme</groupId>
       <artifactId>leme-raft-store</artifactId>
     </dependency>
     <dependency>

@@ -62,7 +62,7 @@ find_jdk() {
 sources() {
   printf '%s\n' "$home"/pom.xml "$home"/.mvn
   local module
-  for module in "$home"/{client/{common,wire,java},raft-store,api-gateway/{machinery,server,simulation,launcher},bench}; do
+  for module in "$home"/{client/{common,wire,java},raft-store,api-gateway/{machinery,server,simulation,console,launcher},bench}; do
     printf '%s\n' "$module/pom.xml" "$module/src/main"
   done
 }
