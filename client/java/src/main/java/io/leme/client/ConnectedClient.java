@@ -2,6 +2,7 @@ package io.leme.client;
 
 import io.leme.client.auth.Auth;
 import io.leme.client.grpc.Connection;
+import io.leme.client.history.History;
 import io.leme.client.kv.Kv;
 import io.leme.client.lease.Leases;
 import io.leme.client.maintenance.Cluster;
@@ -38,6 +39,11 @@ record ConnectedClient(Connection connection) implements LemeClient {
     @Override
     public Auth auth() {
         return connection.auth();
+    }
+
+    @Override
+    public History history() {
+        return connection.history();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.leme.client;
 
 import io.leme.client.auth.Auth;
+import io.leme.client.history.History;
 import io.leme.client.kv.Kv;
 import io.leme.client.lease.Leases;
 import io.leme.client.maintenance.Cluster;
@@ -34,6 +35,11 @@ public interface LemeClient extends AutoCloseable {
     /// Administers users, roles and permissions.
     default Auth auth() {
         throw new UnsupportedOperationException("this client does not administer users");
+    }
+
+    /// Reads when revisions were written, by whom, and what they changed.
+    default History history() {
+        throw new UnsupportedOperationException("this client does not read the history");
     }
 
     /// Fails all requests in flight, ends watchers and lease renewals, and waits at most 5 s for

@@ -1,7 +1,7 @@
 /// Java client for Leme and any other etcd v3 server.
 ///
 /// A program starts with [LemeClient][io.leme.client.LemeClient]: it builds one with the endpoints
-/// of the cluster, shares it between all threads, and closes it at the end. The client has four
+/// of the cluster, shares it between all threads, and closes it at the end. The client has these
 /// services, each with a package of its own:
 ///
 /// | package | content |
@@ -10,6 +10,7 @@
 /// | [io.leme.client.watch] | receives changes of keys, across broken connections |
 /// | [io.leme.client.lease] | leases, which delete their keys when they expire |
 /// | [io.leme.client.maintenance] | the members of the cluster and their status |
+/// | [io.leme.client.history] | when keys were changed, and by whom (Leme only) |
 ///
 /// Failures are in [io.leme.client.error], settings in [io.leme.client.config]. None of these
 /// packages shows a type of gRPC or protobuf. The implementation is in `io.leme.client.grpc` and

@@ -10,6 +10,7 @@ import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import io.leme.wire.auth.AuthProto;
 import io.leme.wire.election.ElectionProto;
+import io.leme.wire.history.HistoryProto;
 import io.leme.wire.kv.KeyValueProto;
 import io.leme.wire.lock.LockProto;
 import io.leme.wire.rpc.AuthServiceProto;
@@ -50,11 +51,18 @@ final class WireContractTest {
     void everyNameAndNumberIsTheOneEtcdUses() throws IOException {
         FILES.forEach(this::describe);
 
-        assertThat(String.join("\n", lines) + "\n").isEqualTo(contract());
+        assertThat(String.join("\n", lines) + "\n").isEqualTo(contract("contract.txt"));
     }
 
-    private static String contract() throws IOException {
-        try (InputStream in = WireContractTest.class.getResourceAsStream("contract.txt")) {
+    @Test
+    void theHistoryServiceKeepsItsNamesAndNumbers() throws IOException {
+        describe(HistoryProto.getDescriptor());
+
+        assertThat(String.join("\n", lines) + "\n").isEqualTo(contract("history.txt"));
+    }
+
+    private static String contract(String file) throws IOException {
+        try (InputStream in = WireContractTest.class.getResourceAsStream(file)) {
             assertThat(in).isNotNull();
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }

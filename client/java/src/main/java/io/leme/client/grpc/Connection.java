@@ -6,6 +6,7 @@ import io.leme.client.grpc.channel.ClientContext;
 import io.leme.client.grpc.channel.UnaryCalls;
 import io.leme.client.grpc.stream.GrpcWatches;
 import io.leme.client.grpc.stream.KeepAliveStream;
+import io.leme.client.history.History;
 import io.leme.client.kv.Kv;
 import io.leme.client.lease.Leases;
 import io.leme.client.maintenance.Cluster;
@@ -61,6 +62,10 @@ public final class Connection implements AutoCloseable {
 
     public Auth auth() {
         return auth;
+    }
+
+    public History history() {
+        return new GrpcHistory(calls);
     }
 
     @Override

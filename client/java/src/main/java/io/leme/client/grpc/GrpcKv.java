@@ -4,6 +4,7 @@ import io.leme.client.grpc.channel.CallKind;
 import io.leme.client.grpc.channel.UnaryCalls;
 import io.leme.client.grpc.convert.KvRequestConverter;
 import io.leme.client.grpc.convert.KvResponseConverter;
+import io.leme.client.kv.Author;
 import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.DeleteOptions;
 import io.leme.client.kv.DeleteResult;
@@ -80,6 +81,30 @@ final class GrpcKv implements Kv {
                 KVGrpc.getTxnMethod(),
                 KvRequestConverter.txn(txn),
                 txn.isReadOnly() ? CallKind.READ : CallKind.WRITE,
+                KvResponseConverter::txn);
+    }
+
+    @Override
+    public CompletableFuture<TxnResult> txnAsync(Txn txn, Author author) {
+        if (txn.isReadOnly() || author.equals(Author.NONE)) {
+            return txnAsync(txn);
+        }
+        return calls.writeFor(
+                author,
+                KVGrpc.getTxnMethod(),
+                KvRequestConverter.txn(txn),
+                KvResponseConverter::txn);
+    }
+
+    @Override
+    public TxnResult txn(Txn txn, Author author) {
+        if (txn.isReadOnly() || author.equals(Author.NONE)) {
+            return txn(txn);
+        }
+        return calls.awaitWriteFor(
+                author,
+                KVGrpc.getTxnMethod(),
+                KvRequestConverter.txn(txn),
                 KvResponseConverter::txn);
     }
 

@@ -26,6 +26,11 @@ public interface Kv {
     /// Runs a transaction. A transaction without writes is retried like a read.
     CompletableFuture<TxnResult> txnAsync(Txn txn);
 
+    /// Runs a transaction for an author, whom Leme records with the revision.
+    default CompletableFuture<TxnResult> txnAsync(Txn txn, Author author) {
+        return txnAsync(txn);
+    }
+
     /// Discards the key history before a revision. Completes with the revision of the store.
     ///
     /// @param physical wait until the space has been freed, not only until the history is
@@ -60,6 +65,10 @@ public interface Kv {
 
     default TxnResult txn(Txn txn) {
         return Await.answer(txnAsync(txn));
+    }
+
+    default TxnResult txn(Txn txn, Author author) {
+        return Await.answer(txnAsync(txn, author));
     }
 
     default long compact(long revision, boolean physical) {

@@ -2,6 +2,7 @@ package io.leme.client.grpc.channel;
 
 import io.grpc.MethodDescriptor;
 import io.leme.client.error.Await;
+import io.leme.client.kv.Author;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -48,6 +49,29 @@ public final class UnaryCalls {
         UnaryRequest<ReqT, RespT, RespT> request =
                 new UnaryRequest<>(this, method, message, kind, response -> response);
         return request.decoded(Await.answer(start(request.forWaitingThread())), decode);
+    }
+
+    /// Sends a write with its author.
+    public <ReqT, RespT, T> CompletableFuture<T> writeFor(
+            Author author,
+            MethodDescriptor<ReqT, RespT> method,
+            ReqT message,
+            Function<RespT, T> decode) {
+        return start(
+                new UnaryRequest<>(this, method, message, CallKind.WRITE, decode)
+                        .forAuthor(author));
+    }
+
+    /// Sends a write with its author, and waits as [#await] does.
+    public <ReqT, RespT, T> T awaitWriteFor(
+            Author author,
+            MethodDescriptor<ReqT, RespT> method,
+            ReqT message,
+            Function<RespT, T> decode) {
+        UnaryRequest<ReqT, RespT, RespT> request =
+                new UnaryRequest<>(this, method, message, CallKind.WRITE, response -> response);
+        return request.decoded(
+                Await.answer(start(request.forAuthor(author).forWaitingThread())), decode);
     }
 
     /// Sends a request to this member only, in one attempt.

@@ -10,6 +10,7 @@ import io.leme.client.error.ErrorCode;
 import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.ErrorReason;
 import io.leme.client.error.StoreException;
+import io.leme.client.kv.Author;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -35,6 +36,7 @@ final class UnaryRequest<ReqT, RespT, T> {
     private EndpointChannel member;
     private boolean oneMember;
     private boolean awaited;
+    private @Nullable Author author;
     private boolean tokenRenewed;
     private int failures;
     private @Nullable StoreException lastFailure;
@@ -60,6 +62,11 @@ final class UnaryRequest<ReqT, RespT, T> {
     UnaryRequest<ReqT, RespT, T> forMember(EndpointChannel only) {
         member = only;
         oneMember = true;
+        return this;
+    }
+
+    UnaryRequest<ReqT, RespT, T> forAuthor(Author passedOn) {
+        author = passedOn;
         return this;
     }
 
@@ -97,6 +104,9 @@ final class UnaryRequest<ReqT, RespT, T> {
         ClientCall<ReqT, RespT> call =
                 member.channel()
                         .newCall(method, awaited ? options.withExecutor(Runnable::run) : options);
+        if (author != null) {
+            call = new AuthoredCall<>(call, author);
+        }
         current = call;
         ClientCalls.asyncUnaryCall(call, message, new ResponseObserver(member, tracer));
         cancelCallIfResultCancelled();

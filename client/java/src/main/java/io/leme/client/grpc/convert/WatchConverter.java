@@ -55,7 +55,7 @@ public final class WatchConverter {
                 revision, storeRevision, events.stream().map(WatchConverter::event).toList());
     }
 
-    private static WatchEvent event(Event wire) {
+    static WatchEvent event(Event wire) {
         WatchEvent.Type type =
                 switch (wire.getType()) {
                     case PUT -> WatchEvent.Type.PUT;

@@ -1,0 +1,22 @@
+package io.leme.client.history;
+
+import io.leme.client.error.Await;
+import java.util.concurrent.CompletableFuture;
+
+/// Reads the history that the store has not compacted. Requests are linearizable, and are retried
+/// and fail like the reads of [Kv][io.leme.client.kv.Kv].
+public interface History {
+    /// Finds a revision. Any authenticated user may.
+    CompletableFuture<Location> locateAsync(Locator locator);
+
+    /// Reads one page of changes. Needs the permission to read each range.
+    CompletableFuture<ChangesPage> changesAsync(ChangesQuery query);
+
+    default Location locate(Locator locator) {
+        return Await.answer(locateAsync(locator));
+    }
+
+    default ChangesPage changes(ChangesQuery query) {
+        return Await.answer(changesAsync(query));
+    }
+}

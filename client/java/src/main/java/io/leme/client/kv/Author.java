@@ -1,0 +1,12 @@
+package io.leme.client.kv;
+
+/// For whom a caller writes. Leme records it with the revision as it is told, cuts long texts, and
+/// decides nothing by it. etcd ignores it. A part that is not known is empty.
+///
+/// @param client the program of that user, such as a user agent
+/// @param verb what the user has asked for, such as `patch`
+/// @param auditId names the request in the caller's own logs
+public record Author(String user, String client, String verb, String auditId) {
+    /// Nothing is passed on.
+    public static final Author NONE = new Author("", "", "", "");
+}
