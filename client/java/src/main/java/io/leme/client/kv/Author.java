@@ -6,7 +6,8 @@ package io.leme.client.kv;
 /// @param client the program of that user, such as a user agent
 /// @param verb what the user has asked for, such as `patch`
 /// @param auditId names the request in the caller's own logs
-public record Author(String user, String client, String verb, String auditId) {
+/// @param impersonator who has acted as that user, if another one has
+public record Author(String user, String client, String verb, String auditId, String impersonator) {
     /// Nothing is passed on.
-    public static final Author NONE = new Author("", "", "", "");
+    public static final Author NONE = new Author("", "", "", "", "");
 }

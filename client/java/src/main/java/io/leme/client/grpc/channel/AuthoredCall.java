@@ -30,6 +30,7 @@ final class AuthoredCall<ReqT, RespT>
                         .setClient(cut(author.client()))
                         .setVerb(cut(author.verb()))
                         .setAuditId(cut(author.auditId()))
+                        .setImpersonator(cut(author.impersonator()))
                         .build()
                         .toByteArray());
         super.start(listener, headers);

@@ -99,6 +99,7 @@ public final class HistoryConverter {
                         author.getUser(),
                         author.getClient(),
                         author.getVerb(),
-                        author.getAuditId()));
+                        author.getAuditId(),
+                        author.getImpersonator()));
     }
 }
