@@ -1,6 +1,7 @@
 package io.leme.launcher.cli;
 
 import io.leme.gateway.config.Activity;
+import io.leme.gateway.server.GatewayServer;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.simulation.config.SimulationSettings;
 import java.time.Duration;
@@ -13,7 +14,8 @@ final class UpBanner {
 
     private UpBanner() {}
 
-    static String text(UpSettings settings, UpEndpoints endpoints, Duration took) {
+    static String text(
+            UpSettings settings, UpEndpoints endpoints, GatewayServer gateway, Duration took) {
         var data = settings.data();
         String dataDirectoryFlag =
                 settings.dataDirectoryGiven()
@@ -23,7 +25,7 @@ final class UpBanner {
         Leme is ready (%.1f s).
 
           Kubernetes API  %s
-          etcd API        %s
+          etcd API        %s%s
           kubeconfig      %s
           data directory  %s%s%s
 
@@ -38,6 +40,9 @@ final class UpBanner {
                         took.toMillis() / MILLIS_PER_SECOND,
                         endpoints.gateway(),
                         endpoints.store(),
+                        gateway.consoleLink(UpCertificates.ADMIN)
+                                .map(link -> "\n  console         " + endpoints.gateway() + link)
+                                .orElse(""),
                         data.kubeconfig(),
                         data.root(),
                         settings.inMemory() ? " (in memory, deleted at the end)" : "",

@@ -3,6 +3,7 @@ package io.leme.launcher.cli;
 import io.leme.gateway.config.access.KubeletSettings;
 import io.leme.gateway.kind.network.ServiceNetwork;
 import io.leme.gateway.server.AdvertisedAddress;
+import io.leme.machinery.meta.User;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PkiDirectory;
@@ -42,6 +43,8 @@ public record UpCertificates(
     static final Duration RENEWAL = Duration.ofDays(1);
 
     static final String MASTERS = "system:masters";
+
+    static final User ADMIN = User.authenticated(ADMIN_NAME, "", List.of(MASTERS));
 
     private static final Logger LOG = LoggerFactory.getLogger(UpCertificates.class);
 

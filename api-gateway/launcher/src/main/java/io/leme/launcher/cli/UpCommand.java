@@ -124,7 +124,7 @@ public final class UpCommand implements CommandRunner.Command {
             // Scripts take a new kubeconfig as the sign that requests are served.
             endpoints.writeTo(settings.data());
             kubeconfig.writeTo(settings.data().kubeconfig());
-            out.print(UpBanner.text(settings, endpoints, progress.elapsed()));
+            out.print(UpBanner.text(settings, endpoints, gateway, progress.elapsed()));
             out.flush();
             systemd.ready("serving at " + endpoints.gateway());
         } catch (IOException | InterruptedException | RuntimeException e) {
@@ -215,7 +215,7 @@ public final class UpCommand implements CommandRunner.Command {
                 settings.api(),
                 KubeletSettings.ofCluster(() -> keyPair(UpCertificates.kubeletClient(folder))),
                 StorageSettings.encrypted(encryption(settings)),
-                ServingSettings.STANDARD,
+                ServingSettings.standardWith(settings.gateway().browsers()),
                 settings.gateway().audit());
     }
 

@@ -3,6 +3,7 @@ package io.leme.launcher.flag;
 import io.leme.gateway.config.Activity;
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.EncryptionSettings;
+import io.leme.gateway.config.serving.BrowserSettings;
 import io.leme.launcher.flag.option.FlagChecks;
 import io.leme.launcher.flag.option.Option;
 import io.leme.launcher.flag.option.OptionHelpText;
@@ -46,9 +47,14 @@ final class UpOptions {
             Option.ofSwitch(
                     "--simulation-api",
                     "false",
-                    ("For tests: serve the API group simulation.leme.io, which injects"
-                                    + " faults, and saves and resets the cluster.")
-                            + " --nodes implies it.");
+                    "For tests: serve the API group simulation.leme.io, which injects"
+                            + " faults, and saves and resets the cluster. --nodes implies it.");
+    private static final Option CONSOLE =
+            Option.ofSwitch(
+                    "--console",
+                    "true",
+                    "Serve the console for browsers, and print a link that signs in"
+                            + " once as the administrator.");
     private static final Option FROM =
             new Option(
                     "--from",
@@ -79,6 +85,7 @@ final class UpOptions {
                                     IN_MEMORY,
                                     EXIT_ON_STDIN_CLOSE,
                                     SIMULATION_API,
+                                    CONSOLE,
                                     FROM,
                                     CALL_SERVERS,
                                     StoreOptions.PREFIX,
@@ -130,7 +137,8 @@ final class UpOptions {
                         StoreOptions.prefix(values),
                         encryption,
                         values.isOn(ENCRYPT),
-                        AuditOptions.settings(values, checks, notices));
+                        AuditOptions.settings(values, checks, notices),
+                        values.isOn(CONSOLE) ? BrowserSettings.CONSOLE : BrowserSettings.NONE);
         return new UpSettings(
                 data,
                 directory.isPresent(),

@@ -4,6 +4,7 @@ import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.AuditSettings;
 import io.leme.gateway.config.BuiltInController;
 import io.leme.gateway.config.EncryptionSettings;
+import io.leme.gateway.config.serving.BrowserSettings;
 import io.leme.launcher.flag.option.FlagChecks;
 import io.leme.launcher.flag.option.OptionValues;
 import io.leme.simulation.config.SimulationSettings;
@@ -61,7 +62,8 @@ public record UpSettings(
             String prefix,
             EncryptionSettings encryption,
             boolean makesKey,
-            AuditSettings audit) {}
+            AuditSettings audit,
+            BrowserSettings browsers) {}
 
     public ApiSettings api() {
         return gateway.api();

@@ -24,14 +24,17 @@ public record ServingSettings(
         OptionalInt advertisedPort,
         Duration livezGracePeriod,
         boolean jsonLog) {
-    public static final ServingSettings STANDARD =
-            new ServingSettings(
-                    ConnectionSettings.STANDARD,
-                    RequestLimits.STANDARD,
-                    ShutdownSettings.AT_ONCE,
-                    BrowserSettings.NONE,
-                    Optional.empty(),
-                    OptionalInt.empty(),
-                    Duration.ZERO,
-                    false);
+    public static final ServingSettings STANDARD = standardWith(BrowserSettings.NONE);
+
+    public static ServingSettings standardWith(BrowserSettings browsers) {
+        return new ServingSettings(
+                ConnectionSettings.STANDARD,
+                RequestLimits.STANDARD,
+                ShutdownSettings.AT_ONCE,
+                browsers,
+                Optional.empty(),
+                OptionalInt.empty(),
+                Duration.ZERO,
+                false);
+    }
 }

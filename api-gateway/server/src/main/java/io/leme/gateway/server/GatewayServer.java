@@ -2,6 +2,7 @@ package io.leme.gateway.server;
 
 import io.leme.common.lifecycle.Closer;
 import io.leme.gateway.aggregation.RemoteReader;
+import io.leme.gateway.authn.Authenticator;
 import io.leme.gateway.cache.CachedObjectStores;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.serving.RequestLimits;
@@ -9,6 +10,7 @@ import io.leme.gateway.controller.flow.FlowConfigController;
 import io.leme.gateway.flow.FlowControl;
 import io.leme.gateway.flow.InFlightLimits;
 import io.leme.gateway.http.Handler;
+import io.leme.gateway.http.console.WebConsole;
 import io.leme.gateway.http.edge.BrowserHeaders;
 import io.leme.gateway.http.edge.FrontProxyHandler;
 import io.leme.gateway.http.engine.ArmeriaServer;
@@ -26,6 +28,7 @@ import io.leme.machinery.codec.ProtobufWriter;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.codec.schema.ProtobufSchemas;
 import io.leme.machinery.memory.MemoryBudget;
+import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.workqueue.PeriodicTask;
 import io.leme.machinery.workqueue.WorkGate;
@@ -55,6 +58,7 @@ public final class GatewayServer implements AutoCloseable {
     private final ReadinessChecks checks;
     private final AtomicReference<Handler> handler;
     private final ArmeriaServer port;
+    private final Optional<WebConsole> console;
 
     /// Everything behind the port.
     private final Closer closer = new Closer();
@@ -76,6 +80,10 @@ public final class GatewayServer implements AutoCloseable {
         this.checks = checks;
         this.handler = handler;
         this.port = port;
+        this.console =
+                settings.serving().browsers().console()
+                        ? Optional.of(new WebConsole(InstantSource.system()))
+                        : Optional.empty();
     }
 
     /// Starts a gateway. Returns when it is ready, without a time limit for the store.
@@ -240,23 +248,35 @@ public final class GatewayServer implements AutoCloseable {
         var deadlines = closer.add(new RequestDeadlineFilter(limits));
         var writer = new ProtobufWriter(schemas.builtIn());
         Optional<String> keysUri = settings.api().tokens().keysUri();
-        return HandlerChain.around(
+        Handler routes =
                 GatewayRoutes.of(
-                        api, checks, metrics, keysUri, settings.kubelets(), extension.containers()),
-                new HandlerChain.Parts(
-                        api.access().authenticator(),
-                        api.access().authorizer(),
-                        api.controllers().freshness(),
-                        limits.priorityAndFairness()
-                                ? flows
-                                : new InFlightLimits(limits.maxReading(), limits.maxMutating()),
-                        api.audit(),
-                        deadlines,
-                        Clock.systemUTC()),
-                metrics,
-                writer,
-                schemas.features(),
-                extension.interceptor());
+                        api, checks, metrics, keysUri, settings.kubelets(), extension.containers());
+        Authenticator users = api.access().authenticator();
+        Handler chain =
+                HandlerChain.around(
+                        console.map(each -> each.beside(routes)).orElse(routes),
+                        new HandlerChain.Parts(
+                                console.map(each -> each.authenticator(users)).orElse(users),
+                                api.access().authorizer(),
+                                api.controllers().freshness(),
+                                limits.priorityAndFairness()
+                                        ? flows
+                                        : new InFlightLimits(
+                                                limits.maxReading(), limits.maxMutating()),
+                                api.audit(),
+                                deadlines,
+                                Clock.systemUTC()),
+                        metrics,
+                        writer,
+                        schemas.features(),
+                        extension.interceptor());
+        return console.map(each -> each.before(chain)).orElse(chain);
+    }
+
+    /// A link that signs in to the console once, without scheme and host; empty if there is no
+    /// console.
+    public Optional<String> consoleLink(User user) {
+        return console.map(each -> each.link(user));
     }
 
     /// The address that the gateway listens on.

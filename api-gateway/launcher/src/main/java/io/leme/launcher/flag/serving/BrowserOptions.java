@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/// The options about the header fields for browsers.
+/// The options about browsers.
 public final class BrowserOptions {
     private static final Option TRANSPORT_SECURITY =
             new Option(
@@ -22,7 +22,9 @@ public final class BrowserOptions {
                     "REGEX[,REGEX...]",
                     "Origins whose scripts may call the gateway, such as //example\\.com(:|$).");
 
-    public static final List<Option> ALL = List.of(TRANSPORT_SECURITY, ORIGINS);
+    private static final Option CONSOLE =
+            Option.ofSwitch("--console", "false", "Serve the console for browsers at /console/.");
+    public static final List<Option> ALL = List.of(TRANSPORT_SECURITY, ORIGINS, CONSOLE);
 
     private BrowserOptions() {}
 
@@ -39,7 +41,8 @@ public final class BrowserOptions {
                 directives,
                 values.list(ORIGINS).stream()
                         .flatMap(each -> origin(each, problems).stream())
-                        .toList());
+                        .toList(),
+                values.isOn(CONSOLE));
     }
 
     /// Without both ends, `example.com` would also allow `example.com.evil.net`.

@@ -28,7 +28,9 @@ public final class BrowserHeaders implements Handler {
     }
 
     public static Handler around(Handler next, BrowserSettings settings) {
-        return settings.equals(BrowserSettings.NONE) ? next : new BrowserHeaders(settings, next);
+        return settings.transportSecurity().isEmpty() && settings.allowedOrigins().isEmpty()
+                ? next
+                : new BrowserHeaders(settings, next);
     }
 
     @Override

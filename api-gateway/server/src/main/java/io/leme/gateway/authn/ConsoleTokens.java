@@ -1,0 +1,111 @@
+package io.leme.gateway.authn;
+
+import io.leme.machinery.meta.User;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
+
+/// The tokens of the console: those of links, which start one session, and those of sessions, which
+/// authenticate requests.
+///
+/// Threads: any.
+public final class ConsoleTokens {
+    public static final Duration LINK_LIFETIME = Duration.ofMinutes(15);
+    static final Duration SESSION_LIFETIME = Duration.ofHours(12);
+
+    /// Of links, and of sessions. The oldest one makes room for a new one.
+    static final int MAX_TOKENS = 1000;
+
+    private static final String PREFIX = "leme-console.";
+
+    /// Marks the users of sessions, also for audit events and webhooks.
+    private static final String SESSION_KEY = "leme.io/console-session";
+
+    private static final int RANDOM_BYTES = 24;
+
+    private final InstantSource clock;
+    private final SecureRandom random;
+    private final SequencedMap<String, Grant> links = new LinkedHashMap<>();
+    private final SequencedMap<String, Grant> sessions = new LinkedHashMap<>();
+
+    /// A new session. Its token is not kept.
+    public record Session(String token, User user, Instant expires) {
+        @Override
+        public String toString() {
+            return "Session[" + user.name() + "]";
+        }
+    }
+
+    private record Grant(User user, Instant expires) {}
+
+    public ConsoleTokens(InstantSource clock, SecureRandom random) {
+        this.clock = clock;
+        this.random = random;
+    }
+
+    /// Whether a user was authenticated by the token of a session.
+    public static boolean isOfSession(User user) {
+        return user.extra().containsKey(SESSION_KEY);
+    }
+
+    private static boolean isOfConsole(Credentials credentials) {
+        return credentials.bearerToken().filter(token -> token.startsWith(PREFIX)).isPresent();
+    }
+
+    /// Returns the token of a new link.
+    public synchronized String link(User user) {
+        return issue(links, new Grant(user, clock.instant().plus(LINK_LIFETIME)));
+    }
+
+    /// Uses a link up; empty if it is unknown, used or expired.
+    public synchronized Optional<Session> signIn(String linkToken) {
+        Instant expires = clock.instant().plus(SESSION_LIFETIME);
+        return valid(links.remove(TokenDigest.of(linkToken)))
+                .map(user -> user.with(Map.of(SESSION_KEY, List.of("true"))))
+                .map(user -> new Session(issue(sessions, new Grant(user, expires)), user, expires));
+    }
+
+    public synchronized void signOut(String sessionToken) {
+        sessions.remove(TokenDigest.of(sessionToken));
+    }
+
+    /// Accepts the tokens of sessions. No token of the console reaches `others`, which may include
+    /// a webhook.
+    public Authenticator before(Authenticator others) {
+        return credentials ->
+                isOfConsole(credentials)
+                        ? authenticate(credentials.bearerToken().orElseThrow())
+                        : others.authenticate(credentials);
+    }
+
+    private synchronized AuthenticationResult authenticate(String token) {
+        return valid(sessions.get(TokenDigest.of(token)))
+                .<AuthenticationResult>map(AuthenticationResult.Known::new)
+                .orElse(AuthenticationResult.INVALID_TOKEN);
+    }
+
+    private Optional<User> valid(@Nullable Grant grant) {
+        return Optional.ofNullable(grant)
+                .filter(each -> clock.instant().isBefore(each.expires()))
+                .map(Grant::user);
+    }
+
+    private String issue(SequencedMap<String, Grant> table, Grant grant) {
+        if (table.size() >= MAX_TOKENS) {
+            table.pollFirstEntry();
+        }
+        byte[] secret = new byte[RANDOM_BYTES];
+        random.nextBytes(secret);
+        String token = PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
+        table.put(TokenDigest.of(token), grant);
+        return token;
+    }
+}
