@@ -148,14 +148,13 @@ public final class Applier
         readAhead.load(envelopes, withPrevious, backend::snapshot);
         Batch batch = backend.newBatch();
         var rows = new IndexedBatch(backend, batch);
-        var executor = new EntryExecutor(entry, admission, rows, latest, counter, position);
-
+        var executor = new EntryExecutor(entry, admission, rows, latest, counter, timed(envelopes));
         if (!withPrevious) {
             executor.skipPreviousValues();
         }
         List<List<Result>> results = new ArrayList<>(envelopes.size());
         for (Envelope envelope : envelopes) {
-            results.add(executor.run(envelope.commands()));
+            results.add(executor.run(envelope));
         }
         counter.writeCounts(rows);
         rows.seal();
@@ -173,6 +172,14 @@ public final class Applier
             observer.applied(envelopes.get(i), results.get(i));
         }
         backpressure.applied(entryBytes, backend);
+    }
+
+    /// The present position with the time of the next entry.
+    private StatePosition timed(List<Envelope> envelopes) {
+        StatePosition before = position;
+        return format < StateFormat.STAMPS
+                ? before
+                : before.withTime(Envelope.timeOfEntry(envelopes, before.timeMillis()));
     }
 
     private static List<Envelope> decode(LogPosition entry, ByteBuffer bytes) {
@@ -285,6 +292,11 @@ public final class Applier
                     "state at entry %d would replace state at entry %d"
                             .formatted(offered, position.appliedIndex()));
         }
+    }
+
+    /// Index, revisions and time after the last applied entry.
+    public StatePosition position() {
+        return position;
     }
 
     /// The latest revision.

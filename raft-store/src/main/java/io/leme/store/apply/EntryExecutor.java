@@ -7,6 +7,7 @@ import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
+import io.leme.store.command.Envelope;
 import io.leme.store.command.ExpireLease;
 import io.leme.store.command.GrantLease;
 import io.leme.store.command.Login;
@@ -49,6 +50,7 @@ final class EntryExecutor {
     private final List<Consumer<ApplyObserver>> notifications = new ArrayList<>();
     private boolean changesCluster;
 
+    /// @param before the position of the state, with the time of this entry
     EntryExecutor(
             LogPosition entry,
             CommandAdmission admission,
@@ -69,10 +71,12 @@ final class EntryExecutor {
     }
 
     /// Returns one result for each command. A refused command changes nothing.
-    List<Result> run(List<Command> commands) {
+    List<Result> run(Envelope envelope) {
+        List<Command> commands = envelope.commands();
         List<Result> results = new ArrayList<>(commands.size());
-        for (Command command : commands) {
-            results.add(run(command));
+        for (int i = 0; i < commands.size(); i++) {
+            keys.setAuthor(envelope.authors().get(i));
+            results.add(run(commands.get(i)));
         }
         return results;
     }
@@ -193,8 +197,7 @@ final class EntryExecutor {
     }
 
     StatePosition after() {
-        return new StatePosition(
-                entry.index(), entry.term(), keys.revision(), keys.compactRevision());
+        return keys.position(entry.index(), entry.term());
     }
 
     List<RevisionEvents> changes() {

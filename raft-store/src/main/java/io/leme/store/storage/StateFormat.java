@@ -15,8 +15,11 @@ public final class StateFormat {
     /// Large values are stored once, in [Table#VALUES].
     public static final int SEPARATE_VALUES = 2;
 
+    /// Revisions have a time and an author, which log entries carry.
+    public static final int STAMPS = 3;
+
     /// The highest format that this release knows.
-    public static final int LATEST = SEPARATE_VALUES;
+    public static final int LATEST = STAMPS;
 
     private static final Bytes KEY = Bytes.utf8("format");
 

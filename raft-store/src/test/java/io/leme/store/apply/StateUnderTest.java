@@ -1,10 +1,13 @@
 package io.leme.store.apply;
 
+import io.leme.store.base.ArrayOutput;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
+import io.leme.store.command.Author;
 import io.leme.store.command.Command;
 import io.leme.store.command.Envelope;
 import io.leme.store.command.Put;
+import io.leme.store.command.RaiseFormat;
 import io.leme.store.command.Range;
 import io.leme.store.command.Result;
 import io.leme.store.command.codec.EnvelopeCodec;
@@ -15,10 +18,12 @@ import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.revision.RevisionEvents;
 import io.leme.store.storage.BackendFactory;
 import io.leme.store.storage.Cursor;
+import io.leme.store.storage.StateFormat;
 import io.leme.store.storage.Table;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -59,7 +64,33 @@ public final class StateUnderTest implements AutoCloseable {
 
     /// Applies `commands` as one entry.
     public List<Result> apply(Command... commands) {
-        log.add(EnvelopeCodec.encode(new Envelope(7, log.size(), List.of(commands))));
+        return apply(new Envelope(7, log.size(), List.of(commands)));
+    }
+
+    /// Raises the format, so that revisions get stamps.
+    public void useStamps() {
+        apply(new RaiseFormat(StateFormat.STAMPS, List.of()));
+    }
+
+    /// Applies `commands` as one entry with a time, which counts after [#useStamps].
+    public List<Result> applyAt(long timeMillis, Author author, Command... commands) {
+        return apply(
+                new Envelope(
+                        7,
+                        log.size(),
+                        timeMillis,
+                        List.of(commands),
+                        Collections.nCopies(commands.length, author)));
+    }
+
+    /// Applies `envelopes` as one entry.
+    public List<Result> apply(Envelope first, Envelope... others) {
+        var entry = new ArrayOutput(0);
+        entry.raw(Bytes.wrap(EnvelopeCodec.encode(first)));
+        for (Envelope other : others) {
+            entry.raw(Bytes.wrap(EnvelopeCodec.encode(other)));
+        }
+        log.add(entry.toArray());
         int before = observer.results.size();
         replay(log.size() - 1);
         return List.copyOf(observer.results.subList(before, observer.results.size()));

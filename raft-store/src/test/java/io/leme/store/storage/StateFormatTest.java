@@ -32,11 +32,11 @@ class StateFormatTest {
     @Test
     void aStateOfALaterVersionIsRefused() {
         Batch batch = state.newBatch();
-        batch.put(Table.META, KEY, Bytes.wrap(new byte[] {3}));
+        batch.put(Table.META, KEY, Bytes.wrap(new byte[] {4}));
         state.write(batch);
 
         assertThatExceptionOfType(UnknownFormatException.class)
                 .isThrownBy(() -> StateFormat.checkAndWrite(state))
-                .withMessageContaining("format 3");
+                .withMessageContaining("format 4");
     }
 }

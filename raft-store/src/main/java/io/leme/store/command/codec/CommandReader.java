@@ -5,6 +5,7 @@ import io.leme.store.base.KeyInterval;
 import io.leme.store.base.MalformedBytesException;
 import io.leme.store.command.Alarm;
 import io.leme.store.command.AuthChange;
+import io.leme.store.command.Author;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
@@ -42,6 +43,17 @@ final class CommandReader {
 
     Command command() {
         return command(input.octet());
+    }
+
+    Author author(Author previous) {
+        long size = input.varint();
+        if (size == EnvelopeCodec.SAME_AUTHOR) {
+            return previous;
+        }
+        if (size < 0 || size - 1 > input.remaining()) {
+            throw new MalformedBytesException("an author is longer than its envelope");
+        }
+        return new Author(input.raw((int) (size - 1)));
     }
 
     private Command command(int tag) {

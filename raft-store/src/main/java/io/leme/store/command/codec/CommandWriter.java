@@ -4,6 +4,7 @@ import io.leme.store.base.ByteOutput;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.command.AuthChange;
+import io.leme.store.command.Author;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
@@ -25,7 +26,7 @@ import io.leme.store.command.TxnCompare;
 import io.leme.store.command.TxnOperation;
 import java.util.List;
 
-/// Encodes commands in the layout of [EnvelopeCodec] version 1.
+/// Encodes commands in the layouts of [EnvelopeCodec].
 final class CommandWriter {
     private final ByteOutput output;
 
@@ -34,12 +35,30 @@ final class CommandWriter {
     }
 
     void envelope(Envelope envelope) {
-        output.octet(EnvelopeCodec.VERSION);
+        boolean withTime = envelope.timeMillis() != Envelope.NO_TIME;
+        output.octet(withTime ? EnvelopeCodec.WITH_TIME : EnvelopeCodec.WITHOUT_TIME);
         output.fixed64(envelope.origin());
         output.fixed64(envelope.sequence());
-        output.varint(envelope.commands().size());
-        for (Command command : envelope.commands()) {
-            command(command);
+        if (withTime) {
+            output.varint(envelope.timeMillis());
+        }
+        List<Command> commands = envelope.commands();
+        List<Author> authors = envelope.authors();
+        output.varint(commands.size());
+        for (int i = 0; i < commands.size(); i++) {
+            command(commands.get(i));
+            if (withTime) {
+                author(authors.get(i), i == 0 ? Author.NONE : authors.get(i - 1));
+            }
+        }
+    }
+
+    private void author(Author author, Author previous) {
+        if (author.equals(previous)) {
+            output.varint(EnvelopeCodec.SAME_AUTHOR);
+        } else {
+            output.varint(author.encoded().length() + 1L);
+            output.raw(author.encoded());
         }
     }
 

@@ -4,6 +4,7 @@ import io.leme.store.base.ArrayOutput;
 import io.leme.store.base.ByteInput;
 import io.leme.store.base.CountingOutput;
 import io.leme.store.base.MalformedBytesException;
+import io.leme.store.command.Author;
 import io.leme.store.command.Command;
 import io.leme.store.command.Envelope;
 import java.nio.ByteBuffer;
@@ -17,8 +18,16 @@ import java.util.List;
 /// base-128, byte strings are preceded by their length. The layout is frozen, because the logs of
 /// old releases must stay readable: a change needs a new version beside this one. A test compares
 /// the encoding with golden bytes.
+///
+/// Version 2 is for envelopes with a time. The time follows the sequence, and each command is
+/// followed by its [Author] with a length. An author that equals the one before it is the number 0,
+/// and any other has 1 added to its length. The one before the first is [Author#NONE].
 public final class EnvelopeCodec {
-    static final int VERSION = 1;
+    static final int WITHOUT_TIME = 1;
+    static final int WITH_TIME = 2;
+
+    /// Stands for an author that equals the one before it.
+    static final int SAME_AUTHOR = 0;
 
     private EnvelopeCodec() {}
 
@@ -31,11 +40,18 @@ public final class EnvelopeCodec {
         return output.toArray();
     }
 
-    /// Size of `command` inside an envelope. The envelope itself adds less than 32 bytes.
+    /// Size of `command` inside an envelope, without its author. The envelope itself adds less than
+    /// 48 bytes.
     public static int encodedSize(Command command) {
         var counter = new CountingOutput();
         new CommandWriter(counter).command(command);
         return Math.toIntExact(counter.count());
+    }
+
+    /// The most that `author` adds to a command.
+    public static int encodedSize(Author author) {
+        int length = author.encoded().length();
+        return CountingOutput.varintSize(length + 1L) + length;
     }
 
     /// Decodes the envelopes of a log entry, at least one, from the buffer's position to its limit.
@@ -52,13 +68,17 @@ public final class EnvelopeCodec {
 
     private static Envelope envelope(ByteInput input) {
         int version = input.octet();
-        if (version != VERSION) {
+        if (version != WITHOUT_TIME && version != WITH_TIME) {
             throw new MalformedBytesException(
-                    "log entry of version %d; this release knows %d".formatted(version, VERSION));
+                    "log entry of version %d; this release knows up to %d"
+                            .formatted(version, WITH_TIME));
         }
 
         long origin = input.fixed64();
         long sequence = input.fixed64();
+        if (version == WITH_TIME) {
+            return withTime(origin, sequence, input);
+        }
         int count = input.count();
         var reader = new CommandReader(input);
         List<Command> commands = new ArrayList<>(count);
@@ -66,5 +86,23 @@ public final class EnvelopeCodec {
             commands.add(reader.command());
         }
         return new Envelope(origin, sequence, commands);
+    }
+
+    private static Envelope withTime(long origin, long sequence, ByteInput input) {
+        long timeMillis = input.varint();
+        if (timeMillis <= Envelope.NO_TIME) {
+            throw new MalformedBytesException("an envelope at time " + timeMillis);
+        }
+        int count = input.count();
+        var reader = new CommandReader(input);
+        List<Command> commands = new ArrayList<>(count);
+        List<Author> authors = new ArrayList<>(count);
+        Author author = Author.NONE;
+        for (int i = 0; i < count; i++) {
+            commands.add(reader.command());
+            author = reader.author(author);
+            authors.add(author);
+        }
+        return new Envelope(origin, sequence, timeMillis, commands, authors);
     }
 }

@@ -17,7 +17,7 @@ import java.util.function.BiFunction;
 /// Computes a [StateHash] over all visible rows, in order. Rows below the compact revision are
 /// skipped, so the hash does not depend on how many of them were already removed. Versions are
 /// hashed as rows of format 1 with their values, so it does not depend on where those are stored
-/// either.
+/// either, nor on stamps.
 public final class StateHashCalculator {
     private final Reader rows;
     private final StatePosition position;
@@ -63,7 +63,7 @@ public final class StateHashCalculator {
 
     private ByteBuffer event(Bytes key, ByteBuffer row) {
         if (!EventRow.isSeparate(row)) {
-            return row;
+            return EventRow.withoutStamp(row);
         }
         return EventRow.put(EventRow.keyOf(row), inline(EventRow.version(key, row, rows)))
                 .toBuffer();

@@ -6,8 +6,10 @@ import io.leme.store.base.ArrayOutput;
 import io.leme.store.base.ByteInput;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.MalformedBytesException;
+import io.leme.store.command.Author;
 import io.leme.store.storage.Reader;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /// A row of the table `revs`, which holds all events in the order of their revisions.
 ///
@@ -17,10 +19,15 @@ import java.nio.ByteBuffer;
 ///
 /// Version 2 adds the kind 2: a put whose value is in the [ValueTable]. Its row ends with the
 /// length of the value in base 128.
+///
+/// Version 3 lets the row of the first event of a revision begin with its [Stamp]: the octet 3, the
+/// time and the bytes of history (base-128), and the author with its length. A row of version 1 or
+/// 2 follows. So a stamp costs no row of its own, and is removed with its events.
 public final class EventRow {
     private static final int PUT = 0;
     private static final int DELETE = 1;
     private static final int SEPARATE_PUT = 2;
+    private static final int STAMP = 3;
 
     private EventRow() {}
 
@@ -47,8 +54,13 @@ public final class EventRow {
     }
 
     public static Bytes put(Bytes key, StoredVersion version) {
+        return put(key, version, null);
+    }
+
+    public static Bytes put(Bytes key, StoredVersion version, @Nullable Stamp stamp) {
         var row =
-                new ArrayOutput(
+                begin(
+                        stamp,
                         headerBytes(key)
                                 + varintSize(version.create())
                                 + varintSize(version.version())
@@ -69,22 +81,70 @@ public final class EventRow {
     }
 
     public static Bytes delete(Bytes key) {
-        var row = new ArrayOutput(headerBytes(key));
+        return delete(key, null);
+    }
+
+    public static Bytes delete(Bytes key, @Nullable Stamp stamp) {
+        var row = begin(stamp, headerBytes(key));
         row.octet(DELETE);
         row.sized(key);
         return row.toBytes();
     }
 
+    /// Begins a row that has room for exactly `eventBytes` more.
+    private static ArrayOutput begin(@Nullable Stamp stamp, int eventBytes) {
+        if (stamp == null) {
+            return new ArrayOutput(eventBytes);
+        }
+        Bytes author = stamp.author().encoded();
+        var row =
+                new ArrayOutput(
+                        headerBytes(author)
+                                + varintSize(stamp.timeMillis())
+                                + varintSize(stamp.historyBytes())
+                                + eventBytes);
+        row.octet(STAMP);
+        row.varint(stamp.timeMillis());
+        row.varint(stamp.historyBytes());
+        row.sized(author);
+        return row;
+    }
+
+    /// The stamp of the revision, if this is its first event and it has one.
+    public static @Nullable Stamp stampOf(long revision, ByteBuffer row) {
+        if (row.get(row.position()) != STAMP) {
+            return null;
+        }
+        var input = new ByteInput(row.duplicate());
+        input.octet();
+        long timeMillis = input.varint();
+        long historyBytes = input.varint();
+        return new Stamp(revision, timeMillis, new Author(input.sized()), historyBytes);
+    }
+
+    /// The row without its stamp, in a buffer of its own that shares the bytes.
+    public static ByteBuffer withoutStamp(ByteBuffer row) {
+        ByteBuffer event = row.duplicate();
+        if (event.get(event.position()) == STAMP) {
+            var input = new ByteInput(event);
+            input.octet();
+            var _ = input.varint();
+            var _ = input.varint();
+            input.skip(input.count());
+        }
+        return event;
+    }
+
     /// Decodes only the key, so that callers can filter events cheaply.
     public static Bytes keyOf(ByteBuffer row) {
-        var input = new ByteInput(row.duplicate());
+        var input = new ByteInput(withoutStamp(row));
         input.octet();
         return input.sized();
     }
 
     /// Returns whether the event created its key.
     public static boolean createsKey(ByteBuffer row) {
-        var input = new ByteInput(row.duplicate());
+        var input = new ByteInput(withoutStamp(row));
         if (input.octet() == DELETE) {
             return false;
         }
@@ -94,12 +154,12 @@ public final class EventRow {
     }
 
     public static boolean isDelete(ByteBuffer row) {
-        return row.get(row.position()) == DELETE;
+        return withoutStamp(row).get() == DELETE;
     }
 
     /// Whether the row refers to the [ValueTable].
     public static boolean isSeparate(ByteBuffer row) {
-        return row.get(row.position()) == SEPARATE_PUT;
+        return withoutStamp(row).get() == SEPARATE_PUT;
     }
 
     /// The version after the event; for a deletion only mod and sub revision are set.
@@ -108,7 +168,7 @@ public final class EventRow {
     public static StoredVersion version(Bytes rowKey, ByteBuffer row, Reader rows) {
         long revision = revisionOf(rowKey);
         long sub = subOf(rowKey);
-        var input = new ByteInput(row.duplicate());
+        var input = new ByteInput(withoutStamp(row));
         int kind = input.octet();
         input.skip(input.count());
         return switch (kind) {

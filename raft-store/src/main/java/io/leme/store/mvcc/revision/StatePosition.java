@@ -3,6 +3,7 @@ package io.leme.store.mvcc.revision;
 import io.leme.store.base.ArrayOutput;
 import io.leme.store.base.ByteInput;
 import io.leme.store.base.Bytes;
+import io.leme.store.command.Envelope;
 import io.leme.store.storage.Batch;
 import io.leme.store.storage.Table;
 import org.jspecify.annotations.Nullable;
@@ -15,8 +16,16 @@ import org.jspecify.annotations.Nullable;
 /// @param revision revision of the last change; 1 on a fresh store, as in etcd
 /// @param compactRevision revision of the last requested compaction, -1 before the first, as in
 ///   etcd
+/// @param timeMillis time of the last applied entry, which no later [Stamp] is below;
+///   [Envelope#NO_TIME] before the first entry with a time. Without a time, the row ends before it.
+/// @param historyBytes as in the latest [Stamp]
 public record StatePosition(
-        long appliedIndex, long appliedTerm, long revision, long compactRevision) {
+        long appliedIndex,
+        long appliedTerm,
+        long revision,
+        long compactRevision,
+        long timeMillis,
+        long historyBytes) {
     public static final StatePosition FRESH = new StatePosition(-1, 0, 1, -1);
 
     /// The key of the row in [Table#META].
@@ -29,16 +38,39 @@ public record StatePosition(
         }
     }
 
+    /// Of a state without stamps.
+    public StatePosition(long appliedIndex, long appliedTerm, long revision, long compactRevision) {
+        this(appliedIndex, appliedTerm, revision, compactRevision, Envelope.NO_TIME, 0);
+    }
+
     public StatePosition at(long index, long term) {
-        return new StatePosition(index, term, revision, compactRevision);
+        return new StatePosition(index, term, revision, compactRevision, timeMillis, historyBytes);
+    }
+
+    public StatePosition withRevisions(long current, long compacted) {
+        return new StatePosition(
+                appliedIndex, appliedTerm, current, compacted, timeMillis, historyBytes);
+    }
+
+    public StatePosition withTime(long millis) {
+        return new StatePosition(
+                appliedIndex, appliedTerm, revision, compactRevision, millis, historyBytes);
+    }
+
+    public boolean hasTime() {
+        return timeMillis != Envelope.NO_TIME;
     }
 
     public void writeTo(Batch batch) {
-        var row = new ArrayOutput(4 * Long.BYTES);
+        var row = new ArrayOutput((hasTime() ? 6 : 4) * Long.BYTES);
         row.fixed64(appliedIndex);
         row.fixed64(appliedTerm);
         row.fixed64(revision);
         row.fixed64(compactRevision);
+        if (hasTime()) {
+            row.fixed64(timeMillis);
+            row.fixed64(historyBytes);
+        }
         batch.put(Table.META, KEY, row.toBytes());
     }
 
@@ -48,9 +80,15 @@ public record StatePosition(
             return FRESH;
         }
         var input = new ByteInput(row);
+        boolean hasTime = row.length() > 4 * Long.BYTES;
         var position =
                 new StatePosition(
-                        input.fixed64(), input.fixed64(), input.fixed64(), input.fixed64());
+                        input.fixed64(),
+                        input.fixed64(),
+                        input.fixed64(),
+                        input.fixed64(),
+                        hasTime ? input.fixed64() : Envelope.NO_TIME,
+                        hasTime ? input.fixed64() : 0);
         input.end();
         return position;
     }

@@ -1,8 +1,10 @@
 package io.leme.store.mvcc.txn;
 
 import io.leme.store.base.Bytes;
+import io.leme.store.command.Author;
 import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
+import io.leme.store.command.Envelope;
 import io.leme.store.command.Put;
 import io.leme.store.command.Result;
 import io.leme.store.command.Transaction;
@@ -15,6 +17,7 @@ import io.leme.store.mvcc.range.KeyReader;
 import io.leme.store.mvcc.range.MemoryLimit;
 import io.leme.store.mvcc.revision.RevisionEvents;
 import io.leme.store.mvcc.revision.RevisionWindow;
+import io.leme.store.mvcc.revision.Stamp;
 import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.mvcc.revision.StoredVersion;
 import io.leme.store.storage.IndexedBatch;
@@ -35,14 +38,17 @@ public final class KeySpaceWriter {
     private final KeyCounter counter;
     private final KeyReader keys;
     private final long storedRevision;
+    private final long timeMillis;
     private final List<RevisionEvents> changes = new ArrayList<>();
     private long revision;
     private long compactRevision;
+    private long historyBytes;
+    private Author author = Author.NONE;
     private long heldBytes;
     private boolean readsPreviousValues = true;
 
     /// Starts from the state at `before`. Changes go to `rows`; `latest` and `counter` are kept up
-    /// to date with them.
+    /// to date with them. If `before` has a time, new revisions get stamps with that time.
     public KeySpaceWriter(
             IndexedBatch rows,
             LatestVersionCache latest,
@@ -57,11 +63,23 @@ public final class KeySpaceWriter {
         this.storedRevision = before.revision();
         this.revision = before.revision();
         this.compactRevision = before.compactRevision();
+        this.timeMillis = before.timeMillis();
+        this.historyBytes = before.historyBytes();
     }
 
     /// Lets events lack their previous values: see [RevisionEvents#lacksPrevious].
     public void skipPreviousValues() {
         readsPreviousValues = false;
+    }
+
+    /// Sets the author of the following commands.
+    public void setAuthor(Author next) {
+        author = next;
+    }
+
+    /// The position of the state once the changes so far are written, as those of this log entry.
+    public StatePosition position(long index, long term) {
+        return new StatePosition(index, term, revision, compactRevision, timeMillis, historyBytes);
     }
 
     public long revision() {
@@ -189,7 +207,14 @@ public final class KeySpaceWriter {
         heldBytes += mutation.heldBytes();
         if (!mutation.isEmpty()) {
             revision = mutation.revision();
-            changes.add(mutation.events());
+            RevisionEvents events = mutation.events();
+            changes.add(events);
+            mutation.writeEvents(timeMillis == Envelope.NO_TIME ? null : stamp(events));
         }
+    }
+
+    private Stamp stamp(RevisionEvents events) {
+        historyBytes += Stamp.bytesOf(events.events(), author);
+        return new Stamp(revision, timeMillis, author, historyBytes);
     }
 }

@@ -12,6 +12,7 @@ import io.leme.store.mvcc.revision.PastKey;
 import io.leme.store.mvcc.revision.PastRow;
 import io.leme.store.mvcc.revision.RevisionEvents;
 import io.leme.store.mvcc.revision.RevisionWindow;
+import io.leme.store.mvcc.revision.Stamp;
 import io.leme.store.mvcc.revision.StoredValue;
 import io.leme.store.mvcc.revision.StoredVersion;
 import io.leme.store.mvcc.revision.ValueTable;
@@ -34,6 +35,10 @@ final class Mutation {
     private final RevisionWindow stored;
     private final long revision;
     private final List<Event> events = new ArrayList<>(1);
+
+    /// For each event the version that it has put; null for a deletion.
+    private final List<@Nullable StoredVersion> versions = new ArrayList<>(1);
+
     private final Map<Bytes, StoredVersion> superseded = new HashMap<>(2);
     private long heldBytes;
     private boolean readsPreviousValues = true;
@@ -93,6 +98,22 @@ final class Mutation {
         return new RevisionEvents(revision, events, lacksPrevious);
     }
 
+    /// Writes the rows of the events. They wait for the end of the command, because the stamp in
+    /// the first one counts the bytes of all.
+    void writeEvents(@Nullable Stamp stamp) {
+        for (int sub = 0; sub < events.size(); sub++) {
+            Bytes key = events.get(sub).kv().key();
+            StoredVersion version = versions.get(sub);
+            Stamp inRow = sub == 0 ? stamp : null;
+            rows.append(
+                    Table.REVISIONS,
+                    EventRow.key(revision, sub),
+                    version == null
+                            ? EventRow.delete(key, inRow)
+                            : EventRow.put(key, version, inRow));
+        }
+    }
+
     /// Leaves a previous value out of its event if it would have to be read from the [ValueTable].
     void skipPreviousValues() {
         readsPreviousValues = false;
@@ -118,7 +139,7 @@ final class Mutation {
         moveLease(key, current == null ? 0 : current.lease(), lease);
 
         VersionedKeyValue kv = next.toKeyValue(key);
-        rows.append(Table.REVISIONS, EventRow.key(revision, sub), EventRow.put(key, next));
+        versions.add(next);
         boolean created = create == revision;
         events.add(new Event(Event.Kind.PUT, kv, created ? Optional.empty() : previous));
     }
@@ -132,7 +153,7 @@ final class Mutation {
         counter.deleted(key);
         moveLease(key, current.lease(), 0);
 
-        rows.append(Table.REVISIONS, EventRow.key(revision, events.size()), EventRow.delete(key));
+        versions.add(null);
         VersionedKeyValue gone = new VersionedKeyValue(key, Bytes.EMPTY, 0, revision, 0, 0);
         events.add(new Event(Event.Kind.DELETE, gone, previous));
     }

@@ -135,11 +135,11 @@ final class EnvelopeCodecTest {
     @Test
     void anEntryOfALaterReleaseIsRefusedByName() {
         byte[] encoded = EnvelopeCodec.encode(new Envelope(1, 2, List.of()));
-        encoded[0] = 2;
+        encoded[0] = 3;
 
         assertThatThrownBy(() -> EnvelopeCodec.decode(ByteBuffer.wrap(encoded)))
                 .isInstanceOf(MalformedBytesException.class)
-                .hasMessageContaining("version 2");
+                .hasMessageContaining("version 3");
     }
 
     @Test

@@ -1,0 +1,134 @@
+package io.leme.store.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.leme.store.base.ArrayOutput;
+import io.leme.store.base.ByteInput;
+import io.leme.store.base.Bytes;
+import java.util.List;
+
+/// Who caused a command: the store's own user, and what the caller has said about the one for whom
+/// it acts. Each text may be empty. Nothing in it decides about access.
+///
+/// It is kept in its encoding, because members copy it from the log to their rows without looking
+/// at it. The encoding is frozen: the six texts in the order of [#of], each with its length, or no
+/// bytes if all are empty.
+public record Author(Bytes encoded) {
+    public static final Author NONE = new Author(Bytes.EMPTY);
+
+    /// No author from [#of] has a longer encoding.
+    public static final int MAX_BYTES = 1024;
+
+    private static final int MAX_USER_BYTES = 256;
+    private static final int MAX_CLIENT_BYTES = 128;
+    private static final int MAX_VERB_BYTES = 32;
+    private static final int MAX_AUDIT_ID_BYTES = 64;
+
+    /// The order of the texts in the encoding.
+    private static final int STORE_USER = 0;
+
+    private static final int USER = 1;
+    private static final int CLIENT = 2;
+    private static final int VERB = 3;
+    private static final int AUDIT_ID = 4;
+    private static final int IMPERSONATOR = 5;
+    private static final int TEXTS = 6;
+
+    /// @throws MalformedBytesException when the bytes are not an author
+    public Author {
+        if (encoded.length() > 0) {
+            skip(encoded, TEXTS).end();
+        }
+    }
+
+    /// Cuts each text that is too long, between two characters.
+    public static Author of(
+            String storeUser,
+            String user,
+            String client,
+            String verb,
+            String auditId,
+            String impersonator) {
+        int characters =
+                storeUser.length()
+                        + user.length()
+                        + client.length()
+                        + verb.length()
+                        + auditId.length()
+                        + impersonator.length();
+        if (characters == 0) {
+            return NONE;
+        }
+        var output = new ArrayOutput(Math.min(MAX_BYTES, characters + TEXTS));
+        write(output, storeUser, MAX_USER_BYTES);
+        write(output, user, MAX_USER_BYTES);
+        write(output, client, MAX_CLIENT_BYTES);
+        write(output, verb, MAX_VERB_BYTES);
+        write(output, auditId, MAX_AUDIT_ID_BYTES);
+        write(output, impersonator, MAX_USER_BYTES);
+        return new Author(output.toBytes());
+    }
+
+    private static void write(ArrayOutput output, String text, int maxBytes) {
+        byte[] bytes = text.getBytes(UTF_8);
+        int length = Math.min(bytes.length, maxBytes);
+        while (length < bytes.length && isContinuation(bytes[length])) {
+            length--;
+        }
+        output.varint(length);
+        output.raw(bytes, 0, length);
+    }
+
+    private static boolean isContinuation(byte utf8) {
+        return (utf8 & 0xc0) == 0x80;
+    }
+
+    public boolean isNone() {
+        return encoded.length() == 0;
+    }
+
+    /// The user whom the store has authenticated, or else the common name of the client's
+    /// certificate. The only text that a caller cannot choose.
+    public String storeUser() {
+        return text(STORE_USER);
+    }
+
+    public String user() {
+        return text(USER);
+    }
+
+    /// The program that the user has used.
+    public String client() {
+        return text(CLIENT);
+    }
+
+    public String verb() {
+        return text(VERB);
+    }
+
+    public String auditId() {
+        return text(AUDIT_ID);
+    }
+
+    /// The user who has acted as [#user].
+    public String impersonator() {
+        return text(IMPERSONATOR);
+    }
+
+    private String text(int index) {
+        return isNone() ? "" : skip(encoded, index).sized().toUtf8();
+    }
+
+    private static ByteInput skip(Bytes encoded, int texts) {
+        var input = new ByteInput(encoded);
+        for (int i = 0; i < texts; i++) {
+            input.skip(input.count());
+        }
+        return input;
+    }
+
+    @Override
+    public String toString() {
+        return "Author" + List.of(storeUser(), user(), client(), verb(), auditId(), impersonator());
+    }
+}

@@ -1,0 +1,27 @@
+package io.leme.store.mvcc.revision;
+
+import io.leme.store.command.Author;
+import java.util.List;
+
+/// When a revision was made, and by whom. Revisions have stamps from format 3 on.
+///
+/// @param timeMillis since 1970; never less than that of an earlier revision
+/// @param historyBytes the bytes of history in all stamped revisions up to and including this one,
+///   whether they are compacted or not. The history between two revisions is the difference.
+public record Stamp(long revision, long timeMillis, Author author, long historyBytes) {
+    /// About what the rows of an event take besides one copy of its key and value. Frozen, because
+    /// all members must reach the same sums.
+    private static final int EVENT_OVERHEAD_BYTES = 64;
+
+    /// What a revision adds to [#historyBytes].
+    public static long bytesOf(List<Event> events, Author author) {
+        long bytes = author.encoded().length();
+        for (Event event : events) {
+            bytes +=
+                    (long) EVENT_OVERHEAD_BYTES
+                            + event.kv().key().length()
+                            + event.kv().value().length();
+        }
+        return bytes;
+    }
+}
