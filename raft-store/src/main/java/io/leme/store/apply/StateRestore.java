@@ -43,11 +43,8 @@ public record StateRestore(long revisionBump, boolean markCompacted) {
             new LeaseTable(rows).forgetImportedTimes();
         }
         rows.seal();
-        new StatePosition(
-                        FIRST_INDEX,
-                        FIRST_TERM,
-                        revision,
-                        markCompacted ? revision : before.compactRevision())
+        before.at(FIRST_INDEX, FIRST_TERM)
+                .withRevisions(revision, markCompacted ? revision : before.compactRevision())
                 .writeTo(batch);
         backend.write(batch);
         backend.flush();
