@@ -134,6 +134,10 @@
   </subpackage>
 
   <!-- SubjectAccessReviews and the like, which answer a question instead of storing an object. -->
+  <subpackage name="history">
+    <allow pkg="io.leme.gateway.history"/>
+  </subpackage>
+
   <subpackage name="review">
     <disallow pkg="io.leme.gateway.storage.etcd"/>
     <allow pkg="io.leme.gateway.storage"/>
