@@ -221,6 +221,27 @@
     </subpackage>
   </subpackage>
 
+  <!-- The continuous archive. -->
+  <subpackage name="archive">
+    <allow pkg="io.leme.store.archive.bucket"/>
+
+    <!-- The only place that names Zstandard. -->
+    <subpackage name="format">
+      <allow pkg="com.github.luben.zstd"/>
+      <allow pkg="io.leme.store.consensus"/>
+      <allow pkg="io.leme.store.storage.files"/>
+      <allow pkg="io.leme.store.archive.format"/>
+    </subpackage>
+
+    <subpackage name="writer">
+      <allow pkg="io.leme.store.consensus"/>
+      <allow pkg="io.leme.store.storage.files"/>
+      <allow pkg="io.leme.store.telemetry"/>
+      <allow pkg="io.leme.store.archive.format"/>
+      <allow pkg="io.leme.store.archive.writer"/>
+    </subpackage>
+  </subpackage>
+
   <!-- Wires a member: it may see every other package. -->
   <subpackage name="server">
     <allow pkg="io.leme.store"/>

@@ -1,0 +1,44 @@
+package io.leme.store.archive.bucket;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Opens the bucket that a URL names.
+public final class Buckets {
+    private static final Pattern SCHEME = Pattern.compile("([A-Za-z][A-Za-z0-9+.-]*):/.*");
+
+    private Buckets() {}
+
+    /// Reads and writes nothing, so it succeeds while the bucket can't be reached.
+    ///
+    /// @param url the path of a folder, `file:///PATH` or `s3://BUCKET/PREFIX`
+    /// @throws IllegalArgumentException when the URL is malformed
+    public static Bucket open(String url) {
+        if (url.isBlank()) {
+            throw new IllegalArgumentException("the URL is empty");
+        }
+        Matcher scheme = SCHEME.matcher(url);
+        if (!scheme.matches()) {
+            return new FolderBucket(Path.of(url));
+        }
+        return switch (scheme.group(1)) {
+            case "file" -> new FolderBucket(folder(url));
+            default ->
+                    throw new IllegalArgumentException(
+                            ("expected a folder, file:///PATH or s3://BUCKET/PREFIX, but"
+                                            + " the scheme is ")
+                                    + scheme.group(1));
+        };
+    }
+
+    private static Path folder(String url) {
+        try {
+            return Path.of(URI.create(url));
+        } catch (IllegalArgumentException malformed) {
+            throw new IllegalArgumentException(
+                    "expected file:///PATH: " + malformed.getMessage(), malformed);
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package io.leme.store.archive.format;
+
+import io.leme.store.archive.bucket.Bucket;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// Lists the pieces of an archive, from their names alone. Objects with other names are ignored.
+public final class Catalog {
+    private final Bucket bucket;
+
+    /// Takes the segments of a listing.
+    @FunctionalInterface
+    public interface SegmentVisitor {
+        /// Returns whether the listing goes on.
+        boolean visit(SegmentName segment) throws IOException;
+    }
+
+    public Catalog(Bucket bucket) {
+        this.bucket = bucket;
+    }
+
+    /// Oldest first.
+    public List<Timeline> timelines() throws IOException {
+        return bucket.folders().stream().flatMap(name -> Timeline.parse(name).stream()).toList();
+    }
+
+    /// By their indexes.
+    public List<BaseName> bases(Timeline timeline) throws IOException {
+        return all(BaseName.folder(timeline), name -> BaseName.parse(timeline, name));
+    }
+
+    /// By their terms. The last one counts.
+    public List<HeadName> heads(Timeline timeline) throws IOException {
+        return all(HeadName.folder(timeline), name -> HeadName.parse(timeline, name));
+    }
+
+    /// Passes the segments that hold an entry after `index`, ordered by their last entries. They
+    /// may overlap. So a hole before one of them may be covered by a later one.
+    public void segmentsAfter(Timeline timeline, long index, SegmentVisitor visitor)
+            throws IOException {
+        bucket.list(
+                SegmentName.folder(timeline),
+                SegmentName.lowerBound(timeline, index + 1),
+                name -> {
+                    Optional<SegmentName> segment = SegmentName.parse(timeline, name);
+                    return segment.isEmpty() || visitor.visit(segment.get());
+                });
+    }
+
+    private <T> List<T> all(String folder, Function<String, Optional<T>> parser)
+            throws IOException {
+        List<T> pieces = new ArrayList<>();
+        bucket.list(
+                folder,
+                "",
+                name -> {
+                    parser.apply(name).ifPresent(pieces::add);
+                    return true;
+                });
+        return pieces;
+    }
+}

@@ -1,0 +1,66 @@
+package io.leme.store.archive.format;
+
+import io.leme.store.consensus.LogPosition;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/// What a timeline must hold, so that a missing base or last segment is noticed. The leader
+/// replaces it every few seconds, also while nothing changes. The timeline may hold later pieces.
+///
+/// @param end the last entry that was archived
+/// @param completeMillis every write that was answered before this time, by the leader's clock, is
+///   at or before `end`. Of later times the head tells nothing.
+/// @param bases those that are kept, oldest first. Older pieces are about to be deleted.
+/// @param gaps those after the first base, oldest first
+public record Head(
+        HeadName name,
+        long clusterId,
+        LogPosition end,
+        long completeMillis,
+        List<BaseName> bases,
+        List<Gap> gaps) {
+    public Head {
+        bases = List.copyOf(bases);
+        gaps = List.copyOf(gaps);
+    }
+
+    /// Log entries that were deleted before they were archived. A base at `last` follows. The
+    /// moments after `fromMillis` and before `toMillis` can't be restored.
+    public record Gap(long first, long last, long fromMillis, long toMillis) {}
+
+    void writeTo(DataOutputStream out) throws IOException {
+        write(out, clusterId, end.term(), end.index(), completeMillis);
+        out.writeInt(bases.size());
+        for (BaseName base : bases) {
+            write(out, base.index(), base.revision(), base.timeMillis());
+        }
+        out.writeInt(gaps.size());
+        for (Gap gap : gaps) {
+            write(out, gap.first, gap.last, gap.fromMillis, gap.toMillis);
+        }
+    }
+
+    private static void write(DataOutputStream out, long... numbers) throws IOException {
+        for (long number : numbers) {
+            out.writeLong(number);
+        }
+    }
+
+    static Head read(HeadName name, DataInputStream in) throws IOException {
+        long clusterId = in.readLong();
+        var end = new LogPosition(in.readLong(), in.readLong());
+        long completeMillis = in.readLong();
+        List<BaseName> bases = new ArrayList<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            bases.add(new BaseName(name.timeline(), in.readLong(), in.readLong(), in.readLong()));
+        }
+        List<Gap> gaps = new ArrayList<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            gaps.add(new Gap(in.readLong(), in.readLong(), in.readLong(), in.readLong()));
+        }
+        return new Head(name, clusterId, end, completeMillis, bases, gaps);
+    }
+}

@@ -1,0 +1,155 @@
+package io.leme.store.archive.format;
+
+import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
+import com.github.luben.zstd.ZstdOutputStreamNoFinalizer;
+import io.leme.store.base.Digests;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.security.MessageDigest;
+import java.util.Objects;
+
+/// The bytes that all pieces share. Numbers are big-endian, and a text has a length of two bytes.
+///
+/// ```
+/// "LEMEARCH"  version (1 byte)  name  key id     the header
+/// content                                        Zstandard, then encrypted if there is a key id
+/// SHA-256 of all that                            32 bytes
+/// ```
+///
+/// The checksum needs no key, so damage is told from a wrong key. The name in the header reveals a
+/// piece that was renamed, or copied from another timeline.
+final class PieceCodec {
+    private static final long MAGIC = 0x4c454d4541524348L;
+    private static final int VERSION = 1;
+
+    /// The fastest of Zstandard's regular levels: the leader's processors are for its clients.
+    private static final int LEVEL = 1;
+
+    private static final int BUFFER_BYTES = 64 << 10;
+
+    private final PieceCipher cipher;
+
+    interface Encoder {
+        void writeTo(DataOutputStream content) throws IOException;
+    }
+
+    interface Decoder<T> {
+        T read(DataInputStream content) throws IOException;
+    }
+
+    PieceCodec(PieceCipher cipher) {
+        this.cipher = cipher;
+    }
+
+    /// Returns the size of the piece.
+    long write(String name, OutputStream target, Encoder encoder) throws IOException {
+        var summed = new ChecksummedOutput(target);
+        byte[] header = header(name, cipher.keyId());
+        summed.write(header);
+        try (OutputStream sealed = cipher.encrypt(summed, header);
+                var compressed = new ZstdOutputStreamNoFinalizer(sealed, LEVEL);
+                var content =
+                        new DataOutputStream(new BufferedOutputStream(compressed, BUFFER_BYTES))) {
+            encoder.writeTo(content);
+        }
+        byte[] checksum = summed.digest.digest();
+        target.write(checksum);
+        return summed.bytes + checksum.length;
+    }
+
+    /// The decoder sees the content before the checksum is compared.
+    <T> T read(String name, InputStream source, Decoder<T> decoder) throws IOException {
+        var summed = new ChecksummedInput(source);
+        T result;
+        try {
+            result = decode(name, summed, decoder);
+        } catch (IOException | RuntimeException failure) {
+            requireIntact(name, summed);
+            var unreadable =
+                    new BadPieceException(
+                            name,
+                            "cannot be read: "
+                                    + Objects.requireNonNullElse(
+                                            failure.getMessage(), failure.toString()));
+            unreadable.initCause(failure);
+            throw unreadable;
+        }
+        requireIntact(name, summed);
+        return result;
+    }
+
+    private <T> T decode(String name, InputStream source, Decoder<T> decoder) throws IOException {
+        String keyId = readHeader(name, new DataInputStream(source));
+        try (InputStream opened = cipher.decrypt(keyId, source, header(name, keyId));
+                var expanded = new ZstdInputStreamNoFinalizer(opened);
+                var content =
+                        new DataInputStream(new BufferedInputStream(expanded, BUFFER_BYTES))) {
+            T result = decoder.read(content);
+            // A cipher authenticates the end of its stream only when that is read.
+            content.transferTo(OutputStream.nullOutputStream());
+            return result;
+        }
+    }
+
+    /// Returns the id of the key.
+    private static String readHeader(String name, DataInputStream in) throws IOException {
+        if (in.readLong() != MAGIC) {
+            throw new IOException("it is no piece of an archive");
+        }
+        int version = in.readUnsignedByte();
+        if (version != VERSION) {
+            throw new IOException(
+                    "it has version %d, which needs a later release".formatted(version));
+        }
+        String written = in.readUTF();
+        if (!written.equals(name)) {
+            throw new IOException("it was written as " + written);
+        }
+        return in.readUTF();
+    }
+
+    private static byte[] header(String name, String keyId) throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        var out = new DataOutputStream(bytes);
+        out.writeLong(MAGIC);
+        out.writeByte(VERSION);
+        out.writeUTF(name);
+        out.writeUTF(keyId);
+        return bytes.toByteArray();
+    }
+
+    private static void requireIntact(String name, ChecksummedInput input) throws IOException {
+        if (!input.isIntact()) {
+            throw new BadPieceException(name, "is damaged: its checksum does not match");
+        }
+    }
+
+    /// Closing it leaves the target open.
+    private static final class ChecksummedOutput extends OutputStream {
+        private final OutputStream target;
+        private final MessageDigest digest = Digests.sha256();
+        private long bytes;
+
+        ChecksummedOutput(OutputStream target) {
+            this.target = target;
+        }
+
+        @Override
+        public void write(int octet) throws IOException {
+            write(new byte[] {(byte) octet}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] source, int offset, int length) throws IOException {
+            target.write(source, offset, length);
+            digest.update(source, offset, length);
+            bytes += length;
+        }
+    }
+}
