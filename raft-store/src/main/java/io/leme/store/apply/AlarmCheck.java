@@ -2,6 +2,7 @@ package io.leme.store.apply;
 
 import io.leme.store.command.Alarm;
 import io.leme.store.command.AuthChange;
+import io.leme.store.command.BeginTimeline;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
@@ -57,6 +58,7 @@ final class AlarmCheck {
             case Login login -> false;
             case MemberChange change -> false;
             case RaiseFormat raise -> false;
+            case BeginTimeline begin -> false;
         };
     }
 
@@ -76,6 +78,7 @@ final class AlarmCheck {
             case Login login -> false;
             case MemberChange change -> false;
             case RaiseFormat raise -> false;
+            case BeginTimeline begin -> false;
         };
     }
 

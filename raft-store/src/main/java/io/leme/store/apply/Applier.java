@@ -23,9 +23,9 @@ import io.leme.store.storage.Backend;
 import io.leme.store.storage.BackendFactory;
 import io.leme.store.storage.Batch;
 import io.leme.store.storage.IndexedBatch;
+import io.leme.store.storage.Reader;
 import io.leme.store.storage.StateFormat;
 import io.leme.store.storage.Table;
-import io.leme.store.storage.UnknownFormatException;
 import io.leme.store.storage.files.StateDirectory;
 import io.leme.store.storage.memtable.MemTableBackend;
 import io.leme.store.storage.space.UnflushedRows;
@@ -66,54 +66,30 @@ public final class Applier
     private volatile CompactionSweeper sweeper;
     private volatile StatePosition position;
     private KeyCounter counter;
-    private volatile MemberRegistry members;
-    private volatile long format;
+    private volatile ClusterRows cluster;
     private final CompactionStats compactionStats = new CompactionStats();
     private volatile boolean replacing;
     private volatile long replacedBytes;
     private volatile long firstTerm = -1;
 
+    /// The rows about the cluster, which change rarely.
+    private record ClusterRows(MemberRegistry members, long format, long timeline) {
+        static ClusterRows of(Reader rows) {
+            return new ClusterRows(
+                    MemberTable.read(rows), StateFormat.of(rows), TimelineRow.read(rows));
+        }
+    }
+
     /// Opens the state in `root`, or creates a fresh one.
     ///
     /// @param observer called for everything that is applied from now on
-    /// @throws UnknownFormatException when the state was written by a release with another format
+    /// @throws io.leme.store.storage.UnknownFormatException when the state was written by a release
+    ///   with another format
     public Applier(Path root, BackendFactory backends, ApplyObserver observer) {
         this.directory = new StateDirectory(root);
         this.backends = backends;
         this.observer = observer;
-        if (directory.recover()) {
-            chooseState();
-        }
-        startOn(checkedFormat(backends.open(directory.current())));
-    }
-
-    /// Chooses between the current state and a received copy that did not replace it before a
-    /// crash. The newer one is used, because the log may have been deleted for the copy. The
-    /// current state is newer if it went on after a copy that was not needed in the end.
-    private void chooseState() {
-        if (appliedIn(directory.received()) > appliedIn(directory.current())) {
-            directory.swap();
-        } else {
-            directory.drop();
-        }
-    }
-
-    private long appliedIn(Path state) {
-        try (Backend opened = backends.open(state)) {
-            StateFormat.check(opened);
-            return positionOf(opened).appliedIndex();
-        }
-    }
-
-    /// Checks that this release can read the state, and closes it otherwise.
-    private static Backend checkedFormat(Backend opened) {
-        try {
-            StateFormat.checkAndWrite(opened);
-            return opened;
-        } catch (UnknownFormatException unknownFormat) {
-            opened.close();
-            throw unknownFormat;
-        }
+        startOn(StateRecovery.open(directory, backends));
     }
 
     private void startOn(Backend engine) {
@@ -121,8 +97,7 @@ public final class Applier
         sweeper = new CompactionSweeper(backend, compactionStats);
         position = positionOf(backend);
         counter = KeyCounter.of(backend);
-        members = MemberTable.read(backend);
-        format = StateFormat.of(backend);
+        cluster = ClusterRows.of(backend);
         admission.load(backend);
         publisher.publish(backend.snapshot(), position, counter);
     }
@@ -160,8 +135,7 @@ public final class Applier
         rows.seal();
         write(executor.after(), batch);
         if (executor.changesCluster()) {
-            members = MemberTable.read(backend);
-            format = StateFormat.of(backend);
+            cluster = ClusterRows.of(backend);
         }
 
         if (!executor.changes().isEmpty()) {
@@ -177,7 +151,7 @@ public final class Applier
     /// The present position with the time of the next entry.
     private StatePosition timed(List<Envelope> envelopes) {
         StatePosition before = position;
-        return format < StateFormat.STAMPS
+        return format() < StateFormat.STAMPS
                 ? before
                 : before.withTime(Envelope.timeOfEntry(envelopes, before.timeMillis()));
     }
@@ -265,7 +239,7 @@ public final class Applier
     }
 
     private void swap() {
-        if (appliedIn(directory.received()) < position.appliedIndex()) {
+        if (StateRecovery.appliedIn(directory.received(), backends) < position.appliedIndex()) {
             // The state has advanced beyond the copy, and never goes back. It is flushed first,
             // because the log that led here may be gone.
             backend.flush();
@@ -286,7 +260,7 @@ public final class Applier
 
     /// Also checks that the replacement can be opened, before the current state is given up.
     private void requireNewer(Path replacement) {
-        long offered = appliedIn(replacement);
+        long offered = StateRecovery.appliedIn(replacement, backends);
         if (offered < position.appliedIndex()) {
             throw new IllegalArgumentException(
                     "state at entry %d would replace state at entry %d"
@@ -306,12 +280,17 @@ public final class Applier
 
     /// The [StateFormat] in use.
     public long format() {
-        return format;
+        return cluster.format;
+    }
+
+    /// The id in the [TimelineRow].
+    public long timeline() {
+        return cluster.timeline;
     }
 
     /// The members of the cluster that were added or have published themselves.
     public MemberRegistry members() {
-        return members;
+        return cluster.members;
     }
 
     /// The raised alarms, by kind and member.

@@ -4,6 +4,7 @@ import io.leme.store.auth.AuthState;
 import io.leme.store.auth.CallerIdentity;
 import io.leme.store.auth.KeyAccessCheck;
 import io.leme.store.command.AuthChange;
+import io.leme.store.command.BeginTimeline;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
@@ -66,6 +67,7 @@ final class CommandAccessCheck {
             case ExpireLease expire -> Optional.empty();
             case PublishMember member -> Optional.empty();
             case RaiseFormat raise -> Optional.empty();
+            case BeginTimeline begin -> Optional.empty();
             case Login login -> Optional.empty();
         };
     }

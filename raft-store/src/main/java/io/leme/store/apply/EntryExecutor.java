@@ -3,6 +3,7 @@ package io.leme.store.apply;
 import io.leme.store.auth.AuthState;
 import io.leme.store.auth.SimpleTokenProvider;
 import io.leme.store.command.AuthChange;
+import io.leme.store.command.BeginTimeline;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
@@ -112,6 +113,7 @@ final class EntryExecutor {
             case Login login -> login(login);
             case MemberChange change -> change(change);
             case RaiseFormat raise -> raise(raise);
+            case BeginTimeline begin -> begin(begin);
         };
     }
 
@@ -196,6 +198,12 @@ final class EntryExecutor {
         return new Result.Done(keys.revision());
     }
 
+    private Result begin(BeginTimeline begin) {
+        TimelineRow.begin(rows, begin);
+        changesCluster = true;
+        return new Result.Done(keys.revision());
+    }
+
     StatePosition after() {
         return keys.position(entry.index(), entry.term());
     }
@@ -204,7 +212,7 @@ final class EntryExecutor {
         return keys.changes();
     }
 
-    /// Whether the members or the format may have changed.
+    /// Whether the members, the format or the timeline may have changed.
     boolean changesCluster() {
         return changesCluster;
     }

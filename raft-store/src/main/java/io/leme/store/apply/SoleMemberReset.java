@@ -29,6 +29,7 @@ public record SoleMemberReset(MemberRecord self, Set<Long> founders) {
         Batch batch = backend.newBatch();
         var rows = new IndexedBatch(backend, batch);
         MemberTable.keepOnly(rows, self, founders);
+        TimelineRow.clear(rows);
         rows.seal();
         StatePosition.of(backend.get(Table.META, StatePosition.KEY))
                 .at(entry.index(), entry.term())

@@ -3,6 +3,7 @@ package io.leme.store.mvcc;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.command.AuthChange;
+import io.leme.store.command.BeginTimeline;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
@@ -79,6 +80,7 @@ final class NaiveKeySpace {
                     case AuthChange change -> throw new UnsupportedOperationException();
                     case Login login -> throw new UnsupportedOperationException();
                     case RaiseFormat raise -> new Result.Done(revision());
+                    case BeginTimeline begin -> new Result.Done(revision());
                     case MemberChange change -> throw new UnsupportedOperationException();
                 };
         if (!changes.isEmpty()) {

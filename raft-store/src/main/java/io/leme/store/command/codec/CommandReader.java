@@ -6,6 +6,7 @@ import io.leme.store.base.MalformedBytesException;
 import io.leme.store.command.Alarm;
 import io.leme.store.command.AuthChange;
 import io.leme.store.command.Author;
+import io.leme.store.command.BeginTimeline;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
@@ -75,6 +76,7 @@ final class CommandReader {
             case Tags.UPDATE_MEMBER -> new MemberChange.Update(input.fixed64(), list(this::text));
             case Tags.PROMOTE_MEMBER -> new MemberChange.Promote(input.fixed64());
             case Tags.RAISE_FORMAT -> new RaiseFormat(input.varint(), list(input::fixed64));
+            case Tags.BEGIN_TIMELINE -> new BeginTimeline(input.fixed64(), input.fixed64());
             default -> auth(tag);
         };
     }

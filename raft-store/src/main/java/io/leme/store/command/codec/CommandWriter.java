@@ -5,6 +5,7 @@ import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.command.AuthChange;
 import io.leme.store.command.Author;
+import io.leme.store.command.BeginTimeline;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
@@ -107,7 +108,14 @@ final class CommandWriter {
             case AuthChange change -> auth(change);
             case MemberChange change -> member(change);
             case RaiseFormat raise -> format(raise);
+            case BeginTimeline begin -> timeline(begin);
         }
+    }
+
+    private void timeline(BeginTimeline begin) {
+        output.octet(Tags.BEGIN_TIMELINE);
+        output.fixed64(begin.previous());
+        output.fixed64(begin.id());
     }
 
     private void format(RaiseFormat raise) {

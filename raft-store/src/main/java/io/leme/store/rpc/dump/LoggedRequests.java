@@ -3,6 +3,7 @@ package io.leme.store.rpc.dump;
 import static java.util.stream.Collectors.joining;
 
 import io.leme.store.command.AuthChange;
+import io.leme.store.command.BeginTimeline;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
@@ -55,6 +56,7 @@ final class LoggedRequests {
             case MemberChange change -> member(change);
             case PublishMember member -> new Etcd("member_publish", published(member));
             case RaiseFormat raise -> format(raise);
+            case BeginTimeline begin -> timeline(begin);
         };
     }
 
@@ -83,6 +85,13 @@ final class LoggedRequests {
                 "format: " + raise.format() + " members: " + textIds(raise.members()),
                 "{\"format\":\"%s\",\"members\":%s}"
                         .formatted(raise.format(), jsonIds(raise.members())));
+    }
+
+    private static LoggedRequest timeline(BeginTimeline begin) {
+        return new Own(
+                "timeline_begin",
+                "previous: %x ID: %x".formatted(begin.previous(), begin.id()),
+                "{\"previous\":\"%x\",\"ID\":\"%x\"}".formatted(begin.previous(), begin.id()));
     }
 
     private static AlarmRequest.Builder alarm(SwitchAlarm command) {

@@ -3,6 +3,7 @@ package io.leme.store.server.metrics;
 import io.leme.store.base.Histogram;
 import io.leme.store.base.Ticker;
 import io.leme.store.command.AuthChange;
+import io.leme.store.command.BeginTimeline;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
@@ -106,6 +107,7 @@ public final class ApplyLatencyMetrics {
             case PublishMember member -> "";
             case MemberChange change -> "";
             case RaiseFormat raise -> "";
+            case BeginTimeline begin -> "";
         };
     }
 

@@ -4,6 +4,7 @@ import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.command.Alarm;
 import io.leme.store.command.AuthChange;
+import io.leme.store.command.BeginTimeline;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
@@ -51,6 +52,7 @@ public final class Samples {
         samples.put("remove-member", new MemberChange.Remove(-7));
         samples.put("update-member", new MemberChange.Update(7, List.of("http://p:1")));
         samples.put("promote-member", new MemberChange.Promote(7));
+        samples.put("begin-timeline", new BeginTimeline(7, -7));
         samples.put("raise-format", new RaiseFormat(2, List.of(7L, -7L)));
         samples.put("auth-enable", new AuthChange.Enable());
         samples.put("auth-disable", new AuthChange.Disable());

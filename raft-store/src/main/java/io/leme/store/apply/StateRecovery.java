@@ -1,0 +1,49 @@
+package io.leme.store.apply;
+
+import io.leme.store.mvcc.revision.StatePosition;
+import io.leme.store.storage.Backend;
+import io.leme.store.storage.BackendFactory;
+import io.leme.store.storage.StateFormat;
+import io.leme.store.storage.Table;
+import io.leme.store.storage.UnknownFormatException;
+import io.leme.store.storage.files.StateDirectory;
+import java.nio.file.Path;
+
+/// Opens the state of a member at its start, also after a crash while it was being replaced.
+final class StateRecovery {
+    private StateRecovery() {}
+
+    /// @throws UnknownFormatException when this release cannot read the state
+    static Backend open(StateDirectory directory, BackendFactory backends) {
+        if (directory.recover()) {
+            chooseState(directory, backends);
+        }
+        Backend opened = backends.open(directory.current());
+        try {
+            StateFormat.checkAndWrite(opened);
+            return opened;
+        } catch (UnknownFormatException unknownFormat) {
+            opened.close();
+            throw unknownFormat;
+        }
+    }
+
+    /// Chooses between the current state and a received copy that did not replace it before a
+    /// crash. The newer one is used, because the log may have been deleted for the copy. The
+    /// current state is newer if it went on after a copy that was not needed in the end.
+    private static void chooseState(StateDirectory directory, BackendFactory backends) {
+        if (appliedIn(directory.received(), backends) > appliedIn(directory.current(), backends)) {
+            directory.swap();
+        } else {
+            directory.drop();
+        }
+    }
+
+    /// The applied index of a state that is not open.
+    static long appliedIn(Path state, BackendFactory backends) {
+        try (Backend opened = backends.open(state)) {
+            StateFormat.check(opened);
+            return StatePosition.of(opened.get(Table.META, StatePosition.KEY)).appliedIndex();
+        }
+    }
+}
