@@ -227,6 +227,9 @@ class ClientPortTest {
                                                 .build())
                                 .getResponsesCount())
                 .isEqualTo(1);
+        assertThat(new JsonCaller(reader).call("Changes", "{ranges:[{key:<a>}]}"))
+                .contains("value: \"1\"");
+        assertThat(new JsonCaller(reader).call("Locate", "{}")).startsWith("OK");
         assertDenied(() -> keys.put(put("a", "2")));
         assertDenied(() ->
                 keys.txn(

@@ -9,6 +9,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.StatusException;
 import io.grpc.stub.ClientCalls;
 import io.leme.wire.election.ElectionGrpc;
+import io.leme.wire.history.HistoryGrpc;
 import io.leme.wire.lock.LockGrpc;
 import io.leme.wire.rpc.AuthGrpc;
 import io.leme.wire.rpc.ClusterGrpc;
@@ -35,7 +36,8 @@ record JsonCaller(Channel channel) {
                             MaintenanceGrpc.getServiceDescriptor(),
                             AuthGrpc.getServiceDescriptor(),
                             LockGrpc.getServiceDescriptor(),
-                            ElectionGrpc.getServiceDescriptor())
+                            ElectionGrpc.getServiceDescriptor(),
+                            HistoryGrpc.getServiceDescriptor())
                     .flatMap(service -> service.getMethods().stream())
                     .collect(
                             Collectors.toMap(

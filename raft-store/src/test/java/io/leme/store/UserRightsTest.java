@@ -38,6 +38,7 @@ class UserRightsTest {
             Map.ofEntries(
                     Map.entry("Range", "{key:<secret>}"),
                     Map.entry("RangeStream", "{key:<secret>}"),
+                    Map.entry("Changes", "{ranges:[{key:<secret>}]}"),
                     Map.entry("Put", "{key:<secret>}"),
                     Map.entry("DeleteRange", "{key:<secret>}"),
                     Map.entry("Txn", "{compare:[{key:<secret>}]}"),
@@ -53,7 +54,8 @@ class UserRightsTest {
                     Map.entry("Proclaim", "{leader:{key:<secret>,lease:1}}"),
                     Map.entry("Resign", "{leader:{key:<secret>}}"));
 
-    private static final Set<String> OF_ALL_USERS = Set.of("LeaseGrant", "MemberList", "Status");
+    private static final Set<String> OF_ALL_USERS =
+            Set.of("LeaseGrant", "MemberList", "Status", "Locate");
     private static final Map<String, ManagedChannel> CHANNELS = new HashMap<>();
 
     private static RunningStore store;
@@ -139,6 +141,9 @@ class UserRightsTest {
                     false | Range | {key:<r>,range_end:<s0>}
                     false | Range | {key:<r>,range_end:'AA=='}
                     false | Range | {key:<w1>,count_only:true}
+                    true  | Changes | {ranges:[{key:<r>,range_end:<s>},{key:<b1>}]}
+                    false | Changes | {ranges:[{key:<r>,range_end:<s>},{key:<w1>}]}
+                    false | Changes | {ranges:[{key:<r>,range_end:'AA=='}],keys_only:true}
                     true  | Put | {key:<w2>}
                     false | Put | {key:<w2>,prev_kv:true}
                     false | Put | {key:<r2>}

@@ -23,6 +23,7 @@ import io.leme.store.rpc.call.RequireLeaderInterceptor;
 import io.leme.store.rpc.call.SoleWriterInterceptor;
 import io.leme.store.rpc.convert.RequestChecks;
 import io.leme.store.rpc.convert.ResponseHeaderFactory;
+import io.leme.store.rpc.history.HistoryService;
 import io.leme.store.rpc.http2.MessageStreamInterceptor;
 import io.leme.store.rpc.kv.EventLoopReads;
 import io.leme.store.rpc.kv.KvService;
@@ -114,12 +115,13 @@ final class GrpcServices {
                         environment.leadership(),
                         environment.views());
         List<ServerServiceDefinition> all = new ArrayList<>();
-        all.add(keyValues(headers, responseMemoryFull));
+        all.addAll(keyValues(headers, responseMemoryFull));
         otherServices(headers).forEach(service -> all.add(service.bindService()));
         return all;
     }
 
-    private ServerServiceDefinition keyValues(
+    /// The services that read keys, and share the memory for that.
+    private List<ServerServiceDefinition> keyValues(
             ResponseHeaderFactory headers, BooleanSupplier responseMemoryFull) {
         RequestChecks checks = new RequestChecks(settings.cluster().maxTxnOps());
         KvService keyValues =
@@ -130,7 +132,7 @@ final class GrpcServices {
                         services.callers(),
                         headers,
                         current);
-        return keyValues.bind(
+        RangeHandler ranges =
                 new RangeHandler(
                         checks,
                         services.keyValues(),
@@ -138,7 +140,16 @@ final class GrpcServices {
                         headers,
                         eventLoopReads,
                         current,
-                        responseMemoryFull));
+                        responseMemoryFull);
+        HistoryService history =
+                new HistoryService(
+                        services.keyValues(),
+                        services.callers(),
+                        headers,
+                        current,
+                        ranges.heapRanges(),
+                        responseMemoryFull);
+        return List.of(keyValues.bind(ranges), history.bindService());
     }
 
     private List<BindableService> otherServices(ResponseHeaderFactory headers) {

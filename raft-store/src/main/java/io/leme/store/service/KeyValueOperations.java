@@ -77,6 +77,11 @@ public final class KeyValueOperations {
         return serializable && isShort(range) ? readInline(reading) : read(serializable, reading);
     }
 
+    /// Reads linearizably with a function of the caller, which checks the permissions itself.
+    public <A> CompletableFuture<A> read(Function<ReadView, A> reader) {
+        return read(false, reader);
+    }
+
     /// A lookup of one current key may run on the caller's thread, unless it needs the disk.
     public static boolean isShort(Range range) {
         return range.range().isSingle() && range.revision() <= 0;

@@ -25,6 +25,11 @@ public final class CancellableReader implements Reader {
         return new CancellableCursor(rows.cursor(table, from, until));
     }
 
+    @Override
+    public Cursor reverseCursor(Table table, Bytes from, Bytes until) {
+        return new CancellableCursor(rows.reverseCursor(table, from, until));
+    }
+
     private final class CancellableCursor implements Cursor {
         private final Cursor cursor;
 
@@ -36,6 +41,12 @@ public final class CancellableReader implements Reader {
         public boolean next() {
             check.run();
             return cursor.next();
+        }
+
+        @Override
+        public boolean seek(Bytes target) {
+            check.run();
+            return cursor.seek(target);
         }
 
         @Override

@@ -10,6 +10,16 @@ public interface ChangeCursor extends AutoCloseable {
     /// Moves to the next change; false when there is none.
     boolean next();
 
+    /// As [Cursor#seek].
+    default boolean seek(Bytes target) {
+        while (next()) {
+            if (key().compareTo(target) >= 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     Bytes key();
 
     /// Null for a deletion.

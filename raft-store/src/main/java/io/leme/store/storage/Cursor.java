@@ -8,6 +8,17 @@ public interface Cursor extends AutoCloseable {
     /// Moves to the next row; false when there is none.
     boolean next();
 
+    /// Moves on to the first row whose key is not below `target`; false when there is none. The
+    /// cursor must stand on a row below `target`, and must not be a reverse one.
+    default boolean seek(Bytes target) {
+        while (next()) {
+            if (key().compareTo(target) >= 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     Bytes key();
 
     /// The value of the current row, valid until the cursor moves. Values are fetched only by this

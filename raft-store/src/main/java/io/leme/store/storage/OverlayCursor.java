@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 public final class OverlayCursor implements Cursor {
     private final ChangeCursor changes;
     private final Cursor below;
+    private final boolean reverse;
 
     /// The next keys of both cursors; null at their ends.
     private @Nullable Bytes changedKey;
@@ -22,6 +23,12 @@ public final class OverlayCursor implements Cursor {
     private boolean closed;
 
     public OverlayCursor(ChangeCursor changes, Cursor below) {
+        this(changes, below, false);
+    }
+
+    /// @param reverse whether both cursors go from the last row to the first
+    public OverlayCursor(ChangeCursor changes, Cursor below, boolean reverse) {
+        this.reverse = reverse;
         this.changes = changes;
         this.below = below;
         advanceChanges();
@@ -30,17 +37,38 @@ public final class OverlayCursor implements Cursor {
 
     @Override
     public boolean next() {
-        if (closed) {
-            throw new IllegalStateException("cursor is closed");
-        }
+        requireOpen();
         if (onBelow) {
             advanceBelow();
         } else if (onChange) {
             advanceChanges();
         }
+        return chooseRow();
+    }
+
+    @Override
+    public boolean seek(Bytes target) {
+        requireOpen();
+        if (changedKey != null && changedKey.compareTo(target) < 0) {
+            changedKey = changes.seek(target) ? changes.key() : null;
+        }
+        if (belowKey != null && belowKey.compareTo(target) < 0) {
+            belowKey = below.seek(target) ? below.key() : null;
+        }
+        return chooseRow();
+    }
+
+    private void requireOpen() {
+        if (closed) {
+            throw new IllegalStateException("cursor is closed");
+        }
+    }
+
+    /// Stands on the first row that is not hidden, from where both cursors are.
+    private boolean chooseRow() {
         onChange = false;
         while (changedKey != null) {
-            int order = belowKey == null ? -1 : changedKey.compareTo(belowKey);
+            int order = belowKey == null ? -1 : compare(changedKey, belowKey);
             if (order > 0) {
                 break;
             }
@@ -56,6 +84,10 @@ public final class OverlayCursor implements Cursor {
         }
         onBelow = belowKey != null;
         return onBelow;
+    }
+
+    private int compare(Bytes one, Bytes other) {
+        return reverse ? other.compareTo(one) : one.compareTo(other);
     }
 
     private void advanceChanges() {

@@ -11,4 +11,9 @@ public interface Reader {
     /// The rows with `from <= key < until`, in key order; no upper bound when `until` is null. The
     /// caller closes it.
     Cursor cursor(Table table, Bytes from, @Nullable Bytes until);
+
+    /// The same rows from the last to the first. Only snapshots support this.
+    default Cursor reverseCursor(Table table, Bytes from, Bytes until) {
+        throw new UnsupportedOperationException("only a snapshot is read in reverse");
+    }
 }

@@ -35,6 +35,14 @@ final class HeapSnapshot implements Snapshot {
         return new HeapCursor(rows(table, from, until).entrySet().iterator(), closeGuard);
     }
 
+    @Override
+    public Cursor reverseCursor(Table table, Bytes from, Bytes until) {
+        requireOpen();
+        closeGuard.enter();
+        return new HeapCursor(
+                rows(table, from, until).descendingMap().entrySet().iterator(), closeGuard);
+    }
+
     private NavigableMap<Bytes, Bytes> rows(Table table, Bytes from, @Nullable Bytes until) {
         if (until == null) {
             return tables.of(table).tailMap(from, true);

@@ -108,7 +108,10 @@ final class GrpcMaintenance implements Maintenance {
                         wire.getHeader().getMemberId(),
                         wire.getHeader().getRevision()),
                 wire.getVersion(),
-                new MemberStatus.Size(wire.getDbSize(), wire.getDbSizeInUse()),
+                new MemberStatus.Size(
+                        wire.getDbSize(),
+                        wire.getDbSizeInUse(),
+                        Math.max(0, wire.getDbSizeQuota())),
                 new MemberStatus.RaftPosition(
                         wire.getLeader(),
                         wire.getRaftTerm(),

@@ -26,7 +26,12 @@ public record MemberStatus(
 
     /// @param totalBytes size of the database on disk
     /// @param usedBytes the part of it that is in use
-    public record Size(long totalBytes, long usedBytes) {}
+    /// @param quotaBytes the size at which the member refuses writes; 0 if it reports none
+    public record Size(long totalBytes, long usedBytes, long quotaBytes) {
+        public Size(long totalBytes, long usedBytes) {
+            this(totalBytes, usedBytes, 0);
+        }
+    }
 
     /// @param leaderId unsigned member id; 0 if the member knows no leader
     public record RaftPosition(long leaderId, long term, long committedIndex, long appliedIndex) {}

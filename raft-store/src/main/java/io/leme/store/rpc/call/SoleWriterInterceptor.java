@@ -33,6 +33,8 @@ public final class SoleWriterInterceptor implements ServerInterceptor {
                     "etcdserverpb.Auth/Authenticate",
                     "v3electionpb.Election/Leader",
                     "v3electionpb.Election/Observe",
+                    "lemepb.History/Locate",
+                    "lemepb.History/Changes",
                     "grpc.health.v1.Health/Check",
                     "grpc.health.v1.Health/List",
                     "grpc.health.v1.Health/Watch");

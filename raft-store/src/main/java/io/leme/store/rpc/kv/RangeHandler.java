@@ -69,6 +69,11 @@ public final class RangeHandler {
         this.responseMemoryFull = responseMemoryFull;
     }
 
+    /// The memory for responses that are built on the heap, which other reads share.
+    public BytePool heapRanges() {
+        return heapRanges;
+    }
+
     List<ServerMethodDefinition<?, ?>> methods() {
         return List.of(
                 ServerMethodDefinition.create(

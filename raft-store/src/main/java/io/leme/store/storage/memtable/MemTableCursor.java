@@ -12,48 +12,56 @@ import org.jspecify.annotations.Nullable;
 final class MemTableCursor implements ChangeCursor {
     private final MemTable rows;
     private final int rowCount;
-    private final int[] sortedIndex;
-    private final int end;
-    private int next;
+    private final SortedIndex index;
+    private final int[] sorted;
+    private final boolean reverse;
+
+    /// The places in `sorted` that have not been passed.
+    private int first;
+
+    private int end;
     private int row = MemTable.NONE;
     private boolean closed;
 
-    private MemTableCursor(MemTable rows, int rowCount, int[] sortedIndex, int from, int end) {
+    /// The rows of `table` with `from <= key < until`.
+    ///
+    /// @param reverse whether they are read from the last to the first
+    record Span(Table table, Bytes from, @Nullable Bytes until, boolean reverse) {}
+
+    private MemTableCursor(MemTable rows, int rowCount, Span span) {
         this.rows = rows;
         this.rowCount = rowCount;
-        this.sortedIndex = sortedIndex;
-        this.next = from;
-        this.end = end;
-        rows.retain();
+        this.index = rows.sortedIndex(span.table);
+        this.sorted = index.upTo(rowCount);
+        this.reverse = span.reverse;
+        this.first = index.lowerBound(sorted, span.from);
+        this.end = span.until == null ? sorted.length : index.lowerBound(sorted, span.until);
     }
 
-    /// Returns a cursor over `below` and, hiding its rows, the rows of `table` with `from <= key <
-    /// until` as of the time when there were `rowCount` rows. The caller holds a reference to
-    /// `rows`.
-    static Cursor over(
-            Cursor below,
-            MemTable rows,
-            int rowCount,
-            Table table,
-            Bytes from,
-            @Nullable Bytes until) {
-        SortedIndex index = rows.sortedIndex(table);
-        int[] sortedIndex = index.upTo(rowCount);
-        int first = index.lowerBound(sortedIndex, from);
-        int end = until == null ? sortedIndex.length : index.lowerBound(sortedIndex, until);
-        return first >= end
-                ? below
-                : new OverlayCursor(
-                        new MemTableCursor(rows, rowCount, sortedIndex, first, end), below);
+    /// Returns a cursor over `below` and, hiding its rows, those of `span` as of the time when
+    /// there were `rowCount` rows. The caller holds a reference to `rows`.
+    static Cursor over(Cursor below, MemTable rows, int rowCount, Span span) {
+        var changes = new MemTableCursor(rows, rowCount, span);
+        if (changes.first >= changes.end) {
+            return below;
+        }
+        rows.retain();
+        return new OverlayCursor(changes, below, span.reverse);
     }
 
     @Override
     public boolean next() {
         row = MemTable.NONE;
-        while (row == MemTable.NONE && next < end) {
-            row = rows.asOf(sortedIndex[next++], rowCount);
+        while (row == MemTable.NONE && first < end) {
+            row = rows.asOf(sorted[reverse ? --end : first++], rowCount);
         }
         return row != MemTable.NONE;
+    }
+
+    @Override
+    public boolean seek(Bytes target) {
+        first = index.lowerBound(sorted, target);
+        return next();
     }
 
     @Override

@@ -40,6 +40,12 @@ final class MemTableSnapshot implements Snapshot {
     }
 
     @Override
+    public Cursor reverseCursor(Table table, Bytes from, Bytes until) {
+        requireOpen();
+        return superVersion.reverseCursor(table, from, until, rowCount);
+    }
+
+    @Override
     public Reader inMemory() {
         return new InMemory();
     }

@@ -124,12 +124,20 @@ final class SuperVersion {
 
     /// Iterates over the rows as of the time when the active memtable had `rowCount` rows.
     Cursor cursor(Table table, Bytes from, @Nullable Bytes until, int rowCount) {
-        Cursor cursor = engineSnapshot.cursor(table, from, until);
-        if (immutable != null) {
-            cursor =
-                    MemTableCursor.over(
-                            cursor, immutable, immutable.rowCount(), table, from, until);
-        }
-        return MemTableCursor.over(cursor, active, rowCount, table, from, until);
+        var span = new MemTableCursor.Span(table, from, until, false);
+        return overlay(engineSnapshot.cursor(table, from, until), span, rowCount);
+    }
+
+    Cursor reverseCursor(Table table, Bytes from, Bytes until, int rowCount) {
+        var span = new MemTableCursor.Span(table, from, until, true);
+        return overlay(engineSnapshot.reverseCursor(table, from, until), span, rowCount);
+    }
+
+    private Cursor overlay(Cursor engine, MemTableCursor.Span span, int rowCount) {
+        Cursor below =
+                immutable == null
+                        ? engine
+                        : MemTableCursor.over(engine, immutable, immutable.rowCount(), span);
+        return MemTableCursor.over(below, active, rowCount, span);
     }
 }

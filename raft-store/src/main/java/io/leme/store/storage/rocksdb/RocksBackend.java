@@ -24,8 +24,6 @@ import org.rocksdb.ReadOptions;
 import org.rocksdb.ReadTier;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.RocksIterator;
-import org.rocksdb.Slice;
 import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
@@ -197,14 +195,16 @@ public final class RocksBackend implements Backend {
     }
 
     Cursor cursor(Table table, Bytes from, @Nullable Bytes until, ReadOptions readOptions) {
+        return cursor(table, new RocksCursor.Bounds(from, until, false), readOptions);
+    }
+
+    Cursor cursor(Table table, RocksCursor.Bounds bounds, ReadOptions readOptions) {
         closeGuard.enter();
-        var own = new ReadOptions(readOptions);
-        Slice bound = until == null ? null : new Slice(until.unsafeArray());
-        if (bound != null) {
-            own.setIterateUpperBound(bound);
-        }
-        RocksIterator iterator = database.newIterator(families.toRead(table), own);
-        return new RocksCursor(iterator, own, from, bound, closeGuard);
+        return new RocksCursor(
+                bounds,
+                readOptions,
+                own -> database.newIterator(families.toRead(table), own),
+                closeGuard);
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.leme.store.storage.Cursor;
 import io.leme.store.storage.StorageException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
@@ -20,38 +21,72 @@ final class RocksCursor implements Cursor {
 
     private final RocksIterator iterator;
     private final ReadOptions options;
-    private final @Nullable Slice until;
+    private final @Nullable Slice lower;
+    private final @Nullable Slice upper;
     private final CloseGuard closeGuard;
-    private final Bytes from;
+    private final Bounds bounds;
     private byte[] key = new byte[INITIAL_KEY_BYTES];
     private byte[] value = new byte[INITIAL_VALUE_BYTES];
     private boolean started;
     private boolean closed;
 
-    /// Takes ownership of `options` and `until`, which the iterator uses. The caller has entered
-    /// `closeGuard` on behalf of this cursor.
+    /// The rows with `from <= key < until`.
+    ///
+    /// @param reverse whether they are read from the last to the first
+    record Bounds(Bytes from, @Nullable Bytes until, boolean reverse) {}
+
+    /// The caller has entered `closeGuard` on behalf of this cursor.
+    ///
+    /// @param open creates the iterator with a copy of `shared` that has the bounds
     RocksCursor(
-            RocksIterator iterator,
-            ReadOptions options,
-            Bytes from,
-            @Nullable Slice until,
+            Bounds bounds,
+            ReadOptions shared,
+            Function<ReadOptions, RocksIterator> open,
             CloseGuard closeGuard) {
-        this.iterator = iterator;
-        this.options = options;
-        this.from = from;
-        this.until = until;
+        this.bounds = bounds;
         this.closeGuard = closeGuard;
+        this.options = new ReadOptions(shared);
+        this.lower = bounds.reverse ? new Slice(bounds.from.unsafeArray()) : null;
+        this.upper = bounds.until == null ? null : new Slice(bounds.until.unsafeArray());
+        if (lower != null) {
+            options.setIterateLowerBound(lower);
+        }
+        if (upper != null) {
+            options.setIterateUpperBound(upper);
+        }
+        this.iterator = open.apply(options);
     }
 
     @Override
     public boolean next() {
         requireOpen();
-        if (started) {
-            iterator.next();
+        if (!started) {
+            start();
+        } else if (bounds.reverse) {
+            iterator.prev();
         } else {
-            iterator.seek(from.unsafeArray());
-            started = true;
+            iterator.next();
         }
+        return isOnRow();
+    }
+
+    private void start() {
+        started = true;
+        if (bounds.reverse) {
+            iterator.seekToLast();
+        } else {
+            iterator.seek(bounds.from.unsafeArray());
+        }
+    }
+
+    @Override
+    public boolean seek(Bytes target) {
+        requireOpen();
+        iterator.seek(target.unsafeArray());
+        return isOnRow();
+    }
+
+    private boolean isOnRow() {
         if (iterator.isValid()) {
             return true;
         }
@@ -103,8 +138,11 @@ final class RocksCursor implements Cursor {
         closed = true;
         iterator.close();
         options.close();
-        if (until != null) {
-            until.close();
+        if (lower != null) {
+            lower.close();
+        }
+        if (upper != null) {
+            upper.close();
         }
         closeGuard.leave();
     }

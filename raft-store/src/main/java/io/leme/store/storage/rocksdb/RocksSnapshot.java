@@ -61,6 +61,12 @@ final class RocksSnapshot implements Snapshot {
     }
 
     @Override
+    public Cursor reverseCursor(Table table, Bytes from, Bytes until) {
+        return backend.cursor(
+                table, new RocksCursor.Bounds(from, until, true), options(Access.WITH_FILL));
+    }
+
+    @Override
     public Reader inMemory() {
         return new InMemory();
     }

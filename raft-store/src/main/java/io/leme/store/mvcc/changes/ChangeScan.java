@@ -1,0 +1,183 @@
+package io.leme.store.mvcc.changes;
+
+import io.leme.store.base.Bytes;
+import io.leme.store.command.VersionedKeyValue;
+import io.leme.store.error.StoreError;
+import io.leme.store.error.StoreErrorException;
+import io.leme.store.mvcc.ReadView;
+import io.leme.store.mvcc.Stamps;
+import io.leme.store.mvcc.range.KeyReader;
+import io.leme.store.mvcc.revision.Event;
+import io.leme.store.mvcc.revision.EventRow;
+import io.leme.store.mvcc.revision.Stamp;
+import io.leme.store.mvcc.revision.StoredVersion;
+import io.leme.store.storage.Cursor;
+import io.leme.store.storage.Reader;
+import io.leme.store.storage.Table;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
+
+/// Reads one page of changes from a view.
+public final class ChangeScan {
+    /// Ends a page whose rows are few but large, as those of format 1 can be.
+    private static final long MAX_SCANNED_BYTES = 64L << 20;
+
+    private final ReadView view;
+    private final Reader rows;
+    private final Stamps stamps;
+    private final ChangeQuery query;
+    private final KeyUnion keys;
+    private final LongPredicate hasRoom;
+
+    private final List<StampedEvent> changes = new ArrayList<>();
+    private @Nullable EventPosition next;
+    private long bytes;
+    private long scanned;
+    private long scannedBytes;
+
+    private ChangeScan(ReadView view, ChangeQuery query, LongPredicate hasRoom) {
+        this.view = view;
+        this.rows = view.rows();
+        this.stamps = new Stamps(view);
+        this.query = query;
+        this.keys = new KeyUnion(query.keys());
+        this.hasRoom = hasRoom;
+    }
+
+    /// A page looks at one event at least, so a caller always makes progress.
+    ///
+    /// @param hasRoom whether a page with so many bytes of keys and values may grow
+    /// @throws StoreErrorException when a requested revision is compacted or in the future
+    public static ChangePage read(ReadView view, ChangeQuery query, LongPredicate hasRoom) {
+        var scan = new ChangeScan(view, query, hasRoom);
+        scan.run(scan.lowest(), scan.highest());
+        return new ChangePage(scan.changes, scan.next, scan.scanned);
+    }
+
+    /// The compact revision itself is left out, because the versions that it replaced are gone.
+    private EventPosition lowest() {
+        ChangeQuery.Revisions asked = query.revisions();
+        EventPosition start = asked.newestFirst() ? null : asked.start();
+        if (start == null && asked.from() == 0) {
+            return new EventPosition(view.compactRevision() + 1, 0);
+        }
+        EventPosition lowest =
+                start != null && start.revision() >= asked.from()
+                        ? start
+                        : new EventPosition(asked.from(), 0);
+        if (lowest.revision() <= view.compactRevision()) {
+            throw new StoreErrorException(StoreError.COMPACTED);
+        }
+        return lowest;
+    }
+
+    private EventPosition highest() {
+        ChangeQuery.Revisions asked = query.revisions();
+        view.requireReadable(asked.to());
+        long to = asked.to() == 0 ? view.revision() : asked.to();
+        EventPosition start = asked.newestFirst() ? asked.start() : null;
+        return start != null && start.revision() <= to
+                ? start
+                : new EventPosition(to, Long.MAX_VALUE);
+    }
+
+    /// Both positions are inclusive.
+    private void run(EventPosition lowest, EventPosition highest) {
+        if (lowest.revision() > highest.revision()) {
+            return;
+        }
+        if (query.keys().size() > 1 || !query.keys().getFirst().isSingle()) {
+            scan(lowest, highest);
+            return;
+        }
+        LongPredicate scanRevision =
+                revision -> {
+                    scan(
+                            revision == lowest.revision() ? lowest : new EventPosition(revision, 0),
+                            revision == highest.revision()
+                                    ? highest
+                                    : new EventPosition(revision, Long.MAX_VALUE));
+                    return next == null;
+                };
+        var revisions =
+                new KeyRevisions(
+                        rows,
+                        query.keys().getFirst().from(),
+                        lowest.revision(),
+                        highest.revision(),
+                        scanRevision);
+        if (query.revisions().newestFirst()) {
+            revisions.visitNewestFirst();
+        } else {
+            revisions.visitOldestFirst();
+        }
+    }
+
+    private void scan(EventPosition lowest, EventPosition highest) {
+        Bytes from = lowest.toRowKey();
+        Bytes until = highest.toRowKey().successor();
+        try (Cursor events =
+                query.revisions().newestFirst()
+                        ? rows.reverseCursor(Table.REVISIONS, from, until)
+                        : rows.cursor(Table.REVISIONS, from, until)) {
+            while (events.next()) {
+                if (scanned > 0 && isFull()) {
+                    next = EventPosition.of(events.key());
+                    return;
+                }
+                ByteBuffer row = events.value();
+                scanned++;
+                scannedBytes += row.remaining();
+                Bytes key = EventRow.keyOf(row);
+                if (keys.contains(key)) {
+                    add(key, events.key(), row);
+                }
+            }
+        }
+    }
+
+    private boolean isFull() {
+        ChangeQuery.Limits limits = query.limits();
+        return changes.size() >= limits.count()
+                || bytes >= limits.bytes()
+                || scanned >= limits.scanned()
+                || scannedBytes >= MAX_SCANNED_BYTES
+                || !hasRoom.test(bytes);
+    }
+
+    private void add(Bytes key, Bytes rowKey, ByteBuffer row) {
+        Event.Kind kind = EventRow.isDelete(row) ? Event.Kind.DELETE : Event.Kind.PUT;
+        StoredVersion version = EventRow.version(rowKey, row, rows);
+        boolean creates = kind == Event.Kind.PUT && version.create() == version.mod();
+        StoredVersion before =
+                query.withPrevious() && !creates
+                        ? new KeyReader(rows).superseded(key, version.mod())
+                        : null;
+        var event =
+                new Event(
+                        kind,
+                        keyValue(key, version),
+                        Optional.ofNullable(before).map(old -> keyValue(key, old)));
+        changes.add(new StampedEvent(event, version.sub(), stamp(version, row)));
+    }
+
+    private VersionedKeyValue keyValue(Bytes key, StoredVersion version) {
+        VersionedKeyValue kv =
+                (query.withValues() ? version : version.withValue(Bytes.EMPTY)).toKeyValue(key);
+        bytes += key.length() + kv.value().length();
+        return kv;
+    }
+
+    private Optional<Stamp> stamp(StoredVersion version, ByteBuffer row) {
+        if (version.sub() == 0) {
+            return Optional.ofNullable(EventRow.stampOf(version.mod(), row));
+        }
+        boolean known =
+                !changes.isEmpty() && changes.getLast().event().kv().modRevision() == version.mod();
+        return known ? changes.getLast().stamp() : stamps.of(version.mod());
+    }
+}

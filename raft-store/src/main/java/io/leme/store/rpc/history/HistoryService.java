@@ -1,0 +1,107 @@
+package io.leme.store.rpc.history;
+
+import io.grpc.Context;
+import io.grpc.StatusException;
+import io.grpc.stub.StreamObserver;
+import io.leme.store.base.BytePool;
+import io.leme.store.command.Range;
+import io.leme.store.error.StoreErrorException;
+import io.leme.store.mvcc.ReadView;
+import io.leme.store.mvcc.changes.ChangeQuery;
+import io.leme.store.mvcc.changes.ChangeScan;
+import io.leme.store.rpc.call.CallerCredentials;
+import io.leme.store.rpc.call.Responder;
+import io.leme.store.rpc.convert.ResponseHeaderFactory;
+import io.leme.store.rpc.telemetry.CurrentStages;
+import io.leme.store.service.Caller;
+import io.leme.store.service.CallerAuthenticator;
+import io.leme.store.service.KeyValueOperations;
+import io.leme.wire.history.ChangesRequest;
+import io.leme.wire.history.ChangesResponse;
+import io.leme.wire.history.HistoryGrpc;
+import io.leme.wire.history.LocateRequest;
+import io.leme.wire.history.LocateResponse;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+
+/// Leme's History service.
+public final class HistoryService extends HistoryGrpc.HistoryImplBase {
+    private final KeyValueOperations keyValues;
+    private final CallerAuthenticator callers;
+    private final ResponseHeaderFactory headers;
+    private final CurrentStages current;
+    private final BytePool heapRanges;
+    private final BooleanSupplier responseMemoryFull;
+
+    /// @param heapRanges the memory for responses that are built on the heap
+    /// @param responseMemoryFull whether the responses that wait for clients fill their buffers
+    public HistoryService(
+            KeyValueOperations keyValues,
+            CallerAuthenticator callers,
+            ResponseHeaderFactory headers,
+            CurrentStages current,
+            BytePool heapRanges,
+            BooleanSupplier responseMemoryFull) {
+        this.keyValues = keyValues;
+        this.callers = callers;
+        this.headers = headers;
+        this.current = current;
+        this.heapRanges = heapRanges;
+        this.responseMemoryFull = responseMemoryFull;
+    }
+
+    @Override
+    public void locate(LocateRequest request, StreamObserver<LocateResponse> observer) {
+        read(
+                observer,
+                (caller, view) -> {
+                    caller.requireUser();
+                    return Locations.find(request, view)
+                            .setHeader(headers.at(view.revision()))
+                            .build();
+                });
+    }
+
+    @Override
+    public void changes(ChangesRequest request, StreamObserver<ChangesResponse> observer) {
+        ChangeQuery query;
+        try {
+            query = ChangeConverter.query(request);
+        } catch (StatusException invalid) {
+            observer.onError(invalid);
+            return;
+        }
+        BytePool.Claim claim = heapRanges.newShare().newClaim();
+        Context.current().addListener(_ -> claim.close(), Runnable::run);
+        var memory = new PageMemory(claim, responseMemoryFull);
+        read(
+                observer,
+                (caller, view) -> {
+                    query.keys().forEach(keys -> caller.requireRead(Range.of(keys)));
+                    ChangesResponse response =
+                            ChangeConverter.response(ChangeScan.read(view, query, memory::hasRoom))
+                                    .setHeader(headers.at(view.revision()))
+                                    .setCompactRevision(Math.max(0, view.compactRevision()))
+                                    .build();
+                    memory.requireRoomToSend(response.getSerializedSize());
+                    return response;
+                });
+    }
+
+    private <RespT> void read(
+            StreamObserver<RespT> observer, BiFunction<Caller, ReadView, RespT> reader) {
+        Caller caller;
+        try {
+            caller = CallerCredentials.caller(callers);
+        } catch (StoreErrorException refused) {
+            observer.onError(Responder.error(refused));
+            return;
+        }
+        Responder.send(
+                keyValues.read(view -> reader.apply(caller, view)),
+                Function.identity(),
+                observer,
+                current);
+    }
+}
