@@ -33,6 +33,8 @@ import io.leme.store.server.StoreExecutors;
 import io.leme.store.server.metrics.OperationMetrics;
 import io.leme.store.server.metrics.PeerMetrics;
 import io.leme.store.server.metrics.StoreMetrics;
+import io.leme.store.service.cluster.FormatUpgrade;
+import io.leme.store.service.cluster.RevisionClock;
 import io.leme.store.storage.UnknownFormatException;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import io.leme.store.storage.rocksdb.RocksLatencyMetrics;
@@ -43,6 +45,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -162,7 +165,13 @@ public final class StoreServer implements AutoCloseable {
                                 state,
                                 halt,
                                 RatisSettingsFactory.retention(settings)));
-        GroupCommit proposals = proposals(node, hub);
+        var clock =
+                new RevisionClock(
+                        InstantSource.system(),
+                        Ticker.SYSTEM,
+                        state::format,
+                        () -> state.position().timeMillis());
+        GroupCommit proposals = proposals(node, hub, clock);
         node.leadership().addListener(new LeaderLog());
         leases.start(proposals, node.leadership(), tasks);
         storeMetrics.consensus(node.leadership(), proposals);
@@ -180,7 +189,8 @@ public final class StoreServer implements AutoCloseable {
                         state, node.space(), services.maintenanceServices().quota(), threads));
         var membership = new MembershipTasks(settings, node, services.members(), state, threads);
         var _ = membership.start(tasks, events).thenRun(() -> removed.complete(null));
-        membership.upgradeFormat(tasks, events.counts(), proposals);
+        membership.compareClocks(tasks, clock);
+        FormatUpgrade upgrade = membership.upgradeFormat(tasks, events.counts(), proposals);
         storeMetrics.members(services.members()::isLearner);
         storeMetrics.quota(settings.member().maintenance().quotaBytes(), root);
         storeMetrics.services(services, events.counts());
@@ -188,7 +198,7 @@ public final class StoreServer implements AutoCloseable {
         new PeerMetrics(metrics, node.leadership().self(), node.peerStats())
                 .register(services.members()::ids);
         ports.open(services, node, state);
-        publish(membership, proposals, node);
+        publish(membership, proposals, node, upgrade);
         stalls = node::stall;
     }
 
@@ -211,7 +221,7 @@ public final class StoreServer implements AutoCloseable {
                 cause -> halt.halt("the watch hub failed", cause));
     }
 
-    private GroupCommit proposals(RatisNode node, WatchHub hub) {
+    private GroupCommit proposals(RatisNode node, WatchHub hub, RevisionClock clock) {
         ClusterSettings cluster = settings.cluster();
         LeaderHistory leaders = new LeaderHistory(Ticker.SYSTEM, cluster.electionTimeout());
         node.leadership().addListener(leaders);
@@ -226,13 +236,17 @@ public final class StoreServer implements AutoCloseable {
                                         cluster.maxRequestBytes(), cluster.electionTimeout()),
                                 leaders,
                                 GroupCommitEnvironment.ofThisMachine(
-                                        hub::backlogReads, threads.answers, threads.timers)));
+                                        clock::envelopeMillis,
+                                        hub::backlogReads,
+                                        threads.answers,
+                                        threads.timers)));
         node.leadership().addListener(proposals);
         events.join(proposals);
         return proposals;
     }
 
-    private void publish(MembershipTasks membership, Proposer proposer, RatisNode node) {
+    private void publish(
+            MembershipTasks membership, Proposer proposer, RatisNode node, FormatUpgrade upgrade) {
         MemberSettings member = settings.member();
         PublishMember self =
                 new PublishMember(
@@ -242,13 +256,15 @@ public final class StoreServer implements AutoCloseable {
                         ports.advertisedClientUrls());
         CompletableFuture<Void> published = membership.publish(proposer, self);
         var _ =
-                published.runAfterBoth(
-                        ports.acceptClientsWhenCaughtUp(node, tasks, published),
-                        () -> {
-                            MemberPorts.logConnections(node.peerStats());
-                            LOG.info("ready to serve client requests");
-                            ready.complete(null);
-                        });
+                published
+                        .thenCompose(_ -> upgrade.beforeClients())
+                        .runAfterBoth(
+                                ports.acceptClientsWhenCaughtUp(node, tasks, published, upgrade),
+                                () -> {
+                                    MemberPorts.logConnections(node.peerStats());
+                                    LOG.info("ready to serve client requests");
+                                    ready.complete(null);
+                                });
     }
 
     private static List<String> texts(List<URI> urls) {

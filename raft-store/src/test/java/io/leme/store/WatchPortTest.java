@@ -45,7 +45,7 @@ class WatchPortTest {
 
     @BeforeEach
     void start() throws Exception {
-        store = RunningStore.start(directory, "http");
+        store = RunningStore.start(directory, "http", "--max-storage-format=2");
         channel =
                 NettyChannelBuilder.forAddress("127.0.0.1", store.clientPort)
                         .usePlaintext()

@@ -69,6 +69,11 @@ public record Author(Bytes encoded) {
         return new Author(output.toBytes());
     }
 
+    /// For a caller that has said nothing about itself.
+    public static Author ofStoreUser(String storeUser) {
+        return of(storeUser, "", "", "", "", "");
+    }
+
     private static void write(ArrayOutput output, String text, int maxBytes) {
         byte[] bytes = text.getBytes(UTF_8);
         int length = Math.min(bytes.length, maxBytes);
@@ -81,6 +86,11 @@ public record Author(Bytes encoded) {
 
     private static boolean isContinuation(byte utf8) {
         return (utf8 & 0xc0) == 0x80;
+    }
+
+    /// The same author with another [#storeUser].
+    public Author withStoreUser(String storeUser) {
+        return of(storeUser, user(), client(), verb(), auditId(), impersonator());
     }
 
     public boolean isNone() {

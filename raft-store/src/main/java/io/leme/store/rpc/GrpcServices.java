@@ -14,6 +14,7 @@ import io.leme.store.config.StoreSettings;
 import io.leme.store.rpc.ClientPort.MaintenanceServices;
 import io.leme.store.rpc.ClientPort.Services;
 import io.leme.store.rpc.call.AuthInterceptor;
+import io.leme.store.rpc.call.AuthorInterceptor;
 import io.leme.store.rpc.call.CredentialsForwarder;
 import io.leme.store.rpc.call.InboundMemory;
 import io.leme.store.rpc.call.LearnerInterceptor;
@@ -184,7 +185,9 @@ final class GrpcServices {
     LoopbackServer recipeLoopback(List<ServerServiceDefinition> basic) {
         return LoopbackServer.open(
                 basic,
-                List.of(new AuthInterceptor(services.callers(), CredentialsForwarder::commonName)),
+                List.of(
+                        new AuthInterceptor(services.callers(), CredentialsForwarder::commonName),
+                        AuthorInterceptor.forForwardedCalls()),
                 maxMessageBytes(settings));
     }
 
@@ -232,11 +235,13 @@ final class GrpcServices {
         return LoopbackServer.open(definitions, all.reversed(), maxMessageBytes(settings));
     }
 
-    /// The interceptors that decide what a caller may do, in gRPC's order: the last one runs first.
+    /// The interceptors that find out who a caller is and what it may do, in gRPC's order: the last
+    /// one runs first.
     ///
     /// @param commonName finds the common name of a caller
     List<ServerInterceptor> authorization(Function<ServerCall<?, ?>, Optional<String>> commonName) {
         List<ServerInterceptor> all = new ArrayList<>();
+        all.add(AuthorInterceptor.forClients(commonName));
         soleWriter(commonName).ifPresent(all::add);
         boolean namesUser = settings.member().security().certificatesNameUsers();
         all.add(

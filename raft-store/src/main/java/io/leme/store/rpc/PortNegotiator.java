@@ -4,6 +4,7 @@ import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.InternalProtocolNegotiator;
+import io.leme.store.rpc.call.CommonName;
 import io.leme.store.rpc.call.InboundMemory;
 import io.leme.store.rpc.http.Http1Handler;
 import io.leme.store.rpc.http.Http2RequestHandler;
@@ -106,6 +107,7 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
                         .set(MessageStreamFactory.KEY, streams);
         if (session != null) {
             attributesBuilder.set(Grpc.TRANSPORT_ATTR_SSL_SESSION, session);
+            CommonName.addTo(attributesBuilder, session);
         }
         Attributes attributes = attributesBuilder.build();
         FrameCoalescer frames = new FrameCoalescer();

@@ -13,6 +13,7 @@ import io.leme.store.ratis.config.RatisSettings.Address;
 import io.leme.store.rpc.ClientPort;
 import io.leme.store.rpc.PortEnvironment;
 import io.leme.store.service.BoundedExecutor;
+import io.leme.store.service.cluster.FormatUpgrade;
 import io.leme.store.telemetry.CallTracer;
 import io.leme.store.telemetry.Metrics;
 import io.leme.store.tracing.OtlpCallTracer;
@@ -89,8 +90,12 @@ public final class MemberPorts {
     ///
     /// @param published completes when a member that lost its data votes again; such a member
     ///   accepts clients only then
+    /// @param upgrade may raise the format before the first client is accepted
     public CompletableFuture<Void> acceptClientsWhenCaughtUp(
-            RatisNode node, PeriodicTasks tasks, CompletableFuture<Void> published) {
+            RatisNode node,
+            PeriodicTasks tasks,
+            CompletableFuture<Void> published,
+            FormatUpgrade upgrade) {
         ClusterSettings cluster = settings.cluster();
         CatchUpWait wait =
                 new CatchUpWait(
@@ -106,7 +111,10 @@ public final class MemberPorts {
                         cluster.electionTimeout(),
                         tasks::submitAfter);
         CompletableFuture<Void> accepting =
-                wait.start().runAfterBoth(node.replayed(), clientPort()::acceptClients);
+                wait.start()
+                        .thenCompose(_ -> node.replayed())
+                        .thenCompose(_ -> upgrade.beforeClients())
+                        .thenRun(clientPort()::acceptClients);
         node.leadership().addListener(wait);
         return accepting;
     }

@@ -11,12 +11,14 @@ import io.leme.store.consensus.Proposer;
 import io.leme.store.consensus.Voter;
 import io.leme.store.ratis.RatisNode;
 import io.leme.store.server.metrics.AppliedCounters;
+import io.leme.store.service.cluster.ClockComparison;
 import io.leme.store.service.cluster.FirstStartCheck;
 import io.leme.store.service.cluster.FormatUpgrade;
 import io.leme.store.service.cluster.KnownCluster;
 import io.leme.store.service.cluster.Members;
 import io.leme.store.service.cluster.PeerAddresses;
 import io.leme.store.service.cluster.RaftMembershipReconciler;
+import io.leme.store.service.cluster.RevisionClock;
 import io.leme.store.service.cluster.SelfRemoval;
 import io.leme.store.service.cluster.StatusExchange;
 import io.leme.store.storage.StateFormat;
@@ -27,12 +29,13 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Wires and runs what follows the members of the cluster: the format they agree to, their
-/// addresses, Raft's membership, this member's vote, and its stop after it was removed.
+/// Wires and runs what follows the members of the cluster: the format they agree to, their clocks
+/// and addresses, Raft's membership, this member's vote, and its stop after it was removed.
 public final class MembershipTasks {
     private static final Logger LOG = LoggerFactory.getLogger(MembershipTasks.class);
     private static final Duration CHECK = Duration.ofMillis(200);
@@ -91,21 +94,38 @@ public final class MembershipTasks {
                         () -> LOG.info("the member has been permanently removed from the cluster"));
     }
 
-    /// Begins format 2 when a large value is put, so that a cluster without any can go back to a
-    /// release of format 1.
-    public void upgradeFormat(PeriodicTasks tasks, AppliedCounters applied, Proposer proposer) {
-        var formats =
-                new FormatUpgrade.Formats(
-                        maxFormat,
-                        () ->
-                                applied.hasLargeValues()
-                                        ? StateFormat.SEPARATE_VALUES
-                                        : StateFormat.FIRST,
-                        state::format);
+    public FormatUpgrade upgradeFormat(
+            PeriodicTasks tasks, AppliedCounters applied, Proposer proposer) {
+        var formats = new FormatUpgrade.Formats(maxFormat, applied::hasLargeValues, state::format);
         var upgrade =
                 new FormatUpgrade(
-                        formats, node.leadership(), members::ids, node.peerCalls(), proposer);
+                        formats,
+                        node.leadership(),
+                        members::ids,
+                        node.peerCalls(),
+                        node.readIndex(),
+                        proposer);
         tasks.schedule(EXCHANGE, upgrade::run);
+        return upgrade;
+    }
+
+    public void compareClocks(PeriodicTasks tasks, RevisionClock clock) {
+        var comparison =
+                new ClockComparison(
+                        clock,
+                        node.leadership(),
+                        () -> members.ids().stream().filter(members::isVoter).toList(),
+                        node.peerCalls());
+        comparison.run();
+        tasks.schedule(EXCHANGE, comparison::run);
+        node.leadership()
+                .addListener(
+                        new Leadership.Listener() {
+                            @Override
+                            public void leaderChanged(OptionalLong leader) {
+                                tasks.submit(comparison::run);
+                            }
+                        });
     }
 
     /// Completes when the cluster knows `self`. A member that had lost its data votes again then,

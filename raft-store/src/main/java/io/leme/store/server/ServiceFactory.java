@@ -10,6 +10,7 @@ import io.leme.store.base.Ticker;
 import io.leme.store.config.ClusterSettings;
 import io.leme.store.config.MemberSettings;
 import io.leme.store.config.StoreSettings;
+import io.leme.store.consensus.AuthoredProposer;
 import io.leme.store.consensus.Proposer;
 import io.leme.store.lease.LeaseClock;
 import io.leme.store.offline.bolt.BoltWriter;
@@ -49,7 +50,7 @@ public final class ServiceFactory {
     private final StoreSettings settings;
     private final RatisNode node;
     private final Applier state;
-    private final Proposer proposer;
+    private final AuthoredProposer proposer;
     private final StoreExecutors threads;
     private final BoundedExecutor reads;
     private final RandomGenerator random;
@@ -59,7 +60,7 @@ public final class ServiceFactory {
             StoreSettings settings,
             RatisNode node,
             Applier state,
-            Proposer proposer,
+            AuthoredProposer proposer,
             StoreExecutors threads,
             RandomGenerator random) {
         this.settings = settings;

@@ -48,12 +48,6 @@ public final class EnvelopeCodec {
         return Math.toIntExact(counter.count());
     }
 
-    /// The most that `author` adds to a command.
-    public static int encodedSize(Author author) {
-        int length = author.encoded().length();
-        return CountingOutput.varintSize(length + 1L) + length;
-    }
-
     /// Decodes the envelopes of a log entry, at least one, from the buffer's position to its limit.
     ///
     /// @throws MalformedBytesException when the bytes are not envelopes of a known version

@@ -2,14 +2,15 @@ package io.leme.store.consensus.groupcommit;
 
 import io.leme.store.base.AlignedTimer;
 import io.leme.store.base.Ticker;
+import io.leme.store.command.Author;
 import io.leme.store.command.Command;
 import io.leme.store.command.Envelope;
 import io.leme.store.command.Result;
 import io.leme.store.command.codec.EnvelopeCodec;
+import io.leme.store.consensus.AuthoredProposer;
 import io.leme.store.consensus.EntryLog;
 import io.leme.store.consensus.EntryLog.Outcome;
 import io.leme.store.consensus.Leadership;
-import io.leme.store.consensus.Proposer;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.telemetry.CallStages;
@@ -24,6 +25,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Puts many commands into one log entry (group commit).
@@ -39,16 +41,19 @@ import org.jspecify.annotations.Nullable;
 /// and [#applied] on the apply thread. One lock guards the queue and the entries in flight. It is
 /// not held while an entry is encoded or submitted, or a caller answered. Callers are answered on
 /// [CompletionExecutors].
-public final class GroupCommit implements Proposer, Leadership.Listener, AutoCloseable {
+public final class GroupCommit implements AuthoredProposer, Leadership.Listener, AutoCloseable {
     private static final Duration RESUBMIT_DELAY = Duration.ofMillis(20);
     private static final Duration TIMEOUT_CHECK = Duration.ofMillis(100);
-    private static final int ENVELOPE_OVERHEAD = 64;
+
+    /// With room for the longest author, so that the size limit is the same for all callers.
+    private static final int ENVELOPE_OVERHEAD = 64 + Author.MAX_BYTES;
 
     private final long self;
     private final EntryLog log;
     private final GroupCommitLimits limits;
     private final LeaderHistory leaders;
     private final Ticker ticker;
+    private final LongSupplier timeMillis;
     private final CompletionExecutors completions;
     private final ScheduledExecutorService timers;
     private final LongAdder failed = new LongAdder();
@@ -74,6 +79,7 @@ public final class GroupCommit implements Proposer, Leadership.Listener, AutoClo
         this.limits = limits;
         this.leaders = leaders;
         this.ticker = environment.ticker();
+        this.timeMillis = environment.timeMillis();
         this.completions = environment.completions();
         this.timers = environment.timers();
         this.queue = new ProposalQueue(limits);
@@ -98,7 +104,7 @@ public final class GroupCommit implements Proposer, Leadership.Listener, AutoClo
     }
 
     @Override
-    public CompletableFuture<Result> propose(Command command) {
+    public CompletableFuture<Result> propose(Command command, Author author) {
         int bytes = EnvelopeCodec.encodedSize(command);
         int maxBytes = Math.min(limits.maxRequestBytes(), log.maxEntryBytes() - ENVELOPE_OVERHEAD);
         if (bytes > maxBytes) {
@@ -107,7 +113,12 @@ public final class GroupCommit implements Proposer, Leadership.Listener, AutoClo
 
         Proposal proposal =
                 new Proposal(
-                        command, bytes, completions.executorFor(command), ticker.nanos(), lock);
+                        command,
+                        author,
+                        bytes + author.encoded().length(),
+                        completions.executorFor(command),
+                        ticker.nanos(),
+                        lock);
         lock.lock();
         try {
             if (closed) {
@@ -264,8 +275,7 @@ public final class GroupCommit implements Proposer, Leadership.Listener, AutoClo
     }
 
     private void submit(InFlightEntry entry) {
-        List<Command> commands = entry.proposals.stream().map(Proposal::command).toList();
-        byte[] encoded = EnvelopeCodec.encode(new Envelope(self, entry.sequence, commands));
+        byte[] encoded = EnvelopeCodec.encode(entry.envelope(self, timeMillis.getAsLong()));
         var _ =
                 log.submit(encoded)
                         .whenComplete((outcome, failure) -> {

@@ -5,26 +5,31 @@ import io.leme.store.telemetry.ProcessorLoad;
 import java.util.OptionalLong;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.DoubleSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/// Clock, processor load, executors and watch statistics that [GroupCommit] gets from its process.
+/// Clocks, processor load, executors and watch statistics that [GroupCommit] gets from its process.
 ///
+/// @param timeMillis the time for an envelope; [io.leme.store.command.Envelope#NO_TIME] as long as
+///   a member may not know envelopes with a time
 /// @param load part of all processors' time that was in use lately, see [BatchDelay]
 /// @param watcherReads reads by clients of waiting watchers, see [WatchBackpressure]
 /// @param completions completes callers' futures
 /// @param timers runs short tasks
 public record GroupCommitEnvironment(
         Ticker ticker,
+        LongSupplier timeMillis,
         DoubleSupplier load,
         Supplier<OptionalLong> watcherReads,
         CompletionExecutors completions,
         ScheduledExecutorService timers) {
-    /// With the clock and the processor load of this machine.
+    /// With the ticker and the processor load of this machine.
     public static GroupCommitEnvironment ofThisMachine(
+            LongSupplier timeMillis,
             Supplier<OptionalLong> watcherReads,
             CompletionExecutors completions,
             ScheduledExecutorService timers) {
         return new GroupCommitEnvironment(
-                Ticker.SYSTEM, ProcessorLoad.SYSTEM, watcherReads, completions, timers);
+                Ticker.SYSTEM, timeMillis, ProcessorLoad.SYSTEM, watcherReads, completions, timers);
     }
 }

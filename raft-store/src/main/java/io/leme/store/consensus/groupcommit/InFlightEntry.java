@@ -1,5 +1,8 @@
 package io.leme.store.consensus.groupcommit;
 
+import io.leme.store.command.Author;
+import io.leme.store.command.Command;
+import io.leme.store.command.Envelope;
 import io.leme.store.telemetry.CallStages;
 import java.util.List;
 
@@ -29,5 +32,18 @@ final class InFlightEntry {
         this.proposals = proposals;
         this.bytes = proposals.stream().mapToLong(Proposal::bytes).sum();
         this.leftNanos = leftNanos;
+    }
+
+    /// Needs no lock.
+    ///
+    /// @param timeMillis [Envelope#NO_TIME] for an envelope without time and authors
+    Envelope envelope(long origin, long timeMillis) {
+        var commands = new Command[proposals.size()];
+        var authors = new Author[commands.length];
+        for (int i = 0; i < commands.length; i++) {
+            commands[i] = proposals.get(i).command();
+            authors[i] = timeMillis == Envelope.NO_TIME ? Author.NONE : proposals.get(i).author();
+        }
+        return new Envelope(origin, sequence, timeMillis, List.of(commands), List.of(authors));
     }
 }

@@ -1,5 +1,6 @@
 package io.leme.store.consensus.groupcommit;
 
+import io.leme.store.command.Author;
 import io.leme.store.command.Command;
 import io.leme.store.command.Result;
 import io.leme.store.error.StoreErrorException;
@@ -14,17 +15,25 @@ import org.jspecify.annotations.Nullable;
 /// A command on its way through [GroupCommit], and the future of its caller.
 final class Proposal extends CompletableFuture<Result> implements StageRecorder {
     private final Command command;
+    private final Author author;
     private final int bytes;
     private final Executor executor;
     private final long createdNanos;
     private final Lock lock;
     private @Nullable InFlightEntry entry;
 
-    /// @param bytes encoded size of the command
+    /// @param bytes encoded size of the command and its author
     /// @param executor completes the future
     /// @param lock guards the entry
-    Proposal(Command command, int bytes, Executor executor, long createdNanos, Lock lock) {
+    Proposal(
+            Command command,
+            Author author,
+            int bytes,
+            Executor executor,
+            long createdNanos,
+            Lock lock) {
         this.command = command;
+        this.author = author;
         this.bytes = bytes;
         this.executor = executor;
         this.createdNanos = createdNanos;
@@ -33,6 +42,10 @@ final class Proposal extends CompletableFuture<Result> implements StageRecorder 
 
     Command command() {
         return command;
+    }
+
+    Author author() {
+        return author;
     }
 
     int bytes() {

@@ -1,21 +1,24 @@
 package io.leme.store.rpc.call;
 
 import io.leme.store.auth.CallerIdentity;
+import io.leme.store.command.Author;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.Login;
 import io.leme.store.command.Result;
+import io.leme.store.consensus.AuthoredProposer;
 import io.leme.store.consensus.Proposer;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.service.CallerAuthenticator;
 import java.util.concurrent.CompletableFuture;
 
-/// Proposes commands on behalf of the current call's user while authentication is on.
+/// Proposes commands with the author of the current call, and on behalf of its user while
+/// authentication is on.
 public final class CallerProposer implements Proposer {
-    private final Proposer proposer;
+    private final AuthoredProposer proposer;
     private final CallerAuthenticator callers;
 
-    public CallerProposer(Proposer proposer, CallerAuthenticator callers) {
+    public CallerProposer(AuthoredProposer proposer, CallerAuthenticator callers) {
         this.proposer = proposer;
         this.callers = callers;
     }
@@ -28,16 +31,20 @@ public final class CallerProposer implements Proposer {
     /// A proposer bound to the user of the current call. It may also be used when the call has
     /// moved to another thread.
     public Proposer bound() {
+        Author author = AuthorInterceptor.current();
         if (!callers.isAuthOn()) {
-            return proposer;
+            return author.isNone() ? proposer : command -> proposer.propose(command, author);
         }
         try {
             CallerIdentity user = CallerCredentials.caller(callers).identity();
+            Author authenticated =
+                    user.user().isEmpty() ? author : author.withStoreUser(user.user());
             return command ->
                     proposer.propose(
                             command instanceof Login
                                     ? command
-                                    : new CallerCommand(user.user(), user.authRevision(), command));
+                                    : new CallerCommand(user.user(), user.authRevision(), command),
+                            authenticated);
         } catch (StoreErrorException refused) {
             // A client whose token has ended may send it along when it logs in again.
             return command ->

@@ -1,6 +1,6 @@
 package io.leme.store.rpc.call;
 
-import io.grpc.Grpc;
+import io.grpc.Attributes;
 import io.grpc.ServerCall;
 import io.leme.common.x509.ParsedCertificate;
 import io.netty.channel.ChannelPipeline;
@@ -14,7 +14,15 @@ import javax.net.ssl.SSLSession;
 
 /// Reads the common name from the certificate that a client has presented.
 public final class CommonName {
+    private static final Attributes.Key<String> ATTRIBUTE = Attributes.Key.create("common name");
+
     private CommonName() {}
+
+    /// Adds the name to the attributes of a connection, so that its calls need not parse the
+    /// certificate.
+    public static void addTo(Attributes.Builder connection, SSLSession session) {
+        of(session).ifPresent(name -> connection.set(ATTRIBUTE, name));
+    }
 
     /// Empty without TLS, without a certificate, and for a certificate without a common name.
     public static Optional<String> of(ChannelPipeline connection) {
@@ -24,8 +32,7 @@ public final class CommonName {
 
     /// Empty without TLS, without a certificate, and for a certificate without a common name.
     public static Optional<String> of(ServerCall<?, ?> call) {
-        return Optional.ofNullable(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION))
-                .flatMap(CommonName::of);
+        return Optional.ofNullable(call.getAttributes().get(ATTRIBUTE));
     }
 
     private static Optional<String> of(SSLSession session) {

@@ -8,11 +8,13 @@ import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
+import io.leme.store.command.Author;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/// Forwards the credentials of the current call to the in-process calls that are made on its
-/// behalf. The common name travels under a metadata key that is ignored on the client port.
+/// Forwards the credentials and the author of the current call to the in-process calls that are
+/// made on its behalf. The common name travels under a metadata key that is ignored on the client
+/// port.
 public final class CredentialsForwarder implements ClientInterceptor {
     /// Binary, because a text key would turn each letter outside of ASCII into a question mark, and
     /// so one user into another.
@@ -23,6 +25,7 @@ public final class CredentialsForwarder implements ClientInterceptor {
     public <ReqT, RespT> ClientCall<ReqT, RespT> interceptCall(
             MethodDescriptor<ReqT, RespT> method, CallOptions options, Channel next) {
         CallerCredentials current = CallerCredentials.current();
+        Author author = AuthorInterceptor.current();
         return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
             @Override
             public void start(Listener<RespT> listener, Metadata metadata) {
@@ -30,6 +33,7 @@ public final class CredentialsForwarder implements ClientInterceptor {
                 current.commonName()
                         .ifPresent(name ->
                                 metadata.put(COMMON_NAME, name.getBytes(StandardCharsets.UTF_8)));
+                AuthorInterceptor.forward(author, metadata);
                 super.start(listener, metadata);
             }
         };

@@ -1,22 +1,26 @@
 package io.leme.store.service.cluster;
 
 import io.leme.store.command.RaiseFormat;
+import io.leme.store.command.Result;
 import io.leme.store.consensus.Leadership;
 import io.leme.store.consensus.PeerCalls;
 import io.leme.store.consensus.Proposer;
+import io.leme.store.consensus.ReadIndex;
+import io.leme.store.storage.StateFormat;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Raises the format of the state when the cluster has a use for a later one, and every member
-/// agrees to it. The leader asks them; one that does not answer counts as not agreeing, like a
-/// member of a release that does not know the question.
+/// Raises the format of the state as soon as every member agrees to a later one. The leader asks
+/// them; one that does not answer counts as not agreeing, like a member of a release that does not
+/// know the question.
 ///
-/// [#run] has to be called once a second by one thread.
+/// [#run] has to be called once a second.
 public final class FormatUpgrade {
     private static final Logger LOG = LoggerFactory.getLogger(FormatUpgrade.class);
 
@@ -29,16 +33,17 @@ public final class FormatUpgrade {
     private final Leadership leadership;
     private final Supplier<List<Long>> members;
     private final PeerCalls peers;
+    private final ReadIndex readIndex;
     private final Proposer proposer;
     private CompletableFuture<?> attempt = CompletableFuture.completedFuture(null);
 
     /// The highest format that the state was seen to have. A format never goes down.
-    private long reached;
+    private long reached = StateFormat.FIRST;
 
     /// @param allowed the highest format that this member agrees to
-    /// @param useful the format that the writes which this member has applied would gain from
+    /// @param hasLargeValues whether this member has applied a put that would gain from format 2
     /// @param inUse the format of the state
-    public record Formats(int allowed, LongSupplier useful, LongSupplier inUse) {}
+    public record Formats(int allowed, BooleanSupplier hasLargeValues, LongSupplier inUse) {}
 
     /// @param members the ids of all members, with learners and this one
     /// @param proposer proposes for the member itself, not for a client
@@ -47,36 +52,63 @@ public final class FormatUpgrade {
             Leadership leadership,
             Supplier<List<Long>> members,
             PeerCalls peers,
+            ReadIndex readIndex,
             Proposer proposer) {
         this.formats = formats;
         this.leadership = leadership;
         this.members = members;
         this.peers = peers;
+        this.readIndex = readIndex;
         this.proposer = proposer;
         peers.serve(
                 HIGHEST_FORMAT,
                 _ -> CompletableFuture.completedFuture(new byte[] {(byte) formats.allowed}));
     }
 
-    public void run() {
-        long wanted = Math.min(formats.allowed, formats.useful.getAsLong());
-        if (wanted <= reached) {
-            return;
-        }
+    public synchronized void run() {
         long inUse = formats.inUse.getAsLong();
         if (inUse > reached) {
             reached = inUse;
             LOG.info("the state has format {}", inUse);
         }
-        if (wanted > inUse && leadership.isLeader() && attempt.isDone()) {
-            List<Long> asked = members.get();
-            attempt =
-                    agreed(wanted, asked)
-                            .thenCompose(format ->
-                                    format > inUse
-                                            ? proposer.propose(new RaiseFormat(format, asked))
-                                            : CompletableFuture.completedFuture(null));
+        if (leadership.isLeader()) {
+            begin();
         }
+    }
+
+    private void begin() {
+        if (attempt.isDone() && useful(formats.allowed) > formats.inUse.getAsLong()) {
+            // A new leader may not have applied the addition of a member yet.
+            attempt = readIndex.await().thenCompose(_ -> raise(members.get()));
+        }
+    }
+
+    /// Completes when a member that is alone has raised the format, or has failed to, so that the
+    /// first write of a client gets a stamp. With other members it completes at once.
+    public synchronized CompletableFuture<?> beforeClients() {
+        if (members.get().size() != 1) {
+            run();
+            return CompletableFuture.completedFuture(null);
+        }
+        begin();
+        return attempt.handle((_, _) -> null);
+    }
+
+    private CompletableFuture<Result> raise(List<Long> asked) {
+        return agreed(formats.allowed, asked)
+                .thenApply(this::useful)
+                .thenCompose(format ->
+                        format > formats.inUse.getAsLong()
+                                ? proposer.propose(new RaiseFormat(format, asked))
+                                : CompletableFuture.completedFuture(null));
+    }
+
+    /// Format 2 alone waits for a large value, so that a cluster without any can go back to a
+    /// release of format 1.
+    private long useful(long agreed) {
+        boolean idle =
+                agreed == StateFormat.SEPARATE_VALUES && !formats.hasLargeValues.getAsBoolean();
+        return idle ? StateFormat.FIRST : agreed;
     }
 
     /// The highest format up to `wanted` that all agree to. Fails if one does not answer.

@@ -108,6 +108,7 @@ final class GroupCommitInterleavingTest {
                         new LeaderHistory(ticker, TIMEOUT),
                         new GroupCommitEnvironment(
                                 ticker,
+                                () -> Envelope.NO_TIME,
                                 () -> 0,
                                 OptionalLong::empty,
                                 new CompletionExecutors(Runnable::run),

@@ -31,6 +31,7 @@ class GroupCommitTest {
     private final LeaderHistory leaders = new LeaderHistory(ticker, Duration.ofSeconds(1));
     private final ManualTimers timers = new ManualTimers();
     private final GroupCommit proposals = proposals(1);
+    private long timeMillis = Envelope.NO_TIME;
 
     private GroupCommit proposals(int largeCommands) {
         return new GroupCommit(
@@ -48,6 +49,7 @@ class GroupCommitTest {
                 leaders,
                 new GroupCommitEnvironment(
                         ticker,
+                        () -> timeMillis,
                         () -> 0,
                         OptionalLong::empty,
                         new CompletionExecutors(Runnable::run),

@@ -171,7 +171,7 @@ class AuthInterceptorTest {
     @Test
     void anEndedTokenHindersNoLogin() throws Exception {
         var done = CompletableFuture.<Result>completedFuture(new Result.Done(1));
-        var proposer = new CallerProposer(_ -> done, callers(PATIENCE));
+        var proposer = new CallerProposer((_, _) -> done, callers(PATIENCE));
         Context call =
                 new CallerCredentials(Optional.of("ended.1"), Optional.empty()).addTo(Context.ROOT);
 

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.store.command.Command;
 import io.leme.store.command.RaiseFormat;
 import io.leme.store.command.Result;
+import io.leme.store.error.StoreError;
+import io.leme.store.error.StoreErrorException;
 import io.leme.store.service.AppointedLeadership;
 import io.leme.store.service.DirectCalls;
+import io.leme.store.service.OpenGate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -18,32 +21,33 @@ final class FormatUpgradeTest {
     private final DirectCalls calls = new DirectCalls();
     private final List<Command> proposed = new ArrayList<>();
     private final CompletableFuture<Result> outcome = new CompletableFuture<>();
-    private long useful = 2;
+    private List<Long> members = MEMBERS;
+    private boolean hasLargeValues;
     private long inUse = 1;
-    private final FormatUpgrade leader = member(1, 2);
-    private final FormatUpgrade follower = member(2, 2);
+    private final FormatUpgrade leader = member(1, 3);
+    private final FormatUpgrade follower = member(2, 3);
 
     @Test
     void theLeaderProposesOnceWhenEveryMemberAgrees() {
         leader.run();
         var _ = member(3, 1);
         leader.run();
-        var _ = member(3, 3);
+        var _ = member(3, 4);
         follower.run();
         assertThat(proposed).isEmpty();
 
         leader.run();
         leader.run();
-        inUse = 2;
+        inUse = 3;
         outcome.complete(new Result.Done(1));
         leader.run();
 
-        assertThat(proposed).containsExactly(new RaiseFormat(2, MEMBERS));
+        assertThat(proposed).containsExactly(new RaiseFormat(3, MEMBERS));
     }
 
     @Test
     void aCommandWithoutEffectIsProposedAgain() {
-        var _ = member(3, 2);
+        var _ = member(3, 3);
         outcome.complete(new Result.Done(1));
 
         leader.run();
@@ -53,22 +57,53 @@ final class FormatUpgradeTest {
     }
 
     @Test
-    void nothingIsProposedWithoutAUseOrAgainstTheLeadersOwnLimit() {
+    void formatTwoAloneWaitsForALargeValue() {
         var _ = member(3, 2);
+        leader.run();
+        assertThat(proposed).isEmpty();
+
+        hasLargeValues = true;
+        leader.run();
+
+        assertThat(proposed).containsExactly(new RaiseFormat(2, MEMBERS));
+    }
+
+    @Test
+    void nothingIsProposedAgainstTheLeadersOwnLimit() {
+        var _ = member(3, 3);
+        hasLargeValues = true;
 
         member(1, 1).run();
-        useful = 1;
-        leader.run();
 
         assertThat(proposed).isEmpty();
     }
 
+    @Test
+    void clientsWaitForTheFormatOfASoleMemberEvenIfItFails() {
+        members = List.of(1L);
+
+        CompletableFuture<?> accepted = leader.beforeClients();
+        assertThat(proposed).containsExactly(new RaiseFormat(3, members));
+        assertThat(accepted).isNotDone();
+        outcome.completeExceptionally(new StoreErrorException(StoreError.NO_LEADER));
+
+        assertThat(accepted).isCompleted();
+    }
+
+    @Test
+    void clientsDoNotWaitForOtherMembers() {
+        var _ = member(3, 3);
+
+        assertThat(leader.beforeClients()).isCompleted();
+    }
+
     private FormatUpgrade member(long id, int allowed) {
         return new FormatUpgrade(
-                new FormatUpgrade.Formats(allowed, () -> useful, () -> inUse),
+                new FormatUpgrade.Formats(allowed, () -> hasLargeValues, () -> inUse),
                 new AppointedLeadership(id, 1),
-                () -> MEMBERS,
+                () -> members,
                 calls.of(id),
+                new OpenGate(),
                 command -> {
                     proposed.add(command);
                     return outcome;

@@ -1,0 +1,18 @@
+package io.leme.store.consensus;
+
+import io.leme.store.command.Author;
+import io.leme.store.command.Command;
+import io.leme.store.command.Result;
+import java.util.concurrent.CompletableFuture;
+
+/// A [Proposer] that also records who has caused a command.
+public interface AuthoredProposer extends Proposer {
+    /// As [#propose(Command)]. The author is dropped while the state has no format with stamps, and
+    /// does not count towards the size of the request.
+    CompletableFuture<Result> propose(Command command, Author author);
+
+    @Override
+    default CompletableFuture<Result> propose(Command command) {
+        return propose(command, Author.NONE);
+    }
+}
