@@ -42,6 +42,7 @@ public record StateRestore(long revisionBump, boolean markCompacted) {
         if (before.appliedIndex() > FIRST_INDEX) {
             new LeaseTable(rows).forgetImportedTimes();
         }
+        TimelineRow.clear(rows);
         rows.seal();
         before.at(FIRST_INDEX, FIRST_TERM)
                 .withRevisions(revision, markCompacted ? revision : before.compactRevision())
