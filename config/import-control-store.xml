@@ -225,8 +225,26 @@
   <subpackage name="archive">
     <allow pkg="io.leme.store.archive.bucket"/>
 
-    <!-- The only place that names Zstandard. -->
+    <!-- The only place that names the AWS SDK. -->
+    <subpackage name="bucket">
+      <allow pkg="software.amazon.awssdk"/>
+    </subpackage>
+
+    <subpackage name="restore">
+      <allow pkg="io.leme.store.command"/>
+      <allow pkg="io.leme.store.mvcc"/>
+      <allow pkg="io.leme.store.apply"/>
+      <allow pkg="io.leme.store.consensus"/>
+      <disallow pkg="io.leme.store.storage.rocksdb"/>
+      <allow pkg="io.leme.store.storage"/>
+      <allow pkg="io.leme.store.offline"/>
+      <allow pkg="io.leme.store.archive.format"/>
+      <allow pkg="io.leme.store.archive.restore"/>
+    </subpackage>
+
+    <!-- The only place that names Zstandard and Tink. -->
     <subpackage name="format">
+      <allow pkg="com.google.crypto.tink"/>
       <allow pkg="com.github.luben.zstd"/>
       <allow pkg="io.leme.store.consensus"/>
       <allow pkg="io.leme.store.storage.files"/>
