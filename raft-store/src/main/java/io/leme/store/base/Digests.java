@@ -7,6 +7,10 @@ import java.security.NoSuchAlgorithmException;
 public final class Digests {
     private Digests() {}
 
+    public static MessageDigest md5() {
+        return of("MD5");
+    }
+
     public static MessageDigest sha1() {
         return of("SHA-1");
     }

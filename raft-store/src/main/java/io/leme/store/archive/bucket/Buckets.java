@@ -2,6 +2,7 @@ package io.leme.store.archive.bucket;
 
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -16,6 +17,11 @@ public final class Buckets {
     /// @param url the path of a folder, `file:///PATH` or `s3://BUCKET/PREFIX`
     /// @throws IllegalArgumentException when the URL is malformed
     public static Bucket open(String url) {
+        return open(url, System.getenv());
+    }
+
+    /// The same, with AWS's variables from `environment`.
+    public static Bucket open(String url, Map<String, String> environment) {
         if (url.isBlank()) {
             throw new IllegalArgumentException("the URL is empty");
         }
@@ -25,6 +31,7 @@ public final class Buckets {
         }
         return switch (scheme.group(1)) {
             case "file" -> new FolderBucket(folder(url));
+            case "s3" -> S3Bucket.open(url, environment);
             default ->
                     throw new IllegalArgumentException(
                             ("expected a folder, file:///PATH or s3://BUCKET/PREFIX, but"

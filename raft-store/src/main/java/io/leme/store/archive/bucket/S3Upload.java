@@ -1,0 +1,140 @@
+package io.leme.store.archive.bucket;
+
+import io.leme.store.base.Digests;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.model.CompletedPart;
+
+/// Writes one object of unknown size, and holds one part of it in memory. An object of a single
+/// part takes one request, and a larger one is a multipart upload. It appears only at [#complete].
+final class S3Upload extends OutputStream {
+    /// S3 takes 10,000 parts. They grow by this size after every thousand, which gives 430 GiB.
+    static final int PART_BYTES = 8 << 20;
+
+    private static final int PARTS_OF_ONE_SIZE = 1_000;
+
+    private final S3Calls calls;
+    private final String bucket;
+    private final String key;
+    private final String name;
+    private final Part part = new Part();
+    private final List<CompletedPart> uploaded = new ArrayList<>();
+    private @Nullable String uploadId;
+
+    S3Upload(S3Calls calls, S3Location location, String name) {
+        this.calls = calls;
+        this.bucket = location.bucket();
+        this.key = location.prefix() + name;
+        this.name = name;
+    }
+
+    @Override
+    public void write(int octet) throws IOException {
+        write(new byte[] {(byte) octet}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) throws IOException {
+        for (int done = 0; done < length; ) {
+            int room = PART_BYTES * (1 + uploaded.size() / PARTS_OF_ONE_SIZE) - part.size();
+            if (room == 0) {
+                uploadPart();
+            }
+            int count = Math.min(room, length - done);
+            part.write(bytes, offset + done, count);
+            done += count;
+        }
+    }
+
+    void complete() throws IOException {
+        if (uploadId == null) {
+            calls.call(
+                    name,
+                    s3 ->
+                            s3.putObject(
+                                    request ->
+                                            request.bucket(bucket).key(key).contentMD5(part.md5()),
+                                    part.body()));
+            return;
+        }
+        uploadPart();
+        calls.call(
+                name,
+                s3 ->
+                        s3.completeMultipartUpload(request ->
+                                request.bucket(bucket)
+                                        .key(key)
+                                        .uploadId(uploadId)
+                                        .multipartUpload(all -> all.parts(uploaded))));
+    }
+
+    /// Frees the parts after `failure`, because S3 would keep them, unlisted.
+    void abort(Exception failure) {
+        if (uploadId == null) {
+            return;
+        }
+        try {
+            calls.call(
+                    name,
+                    s3 ->
+                            s3.abortMultipartUpload(
+                                    request -> request.bucket(bucket).key(key).uploadId(uploadId)));
+        } catch (IOException alsoFailed) {
+            failure.addSuppressed(alsoFailed);
+        }
+    }
+
+    private void uploadPart() throws IOException {
+        if (uploadId == null) {
+            uploadId =
+                    calls.call(
+                                    name,
+                                    s3 ->
+                                            s3.createMultipartUpload(
+                                                    request -> request.bucket(bucket).key(key)))
+                            .uploadId();
+        }
+        int number = uploaded.size() + 1;
+        String tag =
+                calls.call(
+                                name,
+                                s3 ->
+                                        s3.uploadPart(
+                                                request ->
+                                                        request.bucket(bucket)
+                                                                .key(key)
+                                                                .uploadId(uploadId)
+                                                                .partNumber(number)
+                                                                .contentMD5(part.md5()),
+                                                part.body()))
+                        .eTag();
+        uploaded.add(CompletedPart.builder().partNumber(number).eTag(tag).build());
+        part.reset();
+    }
+
+    private static final class Part extends ByteArrayOutputStream {
+        RequestBody body() {
+            byte[] bytes = buf;
+            int length = count;
+            return RequestBody.fromContentProvider(
+                    () -> new ByteArrayInputStream(bytes, 0, length),
+                    length,
+                    "application/octet-stream");
+        }
+
+        /// Lets the server refuse bytes that changed on their way. Object Lock requires it.
+        String md5() {
+            MessageDigest digest = Digests.md5();
+            digest.update(buf, 0, count);
+            return Base64.getEncoder().encodeToString(digest.digest());
+        }
+    }
+}
