@@ -34,6 +34,12 @@ public record StoreBudget(long totalBytes) {
         return part(6, 32, 128);
     }
 
+    /// The most entries that the Raft log keeps because the archive lacks them. Ratis has about 128
+    /// bytes on the heap for each.
+    public int unarchivedEntries() {
+        return (int) (part(16, 4, 128) / 128);
+    }
+
     /// For requests from their first byte, and for the commands that they become.
     public long requestBytes() {
         return part(6, 6, 256);

@@ -138,6 +138,10 @@ final class NodeAssembly {
         quorum = new QuorumWatchdog(server.division(), observer, handover, clock, timeout);
     }
 
+    RatisCommittedLog committedLog() {
+        return new RatisCommittedLog(settings.segments(), bridge);
+    }
+
     LogSpace space() {
         return bridge;
     }

@@ -1,5 +1,6 @@
 package io.leme.store.ratis;
 
+import io.leme.store.consensus.CommittedLog;
 import io.leme.store.consensus.EntryLog;
 import io.leme.store.consensus.FatalErrorHandler;
 import io.leme.store.consensus.Leadership;
@@ -106,6 +107,11 @@ public final class RatisNode implements AutoCloseable {
 
     public Voter voter() {
         return assembly.voter;
+    }
+
+    /// A new reader of the entries that this member has applied.
+    public CommittedLog committedLog() {
+        return assembly.committedLog();
     }
 
     public LogSpace space() {

@@ -25,6 +25,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.CacheEviction;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.SnapshotInfo;
@@ -47,8 +48,8 @@ final class StateMachineBridge extends BaseStateMachine implements LogSpace {
     private static final CompletableFuture<Message> DONE =
             CompletableFuture.completedFuture(Message.EMPTY);
 
-    /// Maximum of the log that is kept for members that were away: under load almost a minute of
-    /// it.
+    /// Maximum of the log that is kept for members that were away, or for the archive: under load
+    /// almost a minute of it.
     private static final long MAX_KEPT_BYTES = 1L << 30;
 
     /// A member without peers has the log's cache checked after so many bytes of entries.
@@ -67,6 +68,14 @@ final class StateMachineBridge extends BaseStateMachine implements LogSpace {
 
     /// The last entry that Ratis was told it may delete. It accepts no lower one after that.
     private long purgeable;
+
+    private final int unarchivedEntries;
+
+    /// The last entry that the archive is known to have.
+    private volatile long archived = -1;
+
+    /// The position of the last checkpoint that has replaced the state in this process.
+    private volatile long replacedIndex = -1;
 
     private long bytesSinceEviction;
 
@@ -91,6 +100,7 @@ final class StateMachineBridge extends BaseStateMachine implements LogSpace {
                 new StateFlusher(
                         state, supervisor, slow, retention.flushEveryEntries(), events::purgeable);
         this.retention = new LogRetention(retention.keepEntries(), MAX_KEPT_BYTES);
+        this.unarchivedEntries = retention.unarchivedEntries();
         setLastAppliedTermIndex(termIndex(state.applied()));
     }
 
@@ -205,10 +215,30 @@ final class StateMachineBridge extends BaseStateMachine implements LogSpace {
         durable = snapshot(position);
         if (purgesAll.getAndSet(false)) {
             purgeable = Math.max(purgeable, position.index());
+            return purgeable;
         }
         long applied = getLastAppliedTermIndex().getIndex();
-        purgeable = Math.max(purgeable, retention.purgeable(position.index(), applied));
+        long notForArchive =
+                Math.max(
+                        archived,
+                        Math.max(applied - unarchivedEntries, retention.beyondMaxBytes()));
+        if (notForArchive < purgeable) {
+            // As after a start, when Ratis accepts no index below that of the state.
+            return RaftLog.INVALID_LOG_INDEX;
+        }
+        purgeable =
+                Math.clamp(
+                        retention.purgeable(position.index(), applied), purgeable, notForArchive);
         return purgeable;
+    }
+
+    /// As [io.leme.store.consensus.CommittedLog#keepAfter].
+    void keepAfter(long index) {
+        archived = index;
+    }
+
+    long replacedIndex() {
+        return replacedIndex;
     }
 
     @Override
@@ -243,6 +273,7 @@ final class StateMachineBridge extends BaseStateMachine implements LogSpace {
                                 "replacing the state",
                                 () -> {
                                     state.replace();
+                                    replacedIndex = state.applied().index();
                                     opened(state.applied());
                                 }));
         LOG.info("continuing from a checkpoint at {}", state.applied().index());

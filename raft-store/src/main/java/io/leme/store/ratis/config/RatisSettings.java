@@ -133,9 +133,16 @@ public record RatisSettings(
     ///   away for a short time needs no checkpoint; fewer if they are very large
     ///   ([io.leme.store.ratis.log.LogRetention])
     /// @param segmentBytes size of a file of the log; only whole files are deleted
-    public record Retention(int flushEveryEntries, int keepEntries, int segmentBytes) {
+    /// @param unarchivedEntries the most entries that are kept because the archive lacks them; 0
+    ///   without an archive
+    public record Retention(
+            int flushEveryEntries, int keepEntries, int segmentBytes, int unarchivedEntries) {
         public static final Retention DEFAULT =
                 new Retention(10_000, 2_000, StoreBudget.ofHeap().logSegmentBytes());
+
+        public Retention(int flushEveryEntries, int keepEntries, int segmentBytes) {
+            this(flushEveryEntries, keepEntries, segmentBytes, 0);
+        }
 
         public Retention {
             if (flushEveryEntries < 10 || keepEntries < 0 || segmentBytes < 4096) {

@@ -118,7 +118,7 @@ public final class LogReader {
                         .formatted(segment.file(), scan.intactBytes(), scan.lastIndex() + 1));
     }
 
-    private static StoredEntry parse(Segment segment, long index, ByteBuffer bytes)
+    static StoredEntry parse(Segment segment, long index, ByteBuffer bytes)
             throws UnusableLogException {
         try {
             return convert(LogEntryProto.parseFrom(bytes));

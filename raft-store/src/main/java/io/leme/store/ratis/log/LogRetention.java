@@ -54,9 +54,12 @@ public final class LogRetention {
     /// @param durable last entry whose effects are durable in the state
     /// @param applied last entry that was applied
     public long purgeable(long durable, long applied) {
+        return Math.min(durable, Math.max(applied - maxEntries, beyondMaxBytes()));
+    }
+
+    /// The last entry that has the maximum of bytes after it; -1 if there is none.
+    public long beyondMaxBytes() {
         Mark first = marks.peekFirst();
-        boolean full = first != null && bytes - first.bytes >= maxBytes;
-        long byBytes = full ? first.index : -1;
-        return Math.min(durable, Math.max(applied - maxEntries, byBytes));
+        return first != null && bytes - first.bytes >= maxBytes ? first.index : -1;
     }
 }

@@ -1,0 +1,30 @@
+package io.leme.store.archive.writer;
+
+import io.leme.store.archive.bucket.Bucket;
+import io.leme.store.archive.format.Catalog;
+import io.leme.store.archive.format.PieceCipher;
+import io.leme.store.archive.format.Pieces;
+import java.util.concurrent.Executor;
+
+/// What the parts of the writer share.
+///
+/// @param background runs one task at a time, away from the thread that writes segments
+record ArchiveAccess(
+        ArchiveSource source,
+        Bucket bucket,
+        PieceCipher cipher,
+        ArchivePolicy policy,
+        ArchiveProgress progress,
+        Executor background) {
+    Catalog catalog() {
+        return new Catalog(bucket);
+    }
+
+    Pieces pieces() {
+        return new Pieces(bucket, cipher);
+    }
+
+    long nowMillis() {
+        return progress.nowMillis();
+    }
+}

@@ -1,0 +1,10 @@
+package io.leme.store.archive.writer;
+
+import java.time.Duration;
+
+/// What is written and kept.
+///
+/// @param retention how far back every moment can be restored; zero for ever
+/// @param baseInterval between two bases, if the state has changed
+/// @param segmentBytes a segment ends with the entry that reaches this size, before compression
+public record ArchivePolicy(Duration retention, Duration baseInterval, int segmentBytes) {}

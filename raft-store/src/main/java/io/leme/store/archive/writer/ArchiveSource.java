@@ -1,0 +1,49 @@
+package io.leme.store.archive.writer;
+
+import io.leme.store.archive.format.Timeline;
+import io.leme.store.consensus.CommittedLog;
+import io.leme.store.consensus.LogPosition;
+import io.leme.store.storage.files.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/// The member whose state and log are archived. Methods block.
+public interface ArchiveSource {
+    long clusterId();
+
+    /// The term in which this member leads, if it does.
+    OptionalLong leaderTerm();
+
+    /// Whether a quorum confirms, after the call, that this member leads in `term`. It has then
+    /// applied all that was committed before the call.
+    boolean confirmLeadership(long term);
+
+    long appliedIndex();
+
+    /// Whether log entries carry their time, without which no moment could be found.
+    boolean hasStamps();
+
+    /// The timeline that the state names. A state that was restored, or forced to be a new cluster,
+    /// names none.
+    Optional<Timeline> timeline();
+
+    /// Makes the state of all members name `next`, if it still names `previous`.
+    void beginTimeline(Optional<Timeline> previous, Timeline next) throws IOException;
+
+    CommittedLog log();
+
+    /// Copies the present state. May be called by several threads.
+    StateCopy copyState() throws IOException;
+
+    /// @param stampMillis the time of its last entry
+    /// @param directory has its files, until it is closed
+    record StateCopy(LogPosition position, long revision, long stampMillis, Path directory)
+            implements AutoCloseable {
+        @Override
+        public void close() {
+            DurableFiles.deleteTree(directory);
+        }
+    }
+}

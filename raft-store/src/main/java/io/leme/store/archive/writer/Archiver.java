@@ -1,0 +1,97 @@
+package io.leme.store.archive.writer;
+
+import io.leme.store.archive.bucket.Bucket;
+import io.leme.store.archive.format.PieceCipher;
+import io.leme.store.base.Ticker;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The threads that archive a member. They begin with [#start].
+public final class Archiver implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Archiver.class);
+
+    /// The archive is behind by at most this and the time of two puts.
+    private static final Duration ROUND = Duration.ofSeconds(1);
+
+    /// How long a member that stops waits for its last entries to be archived.
+    private static final Duration LAST_ROUND = Duration.ofSeconds(2);
+
+    private static final Duration INTERRUPTED = Duration.ofMillis(250);
+
+    private final Bucket bucket;
+    private final ArchiveProgress progress;
+    private final ArchiveRounds rounds;
+    private final CountDownLatch stopping = new CountDownLatch(1);
+    private final Thread thread = Thread.ofPlatform().name("archive").daemon().unstarted(this::run);
+    private final ExecutorService background =
+            Executors.newSingleThreadExecutor(
+                    Thread.ofPlatform().name("archive-bases").daemon().factory());
+
+    /// @param bucket closed with this
+    public Archiver(
+            ArchiveSource source,
+            Bucket bucket,
+            PieceCipher cipher,
+            ArchivePolicy policy,
+            InstantSource clock,
+            RandomGenerator random) {
+        this.bucket = bucket;
+        this.progress = new ArchiveProgress(source, clock);
+        this.rounds =
+                new ArchiveRounds(
+                        new ArchiveAccess(source, bucket, cipher, policy, progress, background),
+                        random);
+    }
+
+    public ArchiveProgress progress() {
+        return progress;
+    }
+
+    public void start() {
+        thread.start();
+    }
+
+    private void run() {
+        try {
+            long beganNanos;
+            do {
+                beganNanos = Ticker.SYSTEM.nanos();
+                rounds.run(false);
+            } while (!stopping.await(
+                    beganNanos + ROUND.toNanos() - Ticker.SYSTEM.nanos(), TimeUnit.NANOSECONDS));
+            rounds.run(true);
+        } catch (InterruptedException stopped) {
+            LOG.debug("archive: stopped without a last round");
+        }
+    }
+
+    /// Archives what is left, if the bucket takes it in time. Otherwise the next leader does.
+    @Override
+    public void close() {
+        stopping.countDown();
+        try {
+            if (thread.isAlive() && !thread.join(LAST_ROUND)) {
+                LOG.warn(
+                        "archive: the last entries are left to the next leader, because"
+                                + " the bucket is slow");
+                thread.interrupt();
+                thread.join(INTERRUPTED);
+            }
+            background.shutdownNow();
+            var _ = background.awaitTermination(INTERRUPTED.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException interrupted) {
+            thread.interrupt();
+            background.shutdownNow();
+            Thread.currentThread().interrupt();
+        } finally {
+            bucket.close();
+        }
+    }
+}

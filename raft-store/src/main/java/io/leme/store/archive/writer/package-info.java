@@ -1,0 +1,19 @@
+/// Writes the archive, on the leader.
+///
+/// The [io.leme.store.archive.writer.Archiver] has a thread of its own, which reads applied entries
+/// from the files of the Raft log once a second. So the path of a write knows nothing of the
+/// archive, and the log is the only queue. A second thread writes bases and deletes old pieces.
+///
+/// Invariants:
+///
+/// - The entries after a base are archived without a hole, or the head records a gap. It does so
+///   before any segment after the gap is written.
+/// - A leader continues a timeline only if the timeline's end is part of its own history. In doubt
+///   it begins another one, and it deletes nothing outside its own.
+/// - Pieces are deleted only after a head was written that does not need them.
+///
+/// Called by `server`.
+@NullMarked
+package io.leme.store.archive.writer;
+
+import org.jspecify.annotations.NullMarked;
