@@ -10,7 +10,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 
-/// Runs as a single source file for `leme dist`: copies the libraries of a class path into a release.
+/// Runs as a single source file for `leme dist`: copies the libraries of a class path into a
+/// release.
 ///
 /// - Entries are stored uncompressed, because the archive compresses all libraries together, and
 ///   starts read them faster.
@@ -21,7 +22,8 @@ import java.util.zip.ZipOutputStream;
 /// Arguments: the folder of the release, its platform such as `linux-x86_64`, and the class path.
 final class ReleaseLibraries {
     private static final Pattern NATIVE =
-            Pattern.compile("(META-INF/native/.+|librocksdbjni-.+)\\.(so|jnilib|dll)");
+            Pattern.compile(
+                    "(META-INF/native/.+|librocksdbjni-.+|.+/libzstd-jni-.+)\\.(so|jnilib|dylib|dll)");
     private static final Pattern LICENCE =
             Pattern.compile("(META-INF/)?(license/)?(LICENSE|NOTICE|COPYING)[^/]*");
 
@@ -53,7 +55,10 @@ final class ReleaseLibraries {
                     continue;
                 }
                 if (LICENCE.matcher(entry.getName()).matches() && !entry.isDirectory()) {
-                    copyTo(release.resolve("licences").resolve(name.replace(".jar", "")), source, entry);
+                    copyTo(
+                            release.resolve("licences").resolve(name.replace(".jar", "")),
+                            source,
+                            entry);
                 }
                 store(source, entry, target);
             }
@@ -63,7 +68,7 @@ final class ReleaseLibraries {
 
     /// Moves a native library of this platform out of its jar, on Linux.
     private boolean staysInJar(ZipFile source, ZipEntry entry) throws IOException {
-        if (!isForPlatform(fileName(entry))) {
+        if (!isForPlatform(entry.getName())) {
             return false;
         }
         if (!platform.startsWith("linux")) {
@@ -74,9 +79,17 @@ final class ReleaseLibraries {
     }
 
     private boolean isForPlatform(String file) {
+        if (file.contains("/libzstd-jni-")) {
+            String folder = platform.startsWith("linux") ? "linux/amd64/" : "darwin/x86_64/";
+            return file.startsWith(
+                    platform.endsWith("aarch64")
+                            ? folder.replaceFirst("/.+", "/aarch64/")
+                            : folder);
+        }
         String processor = platform.endsWith("aarch64") ? "aarch_64" : "x86_64";
         if (!file.startsWith("librocksdbjni-")) {
-            return file.endsWith("_" + processor + (platform.startsWith("linux") ? ".so" : ".jnilib"));
+            return file.endsWith(
+                    "_" + processor + (platform.startsWith("linux") ? ".so" : ".jnilib"));
         }
         return file.equals(
                 switch (platform) {

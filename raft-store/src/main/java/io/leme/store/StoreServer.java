@@ -30,6 +30,7 @@ import io.leme.store.server.PeriodicTasks;
 import io.leme.store.server.RatisSettingsFactory;
 import io.leme.store.server.ServiceFactory;
 import io.leme.store.server.StoreExecutors;
+import io.leme.store.server.archive.MemberArchive;
 import io.leme.store.server.metrics.OperationMetrics;
 import io.leme.store.server.metrics.PeerMetrics;
 import io.leme.store.server.metrics.StoreMetrics;
@@ -94,7 +95,7 @@ public final class StoreServer implements AutoCloseable {
             throws IOException {
         StoreServer server = new StoreServer(ClusterBootstrap.resolve(settings));
         try {
-            server.open(halt);
+            server.open(halt, server.openArchive());
             return server;
         } catch (UnknownFormatException later) {
             server.close();
@@ -143,7 +144,7 @@ public final class StoreServer implements AutoCloseable {
         resources.close();
     }
 
-    private void open(FatalErrorHandler halt) throws IOException {
+    private void open(FatalErrorHandler halt, Optional<MemberArchive> archive) throws IOException {
         MemberDirectory directory =
                 resources.add("data directory", MemberDirectory.claim(settings));
         Path root = directory.path();
@@ -197,9 +198,17 @@ public final class StoreServer implements AutoCloseable {
         new OperationMetrics(metrics).of(state, events.counts(), services);
         new PeerMetrics(metrics, node.leadership().self(), node.peerStats())
                 .register(services.members()::ids);
+        archive.ifPresent(it -> resources.add(it.start(node, state, proposals, root, metrics)));
         ports.open(services, node, state);
         publish(membership, proposals, node, upgrade);
         stalls = node::stall;
+    }
+
+    private Optional<MemberArchive> openArchive() {
+        long clusterId = settings.cluster().clusterId();
+        return settings.member()
+                .archive()
+                .map(archive -> resources.add(new MemberArchive(archive, clusterId)));
     }
 
     private Applier state(Path directory, RocksLatencyMetrics times) {

@@ -29,6 +29,7 @@ public record MemberSettings(
         Connections connections,
         Authentication authentication,
         Maintenance maintenance,
+        Optional<ArchiveSettings> archive,
         Reconfiguration reconfiguration) {
     MemberSettings withId(long other) {
         return with(other, urls);
@@ -63,6 +64,7 @@ public record MemberSettings(
                 connections,
                 authentication,
                 maintenance,
+                archive,
                 reconfiguration);
     }
 

@@ -89,6 +89,7 @@ final class SettingsReader {
                 connections(),
                 maintenance.authentication(),
                 maintenance.maintenance(),
+                ArchiveSettings.of(values),
                 new Reconfiguration(
                         values.isOn(Flag.STRICT_RECONFIG_CHECK),
                         Math.clamp(values.number(Flag.MAX_LEARNERS), 0, Integer.MAX_VALUE)));

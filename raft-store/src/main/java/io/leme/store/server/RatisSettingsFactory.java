@@ -84,7 +84,10 @@ public final class RatisSettingsFactory {
         return new Retention(
                 retention.snapshotCount(),
                 retention.catchUpEntries(),
-                Retention.DEFAULT.segmentBytes());
+                Retention.DEFAULT.segmentBytes(),
+                settings.member().archive().isPresent()
+                        ? StoreBudget.ofHeap().unarchivedEntries()
+                        : 0);
     }
 
     private static Member member(MemberAddress member) {

@@ -7,11 +7,13 @@ import io.leme.gateway.server.StartupException;
 import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.store.StoreServer;
+import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.server.BackupImport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
@@ -32,7 +34,18 @@ public final class EmbeddedStore {
     /// @param clientUrl URL that clients use
     public static StoreServer start(UpSettings settings, UpCertificates keys, String clientUrl)
             throws IOException, InterruptedException {
-        var request = StoreSettings.parse(flags(settings, keys, clientUrl), Map.of());
+        try {
+            return open(settings, keys, clientUrl);
+        } catch (InvalidSettingsException e) {
+            throw new StartupException(String.join("; ", e.problems()), e);
+        }
+    }
+
+    private static StoreServer open(UpSettings settings, UpCertificates keys, String clientUrl)
+            throws IOException, InterruptedException {
+        List<String> flags = new ArrayList<>(flags(settings, keys, clientUrl));
+        flags.addAll(settings.storeFlags());
+        var request = StoreSettings.parse(flags, Map.of());
         if (!(request instanceof StoreSettings.Request.Start(StoreSettings storeSettings))) {
             throw new IllegalStateException("flags that ask for no start");
         }

@@ -90,6 +90,7 @@ final class UpOptions {
                                     CALL_SERVERS,
                                     StoreOptions.PREFIX,
                                     ENCRYPT),
+                            ArchiveOptions.ALL,
                             SimulationOptions.ALL,
                             ServingOptions.ALL,
                             ApiOptions.ROUTING,
@@ -153,6 +154,7 @@ final class UpOptions {
                 cluster,
                 cluster.isPresent() || values.isOn(SIMULATION_API),
                 from,
+                ArchiveOptions.storeFlags(values),
                 gateway,
                 notices);
     }

@@ -30,6 +30,7 @@ import java.util.Set;
 /// @param cluster controllers, scheduler and simulated nodes; empty to run none
 /// @param simulationApi whether the group `simulation.leme.io` is served
 /// @param from backup of which the store is made; empty to go on with the data directory
+/// @param storeFlags further flags of `leme store`
 /// @param gateway its further settings
 /// @param notices lines for the log
 public record UpSettings(
@@ -46,10 +47,12 @@ public record UpSettings(
         Optional<SimulationSettings> cluster,
         boolean simulationApi,
         Optional<Path> from,
+        List<String> storeFlags,
         Gateway gateway,
         List<String> notices) {
     public UpSettings {
         controllers = Set.copyOf(controllers);
+        storeFlags = List.copyOf(storeFlags);
         notices = List.copyOf(notices);
     }
 
@@ -86,6 +89,7 @@ public record UpSettings(
                 cluster,
                 simulationApi,
                 from,
+                storeFlags,
                 gateway,
                 notices);
     }

@@ -1,5 +1,6 @@
 package io.leme.store.archive.format;
 
+import com.github.luben.zstd.util.Native;
 import io.leme.store.archive.bucket.Bucket;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.storage.files.TarReader;
@@ -20,6 +21,15 @@ public final class Pieces {
     public Pieces(Bucket bucket, PieceCipher cipher) {
         this.bucket = bucket;
         this.codec = new PieceCodec(cipher);
+    }
+
+    /// Loads the native library of Zstandard, which would otherwise fail with the first piece.
+    public static void requireCompression() throws IOException {
+        try {
+            Native.load();
+        } catch (LinkageError unusable) {
+            throw new IOException("cannot load Zstandard: " + unusable.getMessage(), unusable);
+        }
     }
 
     /// @param term of the last entry in the state

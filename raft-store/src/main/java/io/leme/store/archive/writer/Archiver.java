@@ -25,7 +25,6 @@ public final class Archiver implements AutoCloseable {
 
     private static final Duration INTERRUPTED = Duration.ofMillis(250);
 
-    private final Bucket bucket;
     private final ArchiveProgress progress;
     private final ArchiveRounds rounds;
     private final CountDownLatch stopping = new CountDownLatch(1);
@@ -34,7 +33,6 @@ public final class Archiver implements AutoCloseable {
             Executors.newSingleThreadExecutor(
                     Thread.ofPlatform().name("archive-bases").daemon().factory());
 
-    /// @param bucket closed with this
     public Archiver(
             ArchiveSource source,
             Bucket bucket,
@@ -42,7 +40,7 @@ public final class Archiver implements AutoCloseable {
             ArchivePolicy policy,
             InstantSource clock,
             RandomGenerator random) {
-        this.bucket = bucket;
+
         this.progress = new ArchiveProgress(source, clock);
         this.rounds =
                 new ArchiveRounds(
@@ -90,8 +88,6 @@ public final class Archiver implements AutoCloseable {
             thread.interrupt();
             background.shutdownNow();
             Thread.currentThread().interrupt();
-        } finally {
-            bucket.close();
         }
     }
 }

@@ -200,6 +200,15 @@ public enum Flag {
             "distributed-tracing-sampling-rate",
             "0",
             "Sampled calls per million; calls that a client traces are always sent."),
+    ARCHIVE_URL(
+            "archive-url",
+            "",
+            "Archive every change to a folder, file:///PATH or s3://BUCKET/PREFIX."),
+    ARCHIVE_RETENTION(
+            "archive-retention", "7d", "How far back moments can be restored; 0 is for ever."),
+    ARCHIVE_BASE_INTERVAL(
+            "archive-base-interval", "6h", "Time between two copies of the state in the archive."),
+    ARCHIVE_KEY_FILE("archive-key-file", "", "Keys that encrypt the archive."),
     WRITER_IDENTITY(
             "writer-identity", "", "Common name of the only client certificate that may write.");
 

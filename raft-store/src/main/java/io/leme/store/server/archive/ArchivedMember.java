@@ -1,0 +1,147 @@
+package io.leme.store.server.archive;
+
+import io.leme.store.apply.Applier;
+import io.leme.store.apply.TimelineRow;
+import io.leme.store.archive.format.Timeline;
+import io.leme.store.archive.writer.ArchiveSource;
+import io.leme.store.command.BeginTimeline;
+import io.leme.store.consensus.CommittedLog;
+import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LogPosition;
+import io.leme.store.consensus.Proposer;
+import io.leme.store.mvcc.revision.StatePosition;
+import io.leme.store.ratis.RatisNode;
+import io.leme.store.storage.Backend;
+import io.leme.store.storage.StateFormat;
+import io.leme.store.storage.Table;
+import io.leme.store.storage.files.DurableFiles;
+import io.leme.store.storage.rocksdb.RocksBackend;
+import io.leme.store.storage.space.DiskMargins;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The [ArchiveSource] of a running member.
+final class ArchivedMember implements ArchiveSource {
+    private static final Logger LOG = LoggerFactory.getLogger(ArchivedMember.class);
+
+    /// Longer than the timeouts of proposals and reads, which normally end a wait.
+    private static final long WAIT_SECONDS = 60;
+
+    private final long clusterId;
+    private final RatisNode node;
+    private final CommittedLog log;
+    private final Applier state;
+    private final Proposer proposer;
+    private final Path copies;
+    private final AtomicLong made = new AtomicLong();
+
+    /// @param copies a directory on the file system of the state; what an earlier run has left in
+    ///   it is deleted
+    ArchivedMember(long clusterId, RatisNode node, Applier state, Proposer proposer, Path copies) {
+        this.clusterId = clusterId;
+        this.node = node;
+        this.log = node.committedLog();
+        this.state = state;
+        this.proposer = proposer;
+        this.copies = copies;
+        DurableFiles.deleteTree(copies);
+    }
+
+    @Override
+    public long clusterId() {
+        return clusterId;
+    }
+
+    @Override
+    public OptionalLong leaderTerm() {
+        Leadership leadership = node.leadership();
+        long term = leadership.term();
+        return leadership.isLeader() && leadership.term() == term
+                ? OptionalLong.of(term)
+                : OptionalLong.empty();
+    }
+
+    @Override
+    public boolean confirmLeadership(long term) {
+        try {
+            // A read index may come from another leader, but then this member has left the term.
+            await(node.readIndex().await());
+            await(node.readIndex().confirmLeadership());
+            return leaderTerm().equals(OptionalLong.of(term));
+        } catch (IOException unconfirmed) {
+            LOG.debug("archive: the leadership was not confirmed", unconfirmed);
+            return false;
+        }
+    }
+
+    @Override
+    public long appliedIndex() {
+        return state.applied().index();
+    }
+
+    @Override
+    public boolean hasStamps() {
+        return state.format() >= StateFormat.STAMPS;
+    }
+
+    @Override
+    public Optional<Timeline> timeline() {
+        long id = state.timeline();
+        return id == TimelineRow.NONE ? Optional.empty() : Optional.of(new Timeline(id));
+    }
+
+    @Override
+    public void beginTimeline(Optional<Timeline> previous, Timeline next) throws IOException {
+        await(
+                proposer.propose(
+                        new BeginTimeline(
+                                previous.map(Timeline::id).orElse(TimelineRow.NONE), next.id())));
+    }
+
+    @Override
+    public CommittedLog log() {
+        return log;
+    }
+
+    @Override
+    public StateCopy copyState() throws IOException {
+        DurableFiles.createDirectories(copies);
+        // A checkpoint flushes the state, and a flush that fails ends the member.
+        if (Files.getFileStore(copies).getUsableSpace()
+                < state.unflushedBytes() + 2 * DiskMargins.START_BYTES) {
+            throw new IOException("the disk of the data directory has no room for a checkpoint");
+        }
+        Path directory = copies.resolve(Long.toString(made.incrementAndGet()));
+        try {
+            LogPosition position = state.checkpoint(directory);
+            try (Backend copy = RocksBackend.open(directory)) {
+                StatePosition reached = StatePosition.of(copy.get(Table.META, StatePosition.KEY));
+                return new StateCopy(position, reached.revision(), reached.timeMillis(), directory);
+            }
+        } catch (RuntimeException failure) {
+            DurableFiles.deleteTree(directory);
+            throw failure;
+        }
+    }
+
+    private static void await(CompletableFuture<?> future) throws IOException {
+        try {
+            future.get(WAIT_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException failure) {
+            throw new IOException("the cluster did not answer: " + failure.getMessage(), failure);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new IOException("the member stops", interrupted);
+        }
+    }
+}
