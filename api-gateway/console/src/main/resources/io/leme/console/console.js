@@ -1,2 +1,1994 @@
-import { h, render } from "preact";
-render(h("h1", null, "Leme"), document.body);
+// Generated from src/main/typescript by "npm run build". Do not edit.
+
+// src/main/typescript/main.tsx
+import { h as h22, render } from "preact";
+
+// src/main/typescript/model/observable.ts
+var Observable = class {
+  constructor(current) {
+    this.current = current;
+  }
+  current;
+  subscribers = /* @__PURE__ */ new Set();
+  get value() {
+    return this.current;
+  }
+  set(value) {
+    if (value === this.current) return;
+    this.current = value;
+    for (const subscriber of this.subscribers) subscriber();
+  }
+  /** Returns the function that unsubscribes. */
+  subscribe(subscriber) {
+    this.subscribers.add(subscriber);
+    return () => this.subscribers.delete(subscriber);
+  }
+};
+
+// src/main/typescript/api/client.ts
+var session = new Observable(void 0);
+var signInReason = new Observable("");
+var connected = new Observable(true);
+var ApiError = class _ApiError extends Error {
+  /** The status is 0 if no answer came. */
+  constructor(status, message) {
+    super(message);
+    this.status = status;
+  }
+  status;
+  /** Whether the same request may succeed later. */
+  get transient() {
+    return [0, 429, 500, 502, 503, 504].includes(this.status);
+  }
+  static of(thrown) {
+    if (thrown instanceof _ApiError) return thrown;
+    return new _ApiError(0, thrown instanceof Error ? thrown.message : String(thrown));
+  }
+};
+async function send(path, options2 = {}) {
+  const token = options2.token ?? session.value?.token ?? "";
+  const headers = new Headers({
+    Accept: options2.accept ?? "application/json",
+    Authorization: `Bearer ${token}`
+  });
+  if (options2.body) headers.set("Content-Type", options2.contentType ?? "application/json");
+  let response;
+  try {
+    response = await fetch(path, {
+      method: options2.method,
+      body: options2.body,
+      signal: options2.signal,
+      headers,
+      // A client certificate of the browser would take precedence over the token.
+      credentials: "omit",
+      mode: "same-origin",
+      redirect: "error",
+      cache: "no-store"
+    });
+  } catch {
+    if (!options2.signal?.aborted) connected.set(false);
+    throw new ApiError(0, "The gateway does not answer.");
+  }
+  connected.set(true);
+  if (response.ok) return response;
+  if (response.status === 401 && token === session.value?.token) {
+    signInReason.set("The session has ended.");
+    session.set(void 0);
+  }
+  throw new ApiError(response.status, await messageOf(response));
+}
+async function messageOf(response) {
+  const status = await response.json().catch(() => null);
+  return status?.message ?? `The gateway answered with status ${response.status}.`;
+}
+async function json(path, options2 = {}) {
+  return await (await send(path, options2)).json();
+}
+function withQuery(path, query) {
+  const pairs = Object.entries(query).flatMap(
+    ([name, value]) => value ? [`${name}=${encodeURIComponent(value)}`] : []
+  );
+  if (pairs.length === 0) return path;
+  return path + (path.includes("?") ? "&" : "?") + pairs.join("&");
+}
+function fieldEquals(field, value) {
+  return `${field}=${value.replace(/[\\,=]/g, "\\$&")}`;
+}
+async function* lines(response) {
+  if (!response.body) return;
+  const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
+  let rest = "";
+  for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
+    const parts = (rest + chunk.value).split("\n");
+    rest = parts.pop() ?? "";
+    yield* parts.filter(Boolean);
+  }
+}
+function pause(millis, signal) {
+  return new Promise((resolve) => {
+    const end = () => {
+      clearTimeout(timer);
+      signal.removeEventListener("abort", end);
+      resolve();
+    };
+    const timer = setTimeout(end, signal.aborted ? 0 : millis);
+    signal.addEventListener("abort", end);
+  });
+}
+function backoffMillis(failures) {
+  return failures <= 1 ? 0 : Math.min(5e3, 125 * 2 ** failures);
+}
+
+// src/main/typescript/api/session.ts
+var STORAGE_KEY = "leme.session";
+function restoreSession() {
+  const stored = sessionStorage.getItem(STORAGE_KEY);
+  if (stored) session.set(JSON.parse(stored));
+  session.subscribe(() => {
+    if (session.value) sessionStorage.setItem(STORAGE_KEY, JSON.stringify(session.value));
+    else sessionStorage.removeItem(STORAGE_KEY);
+  });
+}
+function signInWithLink(token) {
+  return signIn(token, "This link has been used, or has expired.", async () => {
+    const answer = await json("/console/sessions", { method: "POST", token });
+    return { token: answer.token, user: answer.user, issued: true };
+  });
+}
+function signInWithToken(token) {
+  return signIn(token, "The gateway does not accept this token.", async () => {
+    const review = await json(
+      "/apis/authentication.k8s.io/v1/selfsubjectreviews",
+      {
+        method: "POST",
+        token,
+        body: JSON.stringify({ apiVersion: "authentication.k8s.io/v1", kind: "SelfSubjectReview" })
+      }
+    );
+    return { token, user: review.status.userInfo.username, issued: false };
+  });
+}
+async function signIn(token, refusal, ask) {
+  try {
+    if (!/^[!-~]+$/.test(token)) throw new ApiError(401, refusal);
+    session.set(await ask());
+    signInReason.set("");
+  } catch (thrown) {
+    const error = ApiError.of(thrown);
+    signInReason.set(error.status === 401 ? refusal : error.message);
+  }
+}
+async function signOut() {
+  const ended = session.value;
+  signInReason.set("");
+  session.set(void 0);
+  if (!ended?.issued) return;
+  try {
+    await send("/console/sessions", { method: "DELETE", token: ended.token });
+  } catch (thrown) {
+    if (ApiError.of(thrown).status === 401) return;
+    signInReason.set("This tab has forgotten the session, but the gateway could not end it.");
+  }
+}
+
+// src/main/typescript/app.tsx
+import { Fragment as Fragment13, h as h21 } from "preact";
+import { useEffect as useEffect3 } from "preact/hooks";
+
+// src/main/typescript/api/kinds.ts
+var HISTORY_GROUP = "history.leme.io";
+var HISTORY_API = `/apis/${HISTORY_GROUP}/v1alpha1`;
+async function discover(signal) {
+  const accept2 = "application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList";
+  const lists = await Promise.all(
+    ["/api", "/apis"].map((path) => json(path, { accept: accept2, signal }))
+  );
+  const kinds = /* @__PURE__ */ new Map();
+  for (const { metadata, versions } of lists.flatMap((list) => list.items)) {
+    const group = metadata.name ?? "";
+    for (const { version, resources = [] } of versions) {
+      for (const { resource, responseKind, scope, verbs = [] } of resources) {
+        const id = kindId({ group, resource });
+        if (kinds.has(id) || !verbs.includes("list")) continue;
+        const name = responseKind?.kind ?? resource;
+        const [namespaced, watchable] = [scope === "Namespaced", verbs.includes("watch")];
+        kinds.set(id, { id, group, version, resource, name, namespaced, watchable });
+      }
+    }
+  }
+  return {
+    kinds: [...kinds.values()].filter((kind) => kind.group !== HISTORY_GROUP),
+    hasHistory: kinds.has(`changes.${HISTORY_GROUP}`)
+  };
+}
+function kindId({ group, resource }) {
+  return group ? `${resource}.${group}` : resource;
+}
+function kindOfOwner(kinds, owner) {
+  const group = owner.apiVersion.includes("/") ? owner.apiVersion.split("/")[0] : "";
+  return kinds.find((kind) => kind.group === group && kind.name === owner.kind);
+}
+function objectKey({ namespace, name }) {
+  return namespace ? `${namespace}/${name}` : name;
+}
+function parseObjectKey(key) {
+  const slash = key.indexOf("/");
+  return { namespace: key.slice(0, Math.max(slash, 0)), name: key.slice(slash + 1) };
+}
+function pathOf(kind, { namespace, name, moment }) {
+  const segments = [
+    ...kind.group ? ["apis", kind.group] : ["api"],
+    kind.version,
+    ...kind.namespaced && namespace ? ["namespaces", namespace] : [],
+    kind.resource,
+    ...name ? [name] : []
+  ];
+  const past = moment ? `${HISTORY_API}/moments/${encodeURIComponent(moment)}/objects` : "";
+  return `${past}/${segments.map(encodeURIComponent).join("/")}`;
+}
+function acceptAs(kind) {
+  return `application/json;as=${kind};g=meta.k8s.io;v=v1`;
+}
+
+// src/main/typescript/cluster/cluster-page.tsx
+import { Fragment as Fragment6, h as h10 } from "preact";
+
+// src/main/typescript/ui/controls.tsx
+import { h as h2 } from "preact";
+
+// src/main/typescript/model/route.ts
+var PAGES = ["store", "cluster", "timeline"];
+var EMPTY = {
+  /** The `id` of a kind. */
+  kind: "",
+  namespace: "",
+  /** Narrows the timeline to the objects of one name. */
+  name: "",
+  filter: "",
+  /** The name of a column; after a minus if the order is descending. */
+  sort: "",
+  wide: "",
+  /** The view of the timeline. */
+  view: "",
+  /** The moment of the timeline; empty for now. */
+  at: "",
+  /** The moment that `at` is compared with; empty for the oldest. */
+  from: "",
+  heartbeats: "",
+  /** The key of the row whose panel is open. */
+  open: "",
+  tab: "",
+  store: ""
+};
+var FIELDS = Object.keys(EMPTY);
+function parseRoute(hash) {
+  const [, path, search] = /^#\/([^?]*)(.*)$/.exec(hash) ?? [];
+  const route2 = { ...EMPTY, page: PAGES.find((page) => page === path) ?? "cluster" };
+  const query = new URLSearchParams(search);
+  for (const field of FIELDS) route2[field] = query.get(field) ?? "";
+  return route2;
+}
+function hashOf(route2) {
+  const query = new URLSearchParams();
+  for (const field of FIELDS) {
+    const value = route2[field];
+    if (value) query.set(field, value);
+  }
+  return `#/${route2.page}${query.size > 0 ? "?" : ""}${query.toString()}`;
+}
+
+// src/main/typescript/ui/grid.tsx
+import { h } from "preact";
+import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+var ROW_PIXELS = 32;
+var SPARE_ROWS = 6;
+function focusGrid() {
+  document.querySelector("[role=grid]")?.focus();
+}
+function Grid(props) {
+  const { columns, rows, open, onOpen } = props;
+  const { scroller, first, count, measure } = useViewport(rows, props.query);
+  const [cursorKey, setCursorKey] = useState(open);
+  const cursor = useMemo(() => Math.max(0, indexOf(rows, cursorKey)), [rows, cursorKey]);
+  function onKeyDown(event) {
+    const element = scroller.current;
+    if (!element || event.target !== element || event.altKey || event.metaKey) return;
+    const page = Math.max(1, Math.floor(element.clientHeight / ROW_PIXELS) - 2);
+    const steps = {
+      ArrowDown: 1,
+      ArrowUp: -1,
+      PageDown: page,
+      PageUp: -page,
+      End: rows.length,
+      Home: -rows.length,
+      Enter: 0
+    };
+    const step = steps[event.key];
+    const index = Math.max(0, Math.min(rows.length - 1, cursor + (step ?? 0)));
+    const row = rows[index];
+    if (step === void 0 || !row) return;
+    event.preventDefault();
+    setCursorKey(row.key);
+    const lowest = (index + 2) * ROW_PIXELS - element.clientHeight;
+    element.scrollTop = Math.min(index * ROW_PIXELS, Math.max(lowest, element.scrollTop));
+    measure();
+    if (event.key === "Enter") onOpen(row);
+  }
+  const start = Math.max(0, first - SPARE_ROWS);
+  const drawn = rows.slice(start, first + count + SPARE_ROWS);
+  return /* @__PURE__ */ h("div", { class: "grid-frame" }, /* @__PURE__ */ h(
+    "div",
+    {
+      class: "grid",
+      role: "grid",
+      tabIndex: 0,
+      ref: scroller,
+      "aria-label": props.label,
+      "aria-rowcount": rows.length + 1,
+      "aria-activedescendant": drawn[cursor - start] && `row-${cursor}`,
+      style: { "--columns": columns.map(({ width }) => width).join(" ") },
+      onScroll: measure,
+      onKeyDown
+    },
+    /* @__PURE__ */ h(Header, { columns }),
+    /* @__PURE__ */ h(
+      "div",
+      {
+        role: "rowgroup",
+        style: { height: `${rows.length * ROW_PIXELS}px`, paddingTop: `${start * ROW_PIXELS}px` }
+      },
+      drawn.map((row, offset) => /* @__PURE__ */ h(
+        "div",
+        {
+          role: "row",
+          key: row.key,
+          id: `row-${start + offset}`,
+          class: start + offset === cursor ? "cursor" : void 0,
+          "aria-rowindex": start + offset + 2,
+          "aria-selected": row.key === open,
+          onClick: () => {
+            setCursorKey(row.key);
+            onOpen(row);
+          }
+        },
+        columns.map(({ cell }) => /* @__PURE__ */ h("div", { role: "gridcell" }, cell(row)))
+      ))
+    )
+  ), rows.length === 0 && props.children);
+}
+function Header({ columns }) {
+  return /* @__PURE__ */ h("div", { role: "row", class: "header", "aria-rowindex": 1 }, columns.map(({ title, sorted, onSort }) => /* @__PURE__ */ h("div", { role: "columnheader", "aria-sort": sorted }, onSort ? /* @__PURE__ */ h("button", { onClick: onSort }, title) : title)));
+}
+function useViewport(rows, query) {
+  const scroller = useRef(null);
+  const [first, setFirst] = useState(0);
+  const [count, setCount] = useState(0);
+  const before = useRef({ rows, query });
+  function measure() {
+    if (!scroller.current) return;
+    setFirst(Math.floor(scroller.current.scrollTop / ROW_PIXELS));
+    setCount(Math.ceil(scroller.current.clientHeight / ROW_PIXELS));
+  }
+  useLayoutEffect(() => {
+    const observer = new ResizeObserver(measure);
+    if (scroller.current) observer.observe(scroller.current);
+    measure();
+    return () => observer.disconnect();
+  }, []);
+  useLayoutEffect(() => {
+    const anchor = first > 0 ? before.current.rows[first] : void 0;
+    const replaced = before.current.query !== query;
+    before.current = { rows, query };
+    if (!scroller.current || !anchor) return;
+    const index = replaced ? -1 : indexOf(rows, anchor.key);
+    if (replaced) scroller.current.scrollTop = 0;
+    else if (index >= 0 && index !== first)
+      scroller.current.scrollTop += (index - first) * ROW_PIXELS;
+    measure();
+  }, [rows, query]);
+  return { scroller, first, count, measure };
+}
+function indexOf(rows, key) {
+  return key ? rows.findIndex((row) => row.key === key) : -1;
+}
+
+// src/main/typescript/ui/hooks.ts
+import { useEffect, useLayoutEffect as useLayoutEffect2, useRef as useRef2, useState as useState2 } from "preact/hooks";
+function useObservable(observable) {
+  const [, setRendered] = useState2({});
+  const { value } = observable;
+  useLayoutEffect2(() => {
+    if (observable.value !== value) setRendered({});
+    return observable.subscribe(() => setRendered({}));
+  }, [observable]);
+  return value;
+}
+function useTask(task, inputs) {
+  useLayoutEffect2(() => {
+    const controller = new AbortController();
+    void task(controller.signal);
+    return () => controller.abort();
+  }, inputs);
+}
+function useLoaded(key, load, { version, everyMillis } = {}) {
+  const [state, setState] = useState2({ key });
+  const latest = useRef2(load);
+  latest.current = load;
+  useTask(
+    async (signal) => {
+      const wanted = () => !signal.aborted;
+      for (let failures = 0; wanted(); ) {
+        try {
+          const value = await latest.current(signal);
+          if (wanted()) setState({ key, value });
+          failures = 0;
+        } catch (thrown) {
+          if (!wanted()) return;
+          const error = ApiError.of(thrown);
+          setState((old) => ({ ...error.transient && old.key === key && old, key, error }));
+          if (!error.transient) return;
+          failures++;
+        }
+        const millis = failures > 0 ? backoffMillis(failures) : everyMillis;
+        if (millis === void 0) return;
+        do
+          await pause(Math.max(millis, 250), signal);
+        while (document.hidden && wanted());
+      }
+    },
+    [key, version]
+  );
+  return state.key === key ? state : {};
+}
+function useNow() {
+  const [now, setNow] = useState2(Date.now);
+  useEffect(() => {
+    const timer = setInterval(() => setNow(Date.now()), 1e3);
+    return () => clearInterval(timer);
+  }, []);
+  return now;
+}
+
+// src/main/typescript/ui/navigation.ts
+var AMEND_MILLIS = 200;
+var route = new Observable(parseRoute(""));
+var amending;
+function readAddress() {
+  clearTimeout(amending);
+  route.set(parseRoute(location.hash));
+}
+function navigate(fields) {
+  writeAddress();
+  route.set({ ...route.value, ...fields });
+  if (hashOf(route.value) !== location.hash) history.pushState(null, "", hashOf(route.value));
+}
+function amend(fields) {
+  route.set({ ...route.value, ...fields });
+  clearTimeout(amending);
+  amending = setTimeout(writeAddress, AMEND_MILLIS);
+}
+function writeAddress() {
+  clearTimeout(amending);
+  history.replaceState(null, "", hashOf(route.value));
+}
+
+// src/main/typescript/ui/controls.tsx
+function Tabs(props) {
+  const { route: route2, field, names } = props;
+  const current = names.find((name) => name.toLowerCase() === route2[field]) ?? names[0];
+  const others = field === "view" ? { open: "", tab: "", filter: "", sort: "" } : {};
+  return /* @__PURE__ */ h2("nav", { class: "tabs", "aria-label": props.label }, names.map((name) => /* @__PURE__ */ h2(
+    "a",
+    {
+      href: hashOf({ ...route2, ...others, [field]: name.toLowerCase() }),
+      "aria-current": name === current
+    },
+    name
+  )));
+}
+function KindSelect(props) {
+  const groups = [...new Set(props.kinds.map(({ group }) => group))];
+  return /* @__PURE__ */ h2("label", null, "Kind", /* @__PURE__ */ h2(
+    "select",
+    {
+      value: props.value,
+      onChange: ({ currentTarget: { value } }) => navigate({ kind: value, name: "", sort: "", open: "", tab: "" })
+    },
+    props.optional && /* @__PURE__ */ h2("option", { value: "" }, "All kinds"),
+    groups.map((group) => /* @__PURE__ */ h2("optgroup", { key: group, label: group || "core" }, props.kinds.filter((kind) => kind.group === group).sort((a, b) => a.name.localeCompare(b.name)).map(({ id, name }) => /* @__PURE__ */ h2("option", { value: id }, name))))
+  ));
+}
+function NamespaceSelect({ value, disabled }) {
+  const { value: list, error } = useLoaded(
+    "namespaces",
+    (signal) => json(
+      "/api/v1/namespaces?limit=500",
+      { accept: acceptAs("PartialObjectMetadataList"), signal }
+    ),
+    { everyMillis: 1e4 }
+  );
+  const names = /* @__PURE__ */ new Set([...(list?.items ?? []).map(({ metadata }) => metadata.name), value]);
+  const choose = (namespace) => navigate({ namespace, open: "", tab: "" });
+  return /* @__PURE__ */ h2("label", null, "Namespace", list?.metadata.continue || error?.transient === false ? /* @__PURE__ */ h2(
+    "input",
+    {
+      key: value,
+      defaultValue: value,
+      placeholder: "All namespaces",
+      disabled,
+      onChange: (event) => choose(event.currentTarget.value.trim())
+    }
+  ) : /* @__PURE__ */ h2(
+    "select",
+    {
+      value: disabled ? "" : value,
+      disabled,
+      onChange: (event) => choose(event.currentTarget.value)
+    },
+    /* @__PURE__ */ h2("option", { value: "" }, "All namespaces"),
+    [...names].filter(Boolean).map((name) => /* @__PURE__ */ h2("option", { key: name, value: name }, name))
+  ));
+}
+function FilterInput({ value, example }) {
+  return /* @__PURE__ */ h2(
+    "input",
+    {
+      id: "filter",
+      type: "search",
+      "aria-label": "Filter",
+      placeholder: `Filter, as in: ${example}`,
+      autocomplete: "off",
+      spellcheck: false,
+      value,
+      onInput: (event) => amend({ filter: event.currentTarget.value }),
+      onKeyDown: (event) => {
+        if (event.key !== "Enter" && event.key !== "ArrowDown") return;
+        event.preventDefault();
+        focusGrid();
+      }
+    }
+  );
+}
+function Toggle(props) {
+  return /* @__PURE__ */ h2("label", null, /* @__PURE__ */ h2(
+    "input",
+    {
+      type: "checkbox",
+      checked: props.route[props.field] !== "",
+      onChange: (event) => amend({ [props.field]: event.currentTarget.checked ? "1" : "" })
+    }
+  ), props.label);
+}
+
+// src/main/typescript/cluster/object-table.tsx
+import { Fragment as Fragment5, h as h9 } from "preact";
+import { useMemo as useMemo2 } from "preact/hooks";
+
+// src/main/typescript/api/live-table.ts
+var FIRST_PAGE_ROWS = 500;
+var PAGE_ROWS = 5e3;
+var WATCH_SECONDS = 120;
+var PUBLISH_MILLIS = 200;
+var accept = acceptAs("Table");
+var LiveTable = class {
+  constructor(path, watched) {
+    this.path = path;
+    this.watched = watched;
+  }
+  path;
+  watched;
+  state = new Observable({ phase: "loading", columns: [], rows: /* @__PURE__ */ new Map() });
+  rows = /* @__PURE__ */ new Map();
+  columns = [];
+  phase = "loading";
+  serial = 0;
+  failures = 0;
+  /** Where a watch resumes; undefined while a list is needed. */
+  resourceVersion;
+  timer;
+  /** Ends when the signal aborts, or when there is no more to learn. */
+  async run(signal) {
+    while (!signal.aborted && this.phase !== "fixed" && this.phase !== "failed") {
+      try {
+        this.resourceVersion ??= await this.list(signal);
+        if (this.watched) await this.watch(signal);
+        else this.enter("fixed");
+      } catch (thrown) {
+        this.recover(ApiError.of(thrown));
+      }
+      await pause(backoffMillis(++this.failures), signal);
+    }
+    clearTimeout(this.timer);
+  }
+  recover(error) {
+    const listed = this.resourceVersion !== void 0;
+    if (error.status === 410 && this.watched) {
+      this.resourceVersion = void 0;
+      this.enter("loading");
+    } else if (error.transient) {
+      if (error.status === 504) this.resourceVersion = void 0;
+      this.enter("reconnecting", error);
+    } else if (listed && error.status === 403) {
+      this.enter("fixed", error);
+    } else {
+      this.rows = /* @__PURE__ */ new Map();
+      this.enter("failed", error);
+    }
+  }
+  /** The first list shows page by page. A later one replaces the rows when it is complete. */
+  async list(signal) {
+    const rows = /* @__PURE__ */ new Map();
+    if (this.rows.size === 0) this.rows = rows;
+    let page = await this.page(FIRST_PAGE_ROWS, "", signal);
+    const resourceVersion = page.metadata.resourceVersion ?? "";
+    this.columns = [{ name: "Namespace", priority: 0 }, ...page.columnDefinitions ?? []].map(
+      ({ name, priority }) => ({ name, wide: priority > 0, length: 0 })
+    );
+    for (; ; ) {
+      const token = page.metadata.continue;
+      const next = token ? this.page(PAGE_ROWS, token, signal) : void 0;
+      for (const row of page.rows ?? []) this.put(rows, row);
+      if (!next) break;
+      this.enter("loading");
+      page = await next;
+    }
+    this.rows = rows;
+    this.enter("loading");
+    return resourceVersion;
+  }
+  page(limit, token, signal) {
+    const query = { limit: String(limit), continue: token };
+    return json(withQuery(this.path, query), { accept, signal });
+  }
+  async watch(stop) {
+    const path = withQuery(this.path, {
+      watch: "true",
+      allowWatchBookmarks: "true",
+      timeoutSeconds: String(WATCH_SECONDS),
+      resourceVersion: this.resourceVersion
+    });
+    const signal = AbortSignal.any([stop, AbortSignal.timeout((WATCH_SECONDS + 15) * 1e3)]);
+    const response = await send(path, { accept, signal });
+    this.enter("live");
+    for await (const line of lines(response)) this.apply(JSON.parse(line));
+  }
+  apply(event) {
+    if (event.type === "ERROR") throw new ApiError(event.object.code, event.object.message);
+    this.failures = 0;
+    this.resourceVersion = event.object.metadata.resourceVersion ?? this.resourceVersion;
+    if (event.type === "BOOKMARK") return;
+    for (const row of event.object.rows ?? []) {
+      if (event.type === "DELETED") this.rows.delete(objectKey(row.object.metadata));
+      else this.put(this.rows, row);
+    }
+    this.timer ??= setTimeout(() => this.enter(this.phase), PUBLISH_MILLIS);
+  }
+  put(rows, { cells: values, object: { metadata } }) {
+    const cells = [metadata.namespace ?? "", ...values.map(cellText)];
+    this.columns.forEach((column, index) => {
+      column.length = Math.max(column.length, cells[index]?.length ?? 0);
+    });
+    const labels = Object.entries(metadata.labels ?? {}).map((label) => label.join("="));
+    const key = objectKey(metadata);
+    rows.set(key, {
+      key,
+      serial: this.serial++,
+      resourceVersion: metadata.resourceVersion ?? "",
+      createdMillis: Date.parse(metadata.creationTimestamp ?? ""),
+      cells,
+      text: [...cells, ...labels].join(" ").toLowerCase()
+    });
+  }
+  enter(phase, error) {
+    clearTimeout(this.timer);
+    this.timer = void 0;
+    this.phase = phase;
+    this.state.set({ phase, error, columns: this.columns, rows: this.rows });
+  }
+};
+function cellText(cell) {
+  if (cell === null) return "";
+  return typeof cell === "string" ? cell : JSON.stringify(cell);
+}
+
+// src/main/typescript/model/time.ts
+var UNIT_SECONDS = { y: 365 * 86400, d: 86400, h: 3600, m: 60, s: 1 };
+function parseDuration(text) {
+  if (!/^(\d+[ydhms])+$/.test(text)) return void 0;
+  let seconds = 0;
+  for (const [, count, unit = ""] of text.matchAll(/(\d+)(.)/g)) {
+    seconds += Number(count) * (UNIT_SECONDS[unit] ?? 0);
+  }
+  return seconds;
+}
+function formatAge(millis) {
+  const seconds = Math.max(0, Math.floor(millis / 1e3));
+  const [unit, size] = Object.entries(UNIT_SECONDS).find(([, s]) => seconds >= 2 * s) ?? ["s", 1];
+  return `${Math.floor(seconds / size)}${unit}`;
+}
+function formatTime(time, now = /* @__PURE__ */ new Date()) {
+  const at = new Date(time);
+  const clock = [at.getHours(), at.getMinutes(), at.getSeconds()].map(twoDigits).join(":");
+  return dateOf(at) === dateOf(now) ? clock : `${dateOf(at)} ${clock}`;
+}
+function dateOf(time) {
+  return [time.getFullYear(), time.getMonth() + 1, time.getDate()].map(twoDigits).join("-");
+}
+function twoDigits(value) {
+  return String(value).padStart(2, "0");
+}
+function parseMoment(typed, now = /* @__PURE__ */ new Date()) {
+  const text = typed.trim();
+  if (/^(now|oldest|\d+)$/.test(text)) return text;
+  const ago = parseDuration(text.replace(/ ago$/, ""));
+  let time;
+  if (ago !== void 0) {
+    time = new Date(now.getTime() - ago * 1e3);
+  } else if (/^\d?\d:\d\d(:\d\d)?$/.test(text)) {
+    time = /* @__PURE__ */ new Date(`${dateOf(now)}T${text.replace(/^\d:/, "0$&")}`);
+    if (time > now) time.setDate(time.getDate() - 1);
+  } else if (/^\d{4}-\d\d-\d\d[ T]\d\d:\d\d/.test(text)) {
+    time = new Date(text.replace(" ", "T"));
+  } else {
+    return void 0;
+  }
+  return Number.isNaN(time.getTime()) ? void 0 : time.toISOString();
+}
+
+// src/main/typescript/model/rows.ts
+function filtered(items, filter) {
+  const words = filter.toLowerCase().split(/\s+/);
+  const wanted = words.filter((word) => word && !word.startsWith("!"));
+  const unwanted = words.filter((word) => /^!./.test(word)).map((word) => word.slice(1));
+  if (wanted.length + unwanted.length === 0) return items;
+  return items.filter(
+    ({ text }) => wanted.every((word) => text.includes(word)) && !unwanted.some((word) => text.includes(word))
+  );
+}
+function sortKey(cell) {
+  const text = String(parseDuration(cell) ?? cell);
+  return text.toLowerCase().replace(/\d+/g, (digits) => digits.padStart(13, "0"));
+}
+var RowOrder = class {
+  constructor(keyOf, descending) {
+    this.keyOf = keyOf;
+    this.descending = descending;
+  }
+  keyOf;
+  descending;
+  entries = [];
+  newestSerial = -1;
+  sorted(rows) {
+    const known = this.newestSerial;
+    const entries = this.entries.filter(({ row }) => rows.get(row.key) === row);
+    for (const row of rows.values()) {
+      if (row.serial <= known) continue;
+      entries.push({ row, key: this.keyOf(row) });
+      this.newestSerial = Math.max(this.newestSerial, row.serial);
+    }
+    const sign = this.descending ? -1 : 1;
+    entries.sort((a, b) => sign * (compare(a.key, b.key) || compare(a.row.key, b.row.key)));
+    this.entries = entries;
+    return entries.map(({ row }) => row);
+  }
+};
+function compare(a, b) {
+  return a === b ? 0 : a < b ? -1 : 1;
+}
+
+// src/main/typescript/model/units.ts
+function formatCount(count) {
+  return count.toLocaleString("en-US");
+}
+function countOf(count, singular) {
+  return `${formatCount(count)} ${singular}${count === 1 ? "" : "s"}`;
+}
+function short(value) {
+  return formatCount(value >= 100 ? Math.round(value) : Number(value.toPrecision(3)));
+}
+function formatRate(perSecond) {
+  if (perSecond >= 1e4) return `${short(perSecond / 1e3)}k`;
+  return short(Math.round(perSecond * 100) / 100);
+}
+function formatBytes(bytes) {
+  const units = ["B", "KiB", "MiB", "GiB", "TiB"];
+  const power = Math.min(units.length - 1, Math.floor(Math.log2(Math.max(bytes, 1)) / 10));
+  return `${short(Math.round(bytes) / 1024 ** power)} ${units[power] ?? ""}`;
+}
+function formatSeconds(seconds) {
+  return seconds >= 1 ? `${short(seconds)} s` : `${short(seconds * 1e3)} ms`;
+}
+
+// src/main/typescript/ui/footer.tsx
+import { h as h3 } from "preact";
+var KEYS = [
+  ["/", "filter"],
+  ["\u2191 \u2193", "move"],
+  ["Enter", "open"],
+  ["Esc", "close"],
+  ["1 2 3", "pages"]
+];
+function Footer({ children }) {
+  return /* @__PURE__ */ h3("footer", null, children, /* @__PURE__ */ h3("span", { class: "keys" }, KEYS.map(([key, action]) => /* @__PURE__ */ h3("span", null, /* @__PURE__ */ h3("kbd", null, key), " ", action))));
+}
+
+// src/main/typescript/ui/notices.tsx
+import { h as h4 } from "preact";
+function Notice({ title, children }) {
+  return /* @__PURE__ */ h4("div", { class: "notice", role: "status" }, /* @__PURE__ */ h4("strong", null, title), children && /* @__PURE__ */ h4("p", null, children));
+}
+var TITLES = {
+  0: "No connection",
+  403: "You may not see this",
+  404: "Not found",
+  410: "The history does not reach that far",
+  501: "This store does not offer that"
+};
+function Pending({ error }) {
+  if (!error) {
+    return /* @__PURE__ */ h4("div", { class: "notice loading", role: "status" }, "Loading\u2026");
+  }
+  return /* @__PURE__ */ h4(Notice, { title: TITLES[error.status] ?? "The request failed" }, error.message, error.transient && " Trying again\u2026");
+}
+function Status({ tone, children }) {
+  return /* @__PURE__ */ h4("span", { class: `status ${tone}` }, children);
+}
+
+// src/main/typescript/cluster/object-panel.tsx
+import { Fragment as Fragment4, h as h8 } from "preact";
+import { useState as useState3 } from "preact/hooks";
+
+// src/main/typescript/api/history.ts
+function getMoment(name, signal) {
+  const path = `${HISTORY_API}/moments/${encodeURIComponent(name)}`;
+  return json(path, { signal });
+}
+function changePath(name) {
+  return `${HISTORY_API}/changes/${encodeURIComponent(name)}`;
+}
+function changeSelector({ kind, namespace, name }, noise) {
+  return [
+    kind && fieldEquals("object.group", kind.group),
+    kind && fieldEquals("object.resource", kind.resource),
+    namespace && kind?.namespaced !== false && fieldEquals("object.namespace", namespace),
+    name && fieldEquals("object.name", name),
+    !noise && "heartbeat=false",
+    !noise && !kind && "object.resource!=events"
+  ].filter(Boolean).join(",");
+}
+function listChanges(terms, limit, token, signal) {
+  const fieldSelector = terms.filter(Boolean).join(",");
+  const query = { fieldSelector, limit: String(limit), continue: token };
+  return json(withQuery(`${HISTORY_API}/changes`, query), { signal });
+}
+async function compare2(from, to, { kind, namespace, name }, signal) {
+  const spec = {
+    from,
+    to,
+    group: kind?.group,
+    resource: kind?.resource,
+    namespace: kind?.namespaced !== false && namespace || void 0,
+    name: name || void 0
+  };
+  const body = JSON.stringify({ apiVersion: "history.leme.io/v1alpha1", kind: "Comparison", spec });
+  const path = `${HISTORY_API}/comparisons`;
+  return (await json(path, { method: "POST", body, signal })).status;
+}
+
+// src/main/typescript/model/yaml.ts
+function withoutManagedFields(yaml) {
+  return yaml.replace(
+    /^metadata:\n(?:(?: .*)?\n)*/m,
+    (metadata) => metadata.replace(/^ {2}managedFields:\n(?: {2}[- ] .*\n)*/m, "")
+  );
+}
+
+// src/main/typescript/timeline/change-parts.tsx
+import { Fragment, h as h5 } from "preact";
+
+// src/main/typescript/model/changes.ts
+function changeRow(change) {
+  const text = `${searchText(change)} ${change.author?.user ?? ""}`.toLowerCase();
+  return { key: change.metadata.name, change, text };
+}
+function searchText({ type, object, differences = [] }) {
+  const paths = differences.map(({ path }) => path);
+  return [type, object.kind, objectKey(object), ...paths].join(" ").toLowerCase();
+}
+function foldHeartbeats(rows, unfolded) {
+  const result = [];
+  let run = [];
+  const endRun = () => {
+    const [newest, oldest] = [run[0], run.at(-1)];
+    if (newest && oldest && run.length > 1 && !run.some(({ key }) => unfolded.has(key))) {
+      result.push({ ...newest, key: oldest.key, folded: run.length });
+    } else {
+      result.push(...run);
+    }
+    run = [];
+  };
+  for (const row of rows) {
+    if (row.change.heartbeat) {
+      run.push(row);
+    } else {
+      endRun();
+      result.push(row);
+    }
+  }
+  endRun();
+  return result;
+}
+function summary({ differences = [], omitted = 0, unreadable }) {
+  const [first] = differences;
+  if (!first) return unreadable ?? "";
+  const field = first.path.split(/\.(?![^[]*])/).at(-1) ?? first.path;
+  const others = differences.length - 1 + omitted;
+  const [before, after] = [first.before, first.after].map(
+    (value) => value === void 0 ? "none" : typeof value === "object" ? "\u2026" : valueText(value)
+  );
+  const values = first.before === void 0 || first.after === void 0 || before !== "\u2026";
+  const text = values ? `${field}: ${before ?? ""} \u2192 ${after ?? ""}` : field;
+  return others > 0 ? `${text}, and ${others} more` : text;
+}
+function valueText(value) {
+  const plain = typeof value === "string" && !/^(|true|false|null|-?[\d.]+)$/.test(value);
+  return plain ? value : JSON.stringify(value, null, 2);
+}
+function shortUser(user) {
+  return user.replace(/^system:serviceaccount:kube-system:|^system:(serviceaccount:)?/, "");
+}
+
+// src/main/typescript/timeline/change-parts.tsx
+function ChangeTime({ change: { time, revision } }) {
+  if (!time) return /* @__PURE__ */ h5("span", null, "revision ", revision);
+  return /* @__PURE__ */ h5("time", { dateTime: time, title: time }, formatTime(time));
+}
+function ChangeType({ type }) {
+  return /* @__PURE__ */ h5("span", { class: `badge ${type.toLowerCase()}` }, type);
+}
+function Author({ change }) {
+  const user = change.author?.user ?? "";
+  return /* @__PURE__ */ h5("span", { class: user.startsWith("system:") ? "muted" : "name", title: user }, shortUser(user));
+}
+function ObjectName({ object: { kind, namespace, name } }) {
+  return /* @__PURE__ */ h5(Fragment, null, /* @__PURE__ */ h5("span", { class: "muted" }, kind), " ", namespace && `${namespace}/`, /* @__PURE__ */ h5("span", { class: "name" }, name));
+}
+function kickerOf({ kind, namespace }) {
+  return namespace ? `${kind} in ${namespace}` : kind;
+}
+function Differences(props) {
+  return /* @__PURE__ */ h5(Fragment, null, props.unreadable && /* @__PURE__ */ h5("p", { class: "callout warn" }, props.unreadable), /* @__PURE__ */ h5("ul", { class: "differences" }, props.differences?.map(({ path, before, after }) => /* @__PURE__ */ h5("li", null, /* @__PURE__ */ h5("code", null, path), before !== void 0 && /* @__PURE__ */ h5("del", null, valueText(before)), after !== void 0 && /* @__PURE__ */ h5("ins", null, valueText(after))))), props.omitted ? /* @__PURE__ */ h5("p", { class: "muted" }, countOf(props.omitted, "more difference")) : null);
+}
+
+// src/main/typescript/ui/panel.tsx
+import { Fragment as Fragment2, h as h6 } from "preact";
+import { useLayoutEffect as useLayoutEffect3, useRef as useRef3 } from "preact/hooks";
+function closePanel() {
+  navigate({ open: "", tab: "" });
+  focusGrid();
+}
+function Panel(props) {
+  const panel = useRef3(null);
+  useLayoutEffect3(() => panel.current?.focus(), []);
+  return /* @__PURE__ */ h6("aside", { class: "panel", "aria-labelledby": "panel-title", tabIndex: -1, ref: panel }, /* @__PURE__ */ h6("header", null, /* @__PURE__ */ h6("div", null, /* @__PURE__ */ h6("p", { class: "muted" }, props.kicker), /* @__PURE__ */ h6("h2", { id: "panel-title" }, props.title)), /* @__PURE__ */ h6("button", { class: "quiet", "aria-label": "Close", title: "Close (Esc)", onClick: closePanel }, "\u2715")), props.children);
+}
+function Facts({ facts }) {
+  return /* @__PURE__ */ h6("dl", { class: "facts" }, facts.filter(([, value]) => value).map(([name, value]) => /* @__PURE__ */ h6(Fragment2, { key: name }, /* @__PURE__ */ h6("dt", null, name), /* @__PURE__ */ h6("dd", null, value))));
+}
+
+// src/main/typescript/cluster/overview.tsx
+import { Fragment as Fragment3, h as h7 } from "preact";
+var MAX_OWNER_DEPTH = 5;
+var MAX_EVENTS = 200;
+var EVENTS = { group: "", version: "v1", resource: "events", namespaced: true };
+function Overview(props) {
+  const { metadata, status } = props.object;
+  const { creationTimestamp: created, deletionTimestamp: deleted } = metadata;
+  const masked = props.kind.id === "secrets";
+  return /* @__PURE__ */ h7(Fragment3, null, /* @__PURE__ */ h7(
+    Facts,
+    {
+      facts: [
+        ["Created", created && formatTime(created)],
+        ["Deletion", deleted && formatTime(deleted)],
+        ["Owners", metadata.ownerReferences && /* @__PURE__ */ h7(Owners, { ...props })],
+        ["Labels", metadata.labels && /* @__PURE__ */ h7(Labels, { labels: metadata.labels })]
+      ]
+    }
+  ), Array.isArray(status?.conditions) && /* @__PURE__ */ h7(Conditions, { conditions: status.conditions }), /* @__PURE__ */ h7("h3", null, "Events"), /* @__PURE__ */ h7(Events, { ...props }), metadata.annotations && /* @__PURE__ */ h7("h3", null, "Annotations"), /* @__PURE__ */ h7("ul", { class: "entries" }, Object.entries(metadata.annotations ?? {}).map(([name, value]) => /* @__PURE__ */ h7("li", { key: name }, /* @__PURE__ */ h7("span", { class: "muted" }, name), /* @__PURE__ */ h7("code", null, masked ? "(hidden)" : value)))));
+}
+function Labels({ labels }) {
+  return /* @__PURE__ */ h7("span", { class: "chips" }, Object.entries(labels).map((label) => /* @__PURE__ */ h7("code", null, label.join("="))));
+}
+function Conditions({ conditions }) {
+  const text = (condition, field) => {
+    const value = condition?.[field];
+    return typeof value === "string" ? value : "";
+  };
+  return /* @__PURE__ */ h7(Fragment3, null, /* @__PURE__ */ h7("h3", null, "Conditions"), /* @__PURE__ */ h7("ul", { class: "entries" }, conditions.map((condition) => /* @__PURE__ */ h7("li", null, /* @__PURE__ */ h7("span", null, /* @__PURE__ */ h7("span", { class: "name" }, text(condition, "type")), " ", text(condition, "status")), /* @__PURE__ */ h7("span", { class: "muted" }, text(condition, "message") || text(condition, "reason"))))));
+}
+function Owners({ object: { metadata }, discovery: { kinds }, route: route2, moment }) {
+  const own = metadata.ownerReferences ?? [];
+  const { value: owners = own } = useLoaded(
+    JSON.stringify([own, moment]),
+    (signal) => ownersOf(metadata, kinds, moment, signal)
+  );
+  return /* @__PURE__ */ h7("ul", { class: "plain" }, owners.map((owner) => {
+    const kind = kindOfOwner(kinds, owner);
+    const namespace = kind?.namespaced ? metadata.namespace : "";
+    const open = objectKey({ namespace, name: owner.name });
+    const href = kind && hashOf({ ...route2, kind: kind.id, open, filter: "", sort: "" });
+    return /* @__PURE__ */ h7("li", null, /* @__PURE__ */ h7("span", { class: "muted" }, owner.kind), " ", /* @__PURE__ */ h7("a", { href }, owner.name));
+  }));
+}
+async function ownersOf(object, kinds, moment, signal) {
+  const owners = [];
+  let next = object.ownerReferences ?? [];
+  for (let depth = 0; depth < MAX_OWNER_DEPTH; depth++) {
+    owners.push(...next);
+    const controller = next.find((owner2) => owner2.controller);
+    const kind = controller && kindOfOwner(kinds, controller);
+    if (!kind) break;
+    const path = pathOf(kind, { namespace: object.namespace, name: controller.name, moment });
+    const accept2 = acceptAs("PartialObjectMetadata");
+    const owner = await json(path, { accept: accept2, signal }).catch(() => void 0);
+    next = owner?.metadata.ownerReferences ?? [];
+  }
+  return owners;
+}
+function Events({ object: { metadata }, kind, moment, version }) {
+  const fieldSelector = metadata.uid && kind.id !== "nodes" ? fieldEquals("involvedObject.uid", metadata.uid) : `involvedObject.kind=${kind.name},${fieldEquals("involvedObject.name", metadata.name)}`;
+  const list = pathOf(EVENTS, { namespace: metadata.namespace, moment });
+  const path = withQuery(list, { fieldSelector, limit: String(MAX_EVENTS) });
+  const { value, error } = useLoaded(
+    path,
+    (signal) => json(path, { signal }),
+    { version, everyMillis: moment ? void 0 : 5e3 }
+  );
+  if (!value?.items.length) {
+    return /* @__PURE__ */ h7("p", { class: "muted" }, value ? "None." : error?.message ?? "Loading\u2026");
+  }
+  const timeOf = (event) => Date.parse(event.lastTimestamp ?? event.eventTime ?? event.metadata.creationTimestamp ?? "");
+  const newestFirst = value.items.toReversed().sort((a, b) => timeOf(b) - timeOf(a));
+  return /* @__PURE__ */ h7("ul", { class: "entries" }, newestFirst.map((event) => /* @__PURE__ */ h7("li", { key: event.metadata.name }, /* @__PURE__ */ h7("span", null, /* @__PURE__ */ h7(Status, { tone: event.type === "Warning" ? "warn" : "idle" }, event.reason), " ", /* @__PURE__ */ h7("span", { class: "muted" }, formatTime(timeOf(event)), (event.count ?? 1) > 1 && `, ${event.count ?? 1} times`)), /* @__PURE__ */ h7("span", null, event.message))));
+}
+
+// src/main/typescript/cluster/object-panel.tsx
+var RECENT_CHANGES = 20;
+function ObjectPanel(props) {
+  const { route: route2, kind, discovery } = props;
+  const { namespace, name } = parseObjectKey(route2.open);
+  const tabs = ["Overview", "YAML", ...discovery.hasHistory ? ["Changes"] : []];
+  const Tab = { yaml: Yaml, changes: RecentChanges }[route2.tab] ?? Summary;
+  return /* @__PURE__ */ h8(Panel, { kicker: namespace ? `${kind.name} in ${namespace}` : kind.name, title: name }, /* @__PURE__ */ h8(Tabs, { label: "Details", route: route2, field: "tab", names: tabs }), /* @__PURE__ */ h8("div", { class: "panel-body" }, /* @__PURE__ */ h8(Tab, { ...props })));
+}
+function objectPath({ kind, route: route2, moment }) {
+  return pathOf(kind, { ...parseObjectKey(route2.open), moment });
+}
+function Summary(props) {
+  const path = objectPath(props);
+  const accept2 = props.kind.id === "secrets" ? acceptAs("PartialObjectMetadata") : void 0;
+  const { value, error } = useLoaded(path, (signal) => json(path, { accept: accept2, signal }), {
+    version: props.version
+  });
+  return value ? /* @__PURE__ */ h8(Overview, { ...props, object: value }) : /* @__PURE__ */ h8(Pending, { error });
+}
+function Yaml(props) {
+  const [revealed, setRevealed] = useState3(props.kind.id !== "secrets");
+  if (revealed) return /* @__PURE__ */ h8(YamlText, { ...props });
+  return /* @__PURE__ */ h8(Notice, { title: "The values of this Secret are hidden" }, /* @__PURE__ */ h8("button", { onClick: () => setRevealed(true) }, "Show values"));
+}
+function YamlText(props) {
+  const path = objectPath(props);
+  const { value, error } = useLoaded(
+    path,
+    async (signal) => (await send(path, { accept: "application/yaml", signal })).text(),
+    { version: props.version }
+  );
+  if (value === void 0) return /* @__PURE__ */ h8(Pending, { error });
+  return /* @__PURE__ */ h8("pre", { class: "yaml", tabIndex: 0, role: "region", "aria-label": "YAML" }, withoutManagedFields(value));
+}
+function RecentChanges({ route: route2, kind, moment, version }) {
+  const object = parseObjectKey(route2.open);
+  const terms = [
+    changeSelector({ kind, ...object }, false),
+    moment && fieldEquals("until", moment)
+  ];
+  const { value, error } = useLoaded(
+    terms.join(),
+    (signal) => listChanges(terms, RECENT_CHANGES, "", signal),
+    { version }
+  );
+  if (!value) return /* @__PURE__ */ h8(Pending, { error });
+  const timeline = { page: "timeline", kind: kind.id, ...object, at: moment };
+  return /* @__PURE__ */ h8(Fragment4, null, /* @__PURE__ */ h8("p", null, /* @__PURE__ */ h8("a", { href: hashOf(timeline) }, "All changes on the timeline")), !value.items?.length && /* @__PURE__ */ h8("p", { class: "muted" }, "No recent changes."), value.items?.map((change) => /* @__PURE__ */ h8("section", { key: change.metadata.name }, /* @__PURE__ */ h8("h3", { class: "change-heading" }, /* @__PURE__ */ h8("a", { href: hashOf({ ...timeline, open: change.metadata.name }) }, /* @__PURE__ */ h8(ChangeTime, { change })), /* @__PURE__ */ h8(ChangeType, { type: change.type }), /* @__PURE__ */ h8(Author, { change })), /* @__PURE__ */ h8(Differences, { ...change }))));
+}
+
+// src/main/typescript/cluster/object-table.tsx
+var MAX_COLUMN_CHARACTERS = 56;
+function ObjectTable(props) {
+  const kind = props.discovery.kinds.find(({ id }) => id === props.id);
+  if (!kind) return /* @__PURE__ */ h9(Notice, { title: "Unknown kind" }, "The gateway does not serve ", props.id, ".");
+  return /* @__PURE__ */ h9(KindTable, { ...props, kind });
+}
+function KindTable({ route: route2, discovery, moment, kind }) {
+  const path = pathOf(kind, { namespace: route2.namespace, moment });
+  const table = useMemo2(() => new LiveTable(path, kind.watchable && !moment), [path]);
+  useTask((signal) => table.run(signal), [table]);
+  const state = useObservable(table.state);
+  const rows = useRows(table, state, route2);
+  const now = useNow();
+  const columns = state.columns.flatMap((column, index) => {
+    const hidden = index === 0 ? !kind.namespaced || route2.namespace : column.wide && !route2.wide;
+    return hidden ? [] : [gridColumn(column, index, route2.sort, moment ? void 0 : now)];
+  });
+  const complete = state.phase === "live" || state.phase === "fixed";
+  return /* @__PURE__ */ h9(Fragment5, null, /* @__PURE__ */ h9("div", { class: "split" }, /* @__PURE__ */ h9(
+    Grid,
+    {
+      label: kind.resource,
+      columns,
+      rows,
+      open: route2.open,
+      onOpen: ({ key }) => navigate({ open: key }),
+      query: [kind.id, route2.namespace, route2.filter, route2.sort].join(" ")
+    },
+    !complete ? /* @__PURE__ */ h9(Pending, { error: state.error }) : state.rows.size > 0 ? /* @__PURE__ */ h9(Notice, { title: "Nothing matches the filter" }) : /* @__PURE__ */ h9(Notice, { title: `No ${kind.resource}` }, kind.namespaced && route2.namespace && `in the namespace ${route2.namespace}`)
+  ), route2.open && /* @__PURE__ */ h9(
+    ObjectPanel,
+    {
+      key: `${kind.id} ${route2.open}`,
+      route: route2,
+      discovery,
+      kind,
+      moment,
+      version: state.rows.get(route2.open)?.resourceVersion
+    }
+  )), /* @__PURE__ */ h9(Footer, null, /* @__PURE__ */ h9("span", { role: "status" }, /* @__PURE__ */ h9(TablePhase, { state, moment })), /* @__PURE__ */ h9("span", { id: "count" }, rows.length < state.rows.size && `${formatCount(rows.length)} of `, countOf(state.rows.size, "object"))));
+}
+function useRows(table, state, { sort, filter }) {
+  const name = sort.replace(/^-/, "");
+  const index = state.columns.findIndex((column) => column.name === name);
+  const order = useMemo2(() => {
+    const byAge = name === "Age";
+    const textOf = (row) => byAge ? String(row.createdMillis) : row.cells[index] ?? row.key;
+    return new RowOrder((row) => sortKey(textOf(row)), sort.startsWith("-") !== byAge);
+  }, [table, sort, index]);
+  const sorted = useMemo2(() => order.sorted(state.rows), [order, state]);
+  return useMemo2(() => filtered(sorted, filter), [sorted, filter]);
+}
+function gridColumn(column, index, sort, now) {
+  const { name, length } = column;
+  const characters = Math.max(name.length + 2, Math.min(length + 1, MAX_COLUMN_CHARACTERS));
+  return {
+    title: name,
+    width: `calc(${characters}ch + 2 * var(--cell-padding))`,
+    sorted: sort === name ? "ascending" : sort === `-${name}` ? "descending" : void 0,
+    onSort: () => amend({ sort: sort === name ? `-${name}` : name }),
+    cell: ({ cells, createdMillis }) => {
+      const text = cells[index] ?? "";
+      if (name === "Age" && now && createdMillis) return formatAge(now - createdMillis);
+      const tone = toneOf(name, text);
+      if (tone) return /* @__PURE__ */ h9(Status, { tone }, text);
+      const style = name === "Name" ? "name" : index === 0 || text === "<none>" ? "muted" : "";
+      return /* @__PURE__ */ h9("span", { class: style, title: text.length >= characters ? text : void 0 }, text);
+    }
+  };
+}
+function toneOf(column, text) {
+  if (column === "Type") return text === "Warning" ? "warn" : void 0;
+  if (column !== "Status" || !text) return void 0;
+  if (/Err|Fail|BackOff|Invalid|NotReady|OOM|Evicted|Lost/.test(text)) return "bad";
+  if (/^(Running|Ready|Active|Bound|Available)$/.test(text)) return "good";
+  return /Pending|Creating|Init|Terminating|Unknown|Disabled/.test(text) ? "warn" : "idle";
+}
+function TablePhase({ state, moment }) {
+  switch (state.phase) {
+    case "loading":
+      return /* @__PURE__ */ h9(Status, { tone: "idle" }, "Loading");
+    case "live":
+      return /* @__PURE__ */ h9(Status, { tone: "good" }, "Live");
+    case "reconnecting":
+      return /* @__PURE__ */ h9(Status, { tone: "warn" }, "Reconnecting");
+    case "failed":
+      return /* @__PURE__ */ h9(Status, { tone: "bad" }, "Not loaded");
+    case "fixed":
+      if (moment) return /* @__PURE__ */ h9(Status, { tone: "warn" }, "In the past");
+      return /* @__PURE__ */ h9(Status, { tone: "idle" }, "Not live", state.error && ": you may not watch these");
+  }
+}
+
+// src/main/typescript/cluster/cluster-page.tsx
+var DEFAULT_KIND = "pods";
+function ClusterPage({ route: route2, discovery }) {
+  return /* @__PURE__ */ h10(Fragment6, null, /* @__PURE__ */ h10(ObjectToolbar, { route: route2, discovery }), /* @__PURE__ */ h10(ObjectTable, { route: route2, discovery, id: route2.kind || DEFAULT_KIND, moment: "" }));
+}
+function ObjectToolbar({ route: route2, discovery }) {
+  const id = route2.kind || DEFAULT_KIND;
+  const kind = discovery.kinds.find((each) => each.id === id);
+  return /* @__PURE__ */ h10("div", { class: "toolbar" }, /* @__PURE__ */ h10(KindSelect, { kinds: discovery.kinds, value: id }), /* @__PURE__ */ h10(NamespaceSelect, { value: route2.namespace, disabled: kind?.namespaced === false }), /* @__PURE__ */ h10(FilterInput, { value: route2.filter, example: "app=web !running" }), /* @__PURE__ */ h10(Toggle, { label: "All columns", route: route2, field: "wide" }));
+}
+
+// src/main/typescript/sign-in.tsx
+import { h as h11 } from "preact";
+import { useState as useState4 } from "preact/hooks";
+function SignIn() {
+  const reason = useObservable(signInReason);
+  const [token, setToken] = useState4("");
+  return /* @__PURE__ */ h11("main", { class: "sign-in" }, /* @__PURE__ */ h11(
+    "form",
+    {
+      onSubmit: (event) => {
+        event.preventDefault();
+        void signInWithToken(token.trim());
+      }
+    },
+    /* @__PURE__ */ h11("img", { src: "icon.svg", alt: "", width: 40, height: 40 }),
+    /* @__PURE__ */ h11("h1", null, "Sign in to Leme"),
+    reason && /* @__PURE__ */ h11("p", { class: "callout warn", role: "alert" }, reason),
+    /* @__PURE__ */ h11("p", { class: "muted" }, "Open the link that ", /* @__PURE__ */ h11("code", null, "leme console"), " prints, or paste a token that the gateway accepts. The console can do what that user may do."),
+    /* @__PURE__ */ h11("label", null, "Bearer token", /* @__PURE__ */ h11(
+      "input",
+      {
+        type: "password",
+        autocomplete: "off",
+        autofocus: true,
+        required: true,
+        value: token,
+        onInput: (event) => setToken(event.currentTarget.value)
+      }
+    )),
+    /* @__PURE__ */ h11("button", { class: "primary" }, "Sign in")
+  ));
+}
+
+// src/main/typescript/store/store-page.tsx
+import { h as h14 } from "preact";
+import { useLayoutEffect as useLayoutEffect5, useRef as useRef5, useState as useState6 } from "preact/hooks";
+
+// src/main/typescript/api/stores.ts
+async function listStores(signal) {
+  return (await json(`${HISTORY_API}/stores`, { signal })).items;
+}
+function getTop(store, sort, signal) {
+  const path = `${HISTORY_API}/stores/${encodeURIComponent(store)}/top?limit=8&sort=${sort}`;
+  return json(path, { signal });
+}
+
+// src/main/typescript/model/samples.ts
+function sampleBetween(before, after) {
+  const elapsed = (Date.parse(after.time) - Date.parse(before.time)) / 1e3;
+  const comparable = before.calls.since === after.calls.since && elapsed > 0;
+  const rate = (count) => comparable && count >= 0 ? count / elapsed : null;
+  const reads = subtract(after.calls.reads, before.calls.reads);
+  const writes = subtract(after.calls.writes, before.calls.writes);
+  const latency = (calls, rank) => comparable ? quantile(rank, calls, after.calls.bucketSeconds) : null;
+  return {
+    seconds: Date.parse(after.time) / 1e3,
+    revisions: rate(Number(after.revision) - Number(before.revision)),
+    reads: rate(reads.count),
+    writes: rate(writes.count),
+    failures: rate(reads.failed + writes.failed),
+    readMedian: latency(reads, 0.5),
+    readP99: latency(reads, 0.99),
+    writeMedian: latency(writes, 0.5),
+    writeP99: latency(writes, 0.99)
+  };
+}
+function subtract(after, before) {
+  return {
+    count: after.count - before.count,
+    failed: after.failed - before.failed,
+    buckets: after.buckets.map((count, index) => count - (before.buckets[index] ?? 0))
+  };
+}
+function quantile(rank, { count, buckets }, bounds) {
+  if (count <= 0) return null;
+  const index = buckets.findIndex((within2) => within2 >= rank * count);
+  const [upper, within] = [bounds[index], buckets[index]];
+  if (upper === void 0 || within === void 0) return bounds.at(-1) ?? null;
+  const [lower, below2] = [bounds[index - 1] ?? 0, buckets[index - 1] ?? 0];
+  return lower + (upper - lower) * (rank * count - below2) / (within - below2);
+}
+
+// src/main/typescript/store/plot.tsx
+import { h as h12 } from "preact";
+import { useLayoutEffect as useLayoutEffect4, useRef as useRef4, useState as useState5 } from "preact/hooks";
+import uPlot from "uplot";
+
+// src/main/typescript/ui/theme.ts
+var STORAGE_KEY2 = "leme.theme";
+var prefersDark = matchMedia("(prefers-color-scheme: dark)");
+var theme = new Observable("light");
+function systemTheme() {
+  return prefersDark.matches ? "dark" : "light";
+}
+function applyTheme() {
+  const chosen = localStorage.getItem(STORAGE_KEY2);
+  const current = chosen === "light" || chosen === "dark" ? chosen : systemTheme();
+  document.documentElement.style.colorScheme = current;
+  theme.set(current);
+}
+function followTheme() {
+  applyTheme();
+  prefersDark.addEventListener("change", applyTheme);
+}
+function switchTheme() {
+  const other = theme.value === "dark" ? "light" : "dark";
+  if (other === systemTheme()) localStorage.removeItem(STORAGE_KEY2);
+  else localStorage.setItem(STORAGE_KEY2, other);
+  applyTheme();
+}
+
+// src/main/typescript/store/plot.tsx
+var HEIGHT_PIXELS = 150;
+var MIN_SPAN_SECONDS = 30;
+function Plot(props) {
+  const { lines: lines2, samples, format } = props;
+  const frame = useRef4(null);
+  const plot = useRef4();
+  const [pointed, setPointed] = useState5(null);
+  const currentTheme = useObservable(theme);
+  useLayoutEffect4(() => {
+    const element = frame.current;
+    if (!element) return;
+    const made = new uPlot(options(props, element, setPointed), [], element);
+    const observer = new ResizeObserver(
+      () => made.setSize({ width: element.clientWidth, height: HEIGHT_PIXELS })
+    );
+    observer.observe(element);
+    plot.current = made;
+    return () => {
+      observer.disconnect();
+      made.destroy();
+    };
+  }, [currentTheme]);
+  useLayoutEffect4(() => {
+    const values = lines2.map(({ field }) => samples.map((sample) => sample[field]));
+    plot.current?.setData([samples.map(({ seconds }) => seconds), ...values]);
+  }, [samples, currentTheme]);
+  return /* @__PURE__ */ h12("figure", { class: "card" }, /* @__PURE__ */ h12("figcaption", null, props.title), /* @__PURE__ */ h12("div", { class: "plot", ref: frame, "aria-hidden": true }), /* @__PURE__ */ h12("ul", { class: "legend" }, lines2.map(({ label, field, colour, dashed }) => {
+    const value = samples.at(pointed ?? -1)?.[field] ?? null;
+    return /* @__PURE__ */ h12("li", null, /* @__PURE__ */ h12("i", { class: dashed ? "dashed" : void 0, style: { color: `var(${colour})` } }), /* @__PURE__ */ h12("span", { class: "muted" }, label), " ", value === null ? "\u2013" : format(value));
+  })));
+}
+function options({ lines: lines2, format }, element, point) {
+  const resolve = (property) => {
+    element.style.color = `var(${property})`;
+    return getComputedStyle(element).color;
+  };
+  const axis = {
+    stroke: resolve("--muted"),
+    font: `11px ${getComputedStyle(element).fontFamily}`,
+    ticks: { show: false }
+  };
+  return {
+    width: element.clientWidth,
+    height: HEIGHT_PIXELS,
+    padding: [8, 24, 0, 0],
+    legend: { show: false },
+    cursor: { y: false, drag: { x: false, y: false } },
+    hooks: { setCursor: [({ cursor }) => point(cursor.idx ?? null)] },
+    scales: {
+      x: {
+        range: (_, min, max) => max ? [Math.min(min, max - MIN_SPAN_SECONDS), max] : [null, null]
+      },
+      y: { range: (_, _min, max) => [0, max ? max * 1.1 : 1] }
+    },
+    axes: [
+      {
+        ...axis,
+        size: 22,
+        space: 90,
+        grid: { show: false },
+        values: (_, ticks) => ticks.map((seconds) => formatTime(seconds * 1e3).slice(-8))
+      },
+      {
+        ...axis,
+        size: 54,
+        grid: { stroke: resolve("--line"), width: 1 },
+        values: (_, ticks) => ticks.map(format)
+      }
+    ],
+    series: [
+      {},
+      ...lines2.map(({ colour, dashed }) => ({
+        stroke: resolve(colour),
+        width: 1.5,
+        dash: dashed ? [4, 4] : void 0,
+        points: { show: true, size: 3, fill: resolve(colour), filter: isolatedPoints }
+      }))
+    ]
+  };
+}
+function isolatedPoints(plot, series) {
+  const values = Array.from(plot.data[series] ?? []);
+  const has = (index) => typeof values[index] === "number";
+  return [...values.keys()].filter((index) => has(index) && !has(index - 1) && !has(index + 1));
+}
+
+// src/main/typescript/store/top-section.tsx
+import { Fragment as Fragment7, h as h13 } from "preact";
+function TopSection({ route: route2, store }) {
+  const sort = route2.tab === "space" ? "bytes" : "count";
+  const { value, error } = useLoaded(`${store} ${sort}`, (signal) => getTop(store, sort, signal), {
+    everyMillis: 2e3
+  });
+  return /* @__PURE__ */ h13("section", { "aria-labelledby": "top-title" }, /* @__PURE__ */ h13("div", { class: "section-heading" }, /* @__PURE__ */ h13("h2", { id: "top-title" }, "Top"), /* @__PURE__ */ h13(
+    Tabs,
+    {
+      label: "Top",
+      route: route2,
+      field: "tab",
+      names: ["Writes", "Reads", "Watches", "Space"]
+    }
+  )), value?.warnings?.map((warning) => /* @__PURE__ */ h13("p", { class: "callout warn" }, warning)), value ? /* @__PURE__ */ h13("div", { class: "cards pairs" }, /* @__PURE__ */ h13(Charts, { top: value, tab: route2.tab })) : /* @__PURE__ */ h13(Pending, { error }));
+}
+function Charts({ top, tab }) {
+  if (tab === "space") return /* @__PURE__ */ h13(Space, { top });
+  if (tab !== "reads" && tab !== "watches") return /* @__PURE__ */ h13(Rankings, { top, of: top.writes });
+  return /* @__PURE__ */ h13(Fragment7, null, /* @__PURE__ */ h13(Rankings, { top, of: top.gateway?.[tab], source: " at the gateway" }), /* @__PURE__ */ h13(Rankings, { top, of: top[tab], source: " at the store" }));
+}
+function Rankings({ top, of, source = "" }) {
+  const rates = ({ perSecond, bytesPerSecond }) => ({
+    size: perSecond,
+    value: `${formatRate(perSecond)}/s`,
+    detail: `${formatBytes(bytesPerSecond)}/s`
+  });
+  const prefixes = of?.prefixes?.map((row) => ({ ...rates(row), label: below(top, row.prefix) }));
+  const clients = of?.clients?.map((row) => ({
+    ...rates(row),
+    label: shortUser(row.user ?? row.address ?? "unknown"),
+    note: row.client
+  }));
+  const empty = "Nothing in the last seconds.";
+  return /* @__PURE__ */ h13(Fragment7, null, /* @__PURE__ */ h13(Bars, { title: `Prefixes${source}`, bars: prefixes, empty }), /* @__PURE__ */ h13(Bars, { title: `Clients${source}`, bars: clients, empty }));
+}
+function Space({ top }) {
+  const { space } = top;
+  const bars = (field) => space?.prefixes?.map((row) => ({
+    label: below(top, row.prefix),
+    size: row[field],
+    value: formatBytes(row[field]),
+    detail: countOf(row.keys, "key")
+  })).sort((a, b) => b.size - a.size);
+  const caveat = space?.complete === false ? ", so far" : space?.sampled ? ", estimated" : "";
+  const empty = space ? "No keys." : "Not measured yet.";
+  return /* @__PURE__ */ h13(Fragment7, null, /* @__PURE__ */ h13(Bars, { title: `Present values${caveat}`, bars: bars("bytes"), empty }), /* @__PURE__ */ h13(Bars, { title: `Their history${caveat}`, bars: bars("historyBytes"), empty }));
+}
+function below(top, prefix) {
+  return prefix.startsWith(top.prefix) && prefix.slice(top.prefix.length) || prefix;
+}
+function Bars({ title, bars = [], empty }) {
+  const largest = Math.max(Number.MIN_VALUE, ...bars.map(({ size }) => size));
+  return /* @__PURE__ */ h13("figure", { class: "card" }, /* @__PURE__ */ h13("figcaption", null, title), bars.length === 0 && /* @__PURE__ */ h13("p", { class: "muted" }, empty), /* @__PURE__ */ h13("ol", { class: "bars" }, bars.map(({ label, note, size, value, detail }) => /* @__PURE__ */ h13("li", null, /* @__PURE__ */ h13("span", { class: "bar", title: label, style: { "--share": `${100 * size / largest}%` } }, label, " ", /* @__PURE__ */ h13("span", { class: "muted" }, note)), /* @__PURE__ */ h13("span", null, value), /* @__PURE__ */ h13("span", { class: "muted" }, detail)))));
+}
+
+// src/main/typescript/store/store-page.tsx
+var MAX_SAMPLES = 300;
+var REVISIONS = [{ label: "all writers", field: "revisions", colour: "--accent" }];
+var CALLS = [
+  { label: "writes", field: "writes", colour: "--accent" },
+  { label: "reads", field: "reads", colour: "--second" },
+  { label: "failed", field: "failures", colour: "--bad" }
+];
+var LATENCIES = [
+  { label: "write median", field: "writeMedian", colour: "--accent" },
+  { label: "p99", field: "writeP99", colour: "--accent", dashed: true },
+  { label: "read median", field: "readMedian", colour: "--second" },
+  { label: "p99", field: "readP99", colour: "--second", dashed: true }
+];
+function StorePage({ route: route2 }) {
+  const { value: stores, error } = useLoaded("stores", listStores, { everyMillis: 1e3 });
+  const store = stores?.find(({ metadata }) => metadata.name === route2.store) ?? stores?.[0];
+  if (!stores || !store) return /* @__PURE__ */ h14(Pending, { error });
+  const { name } = store.metadata;
+  return /* @__PURE__ */ h14("div", { class: "dashboard" }, stores.length > 1 && /* @__PURE__ */ h14("label", null, "Store", /* @__PURE__ */ h14("select", { value: name, onChange: (event) => navigate({ store: event.currentTarget.value }) }, stores.map(({ metadata }) => /* @__PURE__ */ h14("option", null, metadata.name)))), [...error?.status ? [error.message] : [], ...store.errors ?? []].map((text) => /* @__PURE__ */ h14("p", { class: "callout bad" }, text)), /* @__PURE__ */ h14("div", { class: "overview" }, /* @__PURE__ */ h14(Figures, { store }), /* @__PURE__ */ h14(Members, { store })), /* @__PURE__ */ h14(Plots, { key: name, store }), /* @__PURE__ */ h14(TopSection, { route: route2, store: name }));
+}
+function Figures({ store: { members = [], leader, revision, sizeBytes } }) {
+  const leading = members.find(({ id }) => id === leader);
+  const figures = [
+    ["Leader", leader ? leading?.name ?? leader : /* @__PURE__ */ h14(Status, { tone: "bad" }, "None")],
+    ["Revision", revision ? formatCount(Number(revision)) : "\u2013"],
+    ["Size", sizeBytes === void 0 ? "\u2013" : formatBytes(sizeBytes)]
+  ];
+  return /* @__PURE__ */ h14("dl", { class: "card figures" }, figures.map(([name, value]) => /* @__PURE__ */ h14("div", null, /* @__PURE__ */ h14("dt", null, name), /* @__PURE__ */ h14("dd", null, value))));
+}
+function Members({ store }) {
+  return /* @__PURE__ */ h14("div", { class: "card members" }, /* @__PURE__ */ h14("table", { "aria-label": "Members" }, /* @__PURE__ */ h14("thead", null, /* @__PURE__ */ h14("tr", null, ["Member", "State", "Revision", "Term", "Size", "Version"].map((title) => /* @__PURE__ */ h14("th", { scope: "col" }, title)))), /* @__PURE__ */ h14("tbody", null, store.members?.map((member) => /* @__PURE__ */ h14("tr", { key: member.id }, /* @__PURE__ */ h14("th", { scope: "row", class: "name", title: member.clientURLs?.join(", ") }, member.name || member.id), /* @__PURE__ */ h14("td", null, /* @__PURE__ */ h14(MemberState, { member, leads: member.id === store.leader })), /* @__PURE__ */ h14("td", null, member.status && formatCount(Number(member.status.revision))), /* @__PURE__ */ h14("td", null, member.status?.term), /* @__PURE__ */ h14("td", null, member.status && formatBytes(member.status.sizeBytes)), /* @__PURE__ */ h14("td", null, member.status?.version))))));
+}
+function MemberState({ member: { status, learner }, leads }) {
+  const role = leads ? "Leader" : learner ? "Learner" : "Follower";
+  if (!status) return /* @__PURE__ */ h14(Status, { tone: "warn" }, role, ", not reached");
+  const errors = status.errors ?? [];
+  return /* @__PURE__ */ h14(Status, { tone: errors.length > 0 ? "bad" : "good" }, [role, ...errors].join(", "));
+}
+function Plots({ store }) {
+  const [samples, setSamples] = useState6([]);
+  const last = useRef5(store);
+  useLayoutEffect5(() => {
+    if (Date.parse(store.time) > Date.parse(last.current.time)) {
+      setSamples([...samples, sampleBetween(last.current, store)].slice(-MAX_SAMPLES));
+    }
+    last.current = store;
+  }, [store]);
+  return /* @__PURE__ */ h14("div", { class: "cards" }, /* @__PURE__ */ h14(Plot, { title: "Revisions a second", lines: REVISIONS, samples, format: formatRate }), /* @__PURE__ */ h14(
+    Plot,
+    {
+      title: "This gateway's calls a second",
+      lines: CALLS,
+      samples,
+      format: formatRate
+    }
+  ), /* @__PURE__ */ h14(Plot, { title: "Their latency", lines: LATENCIES, samples, format: formatSeconds }));
+}
+
+// src/main/typescript/timeline/timeline-page.tsx
+import { Fragment as Fragment12, h as h20 } from "preact";
+
+// src/main/typescript/timeline/changes-view.tsx
+import { Fragment as Fragment10, h as h17 } from "preact";
+import { useMemo as useMemo3, useRef as useRef7, useState as useState9 } from "preact/hooks";
+
+// src/main/typescript/api/change-feed.ts
+var PAGE_CHANGES = 200;
+var POLL_CHANGES = 1e3;
+var POLL_MILLIS = 2e3;
+var PAGES_PER_STEP = 10;
+var MAX_CHANGES = 5e3;
+var ChangeFeed = class {
+  constructor(selector, until) {
+    this.selector = selector;
+    this.until = until;
+    const older = { until, token: "" };
+    this.state = new Observable({ changes: [], loading: true, older });
+  }
+  selector;
+  until;
+  state;
+  /** The revision up to which all changes were read. */
+  newest = "";
+  steps = Promise.resolve();
+  async run(signal) {
+    while (!signal.aborted) {
+      await (this.newest ? this.loadNewer(signal) : this.loadOlder(signal));
+      const { error } = this.state.value;
+      if (error ? !error.transient : this.until) return;
+      await pause(POLL_MILLIS, signal);
+    }
+  }
+  loadOlder(signal) {
+    this.update({ loading: true });
+    return this.step(() => this.readOlder(signal));
+  }
+  loadNewer(signal) {
+    return this.step(async () => {
+      const terms = [this.selector, fieldEquals("since", this.newest)];
+      const { metadata, items = [] } = await listChanges(terms, POLL_CHANGES, "", signal);
+      if (metadata.continue) {
+        this.newest = "";
+        this.update({ changes: [], older: { until: "", token: "" }, loading: true });
+        return this.readOlder(signal);
+      }
+      this.newest = metadata.resourceVersion;
+      if (items.length === 0) return;
+      const changes = distinct([...items, ...this.state.value.changes]);
+      const dropped = changes.splice(MAX_CHANGES)[0];
+      this.update({ changes, ...dropped && { older: { until: dropped.revision, token: "" } } });
+    });
+  }
+  async readOlder(signal) {
+    const wanted = Math.min(MAX_CHANGES, this.state.value.changes.length + PAGE_CHANGES / 2);
+    for (let pages = 0; pages < PAGES_PER_STEP; pages++) {
+      const { older, changes } = this.state.value;
+      if (!older || changes.length >= wanted) return;
+      const terms = [this.selector, older.until && fieldEquals("until", older.until)];
+      const { metadata, items = [] } = await listChanges(terms, PAGE_CHANGES, older.token, signal);
+      this.newest ||= metadata.resourceVersion;
+      this.update({
+        changes: distinct([...changes, ...items]),
+        older: metadata.continue ? { until: older.until, token: metadata.continue } : void 0
+      });
+    }
+  }
+  /** Steps run one after the other, because each builds on the state that the last one left. */
+  step(read) {
+    this.steps = this.steps.then(read).then(
+      () => this.update({ loading: false, error: void 0 }),
+      (thrown) => this.update({ loading: false, error: ApiError.of(thrown) })
+    );
+    return this.steps;
+  }
+  update(fields) {
+    this.state.set({ ...this.state.value, ...fields });
+  }
+};
+function distinct(changes) {
+  return [...new Map(changes.map((change) => [change.metadata.name, change])).values()];
+}
+
+// src/main/typescript/timeline/change-panel.tsx
+import { Fragment as Fragment9, h as h16 } from "preact";
+import { useState as useState8 } from "preact/hooks";
+
+// src/main/typescript/timeline/undo-dialog.tsx
+import { Fragment as Fragment8, h as h15 } from "preact";
+import { useLayoutEffect as useLayoutEffect6, useRef as useRef6, useState as useState7 } from "preact/hooks";
+
+// src/main/typescript/api/undo.ts
+async function planUndo(change, signal) {
+  const text = await (await send(`${changePath(change)}/undo`, { signal })).text();
+  return JSON.parse(text, keepLargeIntegers);
+}
+function keepLargeIntegers(_key, value, context) {
+  if (!Number.isInteger(value) || Number.isSafeInteger(value)) return value;
+  const { rawJSON } = JSON;
+  if (rawJSON && context) return rawJSON(context.source);
+  throw new ApiError(400, "This browser would round a number of the object. Use leme undo.");
+}
+async function sendUndo(request) {
+  const { method, path, contentType, body } = request;
+  const fieldManager = method === "DELETE" ? void 0 : "leme-console";
+  await send(withQuery(path, { fieldManager }), {
+    method,
+    contentType,
+    body: JSON.stringify(body)
+  });
+}
+
+// src/main/typescript/timeline/undo-dialog.tsx
+var EFFECTS = {
+  PATCH: { sentence: "This changes", button: "Undo the change" },
+  DELETE: { sentence: "This deletes", button: "Delete the object" },
+  POST: { sentence: "This creates again", button: "Create the object" }
+};
+function UndoDialog(props) {
+  const { name } = props.change.metadata;
+  const dialog = useRef6(null);
+  const [attempt, setAttempt] = useState7(0);
+  const [sending, setSending] = useState7(false);
+  const [failure, setFailure] = useState7("");
+  const plan = useLoaded(`${name} ${attempt}`, (signal) => planUndo(name, signal));
+  const request = plan.value?.request;
+  const risky = request?.method === "DELETE" || Boolean(plan.value?.conflicts?.length);
+  useLayoutEffect6(() => dialog.current?.showModal(), []);
+  async function confirm() {
+    if (!request || sending) return;
+    setSending(true);
+    try {
+      await sendUndo(request);
+      dialog.current?.close("done");
+    } catch (thrown) {
+      setFailure(failureText(ApiError.of(thrown)));
+      setAttempt(attempt + 1);
+      setSending(false);
+    }
+  }
+  return /* @__PURE__ */ h15(
+    "dialog",
+    {
+      ref: dialog,
+      "aria-labelledby": "undo-title",
+      onCancel: (event) => sending && event.preventDefault(),
+      onClose: (event) => props.onClose(event.currentTarget.returnValue === "done")
+    },
+    /* @__PURE__ */ h15("h2", { id: "undo-title" }, "Undo the change at revision ", props.change.revision, "?"),
+    /* @__PURE__ */ h15("div", { class: "dialog-body" }, failure && /* @__PURE__ */ h15("p", { class: "callout bad", role: "alert" }, failure), plan.value ? /* @__PURE__ */ h15(Preview, { plan: plan.value, ...props }) : /* @__PURE__ */ h15(Pending, { error: plan.error })),
+    /* @__PURE__ */ h15("div", { class: "actions" }, /* @__PURE__ */ h15("button", { autofocus: true, disabled: sending, onClick: () => dialog.current?.close() }, "Cancel"), request && /* @__PURE__ */ h15(
+      "button",
+      {
+        class: risky ? "danger" : "primary",
+        "aria-disabled": sending,
+        onClick: () => void confirm()
+      },
+      EFFECTS[request.method]?.button ?? "Undo"
+    ))
+  );
+}
+function failureText({ status, message }) {
+  if (status === 409) return "The object has changed meanwhile. Check the new preview.";
+  if (status === 0) return "No answer came, so the undo may have happened. Check the new preview.";
+  return message;
+}
+function Preview({ plan, change }) {
+  return /* @__PURE__ */ h15(Fragment8, null, plan.request && /* @__PURE__ */ h15("p", null, EFFECTS[plan.request.method]?.sentence, " ", /* @__PURE__ */ h15(ObjectName, { object: change.object }), "."), /* @__PURE__ */ h15(Differences, { ...plan }), plan.warnings?.map((warning) => /* @__PURE__ */ h15("p", { class: "callout warn" }, warning)), plan.conflicts?.length ? /* @__PURE__ */ h15(Fragment8, null, /* @__PURE__ */ h15("p", { class: "callout warn" }, "These fields have changed again. The undo overwrites them."), /* @__PURE__ */ h15(Differences, { differences: plan.conflicts })) : null);
+}
+
+// src/main/typescript/timeline/change-panel.tsx
+function ChangePanel({ route: route2 }) {
+  const path = changePath(route2.open);
+  const { value, error } = useLoaded(path, (signal) => json(path, { signal }));
+  return /* @__PURE__ */ h16(
+    Panel,
+    {
+      kicker: value ? kickerOf(value.object) : "Change",
+      title: value?.object.name ?? route2.open
+    },
+    /* @__PURE__ */ h16("div", { class: "panel-body" }, value ? /* @__PURE__ */ h16(Details, { change: value }) : /* @__PURE__ */ h16(Pending, { error }))
+  );
+}
+function Details({ change }) {
+  const [undo, setUndo] = useState8("offered");
+  const { object, author = {}, revision } = change;
+  const before = String(BigInt(revision) - 1n);
+  const { namespace, name } = object;
+  const scope = { page: "timeline", kind: kindId(object), namespace, name };
+  return /* @__PURE__ */ h16(Fragment9, null, /* @__PURE__ */ h16("div", { class: "actions" }, /* @__PURE__ */ h16("button", { class: "primary", onClick: () => setUndo("asked") }, "Undo\u2026"), /* @__PURE__ */ h16("a", { class: "button", href: hashOf({ ...scope, view: "compare", from: before }) }, "Compare with now"), /* @__PURE__ */ h16(ObjectLinks, { change, before, after: revision })), /* @__PURE__ */ h16("div", { role: "status" }, undo === "done" && /* @__PURE__ */ h16("p", { class: "callout good" }, "The change has been undone.")), /* @__PURE__ */ h16(
+    Facts,
+    {
+      facts: [
+        ["Change", /* @__PURE__ */ h16(ChangeType, { type: change.type })],
+        ["Time", change.time && /* @__PURE__ */ h16(ChangeTime, { change })],
+        ["Revision", revision],
+        ["User", author.user],
+        ["Impersonator", author.impersonator],
+        ["Client", author.client],
+        ["Verb", author.verb],
+        ["Audit ID", author.auditID]
+      ]
+    }
+  ), change.differences?.length ? /* @__PURE__ */ h16("h3", null, "Differences") : null, /* @__PURE__ */ h16(Differences, { ...change }), undo === "asked" && /* @__PURE__ */ h16(UndoDialog, { change, onClose: (done) => setUndo(done ? "done" : "offered") }));
+}
+function ObjectLinks(props) {
+  const { object, type } = props.change;
+  const [kind, namespace, open] = [kindId(object), object.namespace, objectKey(object)];
+  const link = (label, at) => /* @__PURE__ */ h16(
+    "a",
+    {
+      class: "button",
+      href: hashOf({ page: "timeline", view: "objects", kind, namespace, open, at })
+    },
+    label
+  );
+  return /* @__PURE__ */ h16(Fragment9, null, type !== "Added" && link("Before", props.before), type !== "Deleted" && link("After", props.after));
+}
+
+// src/main/typescript/timeline/changes-view.tsx
+var COLUMNS = [
+  {
+    title: "Change",
+    width: "104px",
+    cell: ({ change, folded }) => !folded && /* @__PURE__ */ h17(ChangeType, { type: change.type })
+  },
+  {
+    title: "Object",
+    width: "minmax(220px, 3fr)",
+    cell: ({ change, folded }) => folded ? /* @__PURE__ */ h17("span", { class: "muted" }, "\u25B8 ", countOf(folded, "heartbeat")) : /* @__PURE__ */ h17(ObjectName, { object: change.object })
+  },
+  {
+    title: "By",
+    width: "minmax(130px, 1.5fr)",
+    cell: ({ change, folded }) => !folded && /* @__PURE__ */ h17(Author, { change })
+  },
+  {
+    title: "Differences",
+    width: "minmax(140px, 3fr)",
+    cell: ({ change, folded }) => !folded && summary(change)
+  }
+];
+function ChangesView({ route: route2, selection }) {
+  const selector = changeSelector(selection, route2.heartbeats !== "");
+  const feed = useMemo3(() => new ChangeFeed(selector, route2.at), [selector, route2.at]);
+  const stopped = useRef7(AbortSignal.abort());
+  useTask((signal) => feed.run(stopped.current = signal), [feed]);
+  const { changes, loading, older, error } = useObservable(feed.state);
+  const [unfolded, setUnfolded] = useState9(/* @__PURE__ */ new Set());
+  const all = useMemo3(() => changes.map(changeRow), [changes]);
+  const matching = useMemo3(() => filtered(all, route2.filter), [all, route2.filter]);
+  const rows = useMemo3(() => foldHeartbeats(matching, unfolded), [matching, unfolded]);
+  const oldest = changes.at(-1);
+  const time = {
+    title: "Time",
+    width: `calc(${oldest?.time ? formatTime(oldest.time).length : 16}ch + 2 * var(--cell-padding))`,
+    cell: ({ change }) => /* @__PURE__ */ h17(ChangeTime, { change })
+  };
+  function loadOlder() {
+    if (oldest && changes.length >= MAX_CHANGES) navigate({ at: oldest.revision });
+    else if (!loading) void feed.loadOlder(stopped.current);
+  }
+  return /* @__PURE__ */ h17(Fragment10, null, /* @__PURE__ */ h17("div", { class: "split" }, /* @__PURE__ */ h17(
+    Grid,
+    {
+      label: "Changes",
+      columns: [time, ...COLUMNS],
+      rows,
+      open: route2.open,
+      onOpen: ({ key, folded }) => folded ? setUnfolded(/* @__PURE__ */ new Set([...unfolded, key])) : navigate({ open: key }),
+      query: [selector, route2.at, route2.filter].join(" ")
+    },
+    loading || error ? /* @__PURE__ */ h17(Pending, { error }) : /* @__PURE__ */ h17(Notice, { title: changes.length > 0 ? "Nothing matches the filter" : "No changes" }, older && "Older changes have not been searched yet.")
+  ), route2.open && /* @__PURE__ */ h17(ChangePanel, { key: route2.open, route: route2 })), /* @__PURE__ */ h17(Footer, null, /* @__PURE__ */ h17("span", { role: "status" }, error ? /* @__PURE__ */ h17(Status, { tone: "bad" }, error.message) : /* @__PURE__ */ h17(Status, { tone: route2.at ? "warn" : "good" }, route2.at ? "In the past" : "Live")), /* @__PURE__ */ h17("span", { id: "count" }, matching.length < all.length && `${formatCount(matching.length)} of `, countOf(all.length, "change")), older && /* @__PURE__ */ h17("button", { class: "link", "aria-disabled": loading, onClick: loadOlder }, "Load older changes")));
+}
+
+// src/main/typescript/timeline/compare-view.tsx
+import { Fragment as Fragment11, h as h18 } from "preact";
+import { useMemo as useMemo4 } from "preact/hooks";
+var COLUMNS2 = [
+  { title: "Change", width: "104px", cell: ({ type }) => /* @__PURE__ */ h18(ChangeType, { type }) },
+  {
+    title: "Object",
+    width: "minmax(220px, 1fr)",
+    cell: ({ object }) => /* @__PURE__ */ h18(ObjectName, { object })
+  },
+  { title: "Differences", width: "minmax(140px, 1fr)", cell: summary }
+];
+function CompareView({ route: route2, selection }) {
+  const query = JSON.stringify([route2.from, route2.at, selection]);
+  const { value, error } = useLoaded(
+    query,
+    (signal) => compare2(route2.from || "oldest", route2.at || "now", selection, signal)
+  );
+  const all = useMemo4(() => {
+    const noise = ({ heartbeat, object }) => heartbeat || object.resource === "events" && !selection.kind;
+    return (value?.items ?? []).filter((item) => route2.heartbeats || !noise(item)).map(rowOf);
+  }, [value, route2.heartbeats]);
+  const rows = useMemo4(() => filtered(all, route2.filter), [all, route2.filter]);
+  const open = all.find(({ key }) => key === route2.open);
+  return /* @__PURE__ */ h18(Fragment11, null, /* @__PURE__ */ h18("div", { class: "split" }, /* @__PURE__ */ h18(
+    Grid,
+    {
+      label: "Net changes",
+      columns: COLUMNS2,
+      rows,
+      open: route2.open,
+      onOpen: ({ key }) => navigate({ open: key }),
+      query: query + route2.filter
+    },
+    value ? /* @__PURE__ */ h18(Notice, { title: all.length > 0 ? "Nothing matches the filter" : "No differences" }) : /* @__PURE__ */ h18(Pending, { error })
+  ), value && open && /* @__PURE__ */ h18(Panel, { key: open.key, kicker: kickerOf(open.object), title: open.object.name }, /* @__PURE__ */ h18("div", { class: "panel-body" }, /* @__PURE__ */ h18("div", { class: "actions" }, /* @__PURE__ */ h18(ObjectLinks, { change: open, before: value.from.revision, after: value.to.revision })), /* @__PURE__ */ h18("p", null, /* @__PURE__ */ h18(ChangeType, { type: open.type }), " between the two moments"), /* @__PURE__ */ h18(Differences, { ...open })))), /* @__PURE__ */ h18(Footer, null, /* @__PURE__ */ h18("span", { role: "status" }, value?.truncated ? /* @__PURE__ */ h18(Status, { tone: "warn" }, "Incomplete: choose a kind, a namespace or a shorter time") : value && `Revision ${value.from.revision} to ${value.to.revision}`), /* @__PURE__ */ h18("span", { id: "count" }, rows.length < all.length && `${formatCount(rows.length)} of `, countOf(all.length, "object"))));
+}
+function rowOf(item) {
+  const key = [item.type, kindId(item.object), objectKey(item.object)].join("/");
+  return { ...item, key, text: searchText(item) };
+}
+
+// src/main/typescript/timeline/moment-picker.tsx
+import { h as h19 } from "preact";
+import { useEffect as useEffect2, useState as useState10 } from "preact/hooks";
+var REST_MILLIS = 150;
+function MomentPicker({ label, field, value, oldest, newest }) {
+  const [endName, end] = field === "at" ? ["now", newest] : ["oldest", oldest];
+  const located = useLoaded(
+    value,
+    async (signal) => value ? getMoment(value, signal) : void 0
+  );
+  const moment = value ? located.value : end;
+  const [slid, setSlid] = useState10();
+  const [typed, setTyped] = useState10();
+  useEffect2(() => {
+    if (slid === void 0) return;
+    const name = slid === end.revision ? "" : slid;
+    const timer = setTimeout(() => {
+      amend({ [field]: name });
+      setSlid(void 0);
+    }, REST_MILLIS);
+    return () => clearTimeout(timer);
+  }, [slid]);
+  function choose(input) {
+    const name = parseMoment(input.value || endName);
+    input.setCustomValidity(name ? "" : "Type 14:05, 2026-12-26 14:05, 10m or a revision.");
+    if (!input.reportValidity() || !name) return;
+    setTyped(void 0);
+    navigate({ [field]: name === endName ? "" : name });
+  }
+  const revision = slid ?? moment?.revision ?? (/^\d+$/.test(value) ? value : void 0);
+  const time = moment?.time && formatTime(moment.time);
+  return /* @__PURE__ */ h19("div", { class: "picker", role: "group", "aria-label": label }, /* @__PURE__ */ h19("label", null, /* @__PURE__ */ h19("span", null, label), /* @__PURE__ */ h19(
+    "input",
+    {
+      value: typed ?? (value ? time ?? value : endName),
+      title: "A time (14:05), a duration ago (10m) or a revision",
+      autocomplete: "off",
+      spellcheck: false,
+      onInput: (event) => setTyped(event.currentTarget.value),
+      onBlur: () => setTyped(void 0),
+      onKeyDown: (event) => {
+        if (event.key === "Enter" && typed !== void 0) choose(event.currentTarget);
+      }
+    }
+  )), /* @__PURE__ */ h19("span", { class: "muted" }, oldest.time && formatTime(oldest.time)), /* @__PURE__ */ h19(
+    "input",
+    {
+      type: "range",
+      "aria-label": `${label}, as a revision`,
+      "aria-valuetext": `revision ${revision ?? "unknown"}, ${time ?? "no time"}`,
+      min: oldest.revision,
+      max: newest.revision,
+      value: revision ?? oldest.revision,
+      onInput: (event) => setSlid(event.currentTarget.value)
+    }
+  ), /* @__PURE__ */ h19("span", { class: "muted revision" }, revision && `revision ${revision}`), /* @__PURE__ */ h19("button", { disabled: !value, onClick: () => navigate({ [field]: "" }) }, field === "at" ? "Now" : "Oldest"));
+}
+
+// src/main/typescript/timeline/timeline-page.tsx
+function TimelinePage(props) {
+  if (props.discovery.hasHistory) return /* @__PURE__ */ h20(Timeline, { ...props });
+  return /* @__PURE__ */ h20(Notice, { title: "This gateway keeps no history" }, "Start it with ", /* @__PURE__ */ h20("code", null, "--history-retention"), ", such as ", /* @__PURE__ */ h20("code", null, "24h,1GiB"), ".");
+}
+function Timeline({ route: route2, discovery }) {
+  const now = useLoaded("now", (signal) => getMoment("now", signal), { everyMillis: 2e3 });
+  if (!now.value) return /* @__PURE__ */ h20(Pending, { error: now.error });
+  const range = { oldest: now.value.oldest, newest: now.value };
+  const comparing = route2.view === "compare";
+  return /* @__PURE__ */ h20(Fragment12, null, /* @__PURE__ */ h20("div", { class: "moments" }, /* @__PURE__ */ h20(Tabs, { label: "Views", route: route2, field: "view", names: ["Changes", "Objects", "Compare"] }), /* @__PURE__ */ h20("div", { class: "pickers" }, comparing && /* @__PURE__ */ h20(MomentPicker, { label: "From", field: "from", value: route2.from, ...range }), /* @__PURE__ */ h20(
+    MomentPicker,
+    {
+      label: comparing ? "To" : "Moment",
+      field: "at",
+      value: route2.at,
+      ...range
+    }
+  ))), /* @__PURE__ */ h20(View, { route: route2, discovery }));
+}
+function View({ route: route2, discovery }) {
+  if (route2.view === "objects") {
+    const id = route2.kind || DEFAULT_KIND;
+    return /* @__PURE__ */ h20(Fragment12, null, /* @__PURE__ */ h20(ObjectToolbar, { route: route2, discovery }), /* @__PURE__ */ h20(ObjectTable, { route: route2, discovery, id, moment: route2.at }));
+  }
+  const [resource = "", ...group] = route2.kind.split(".");
+  const served = discovery.kinds.find(({ id }) => id === route2.kind);
+  const kind = served ?? (resource ? { resource, group: group.join("."), namespaced: true } : void 0);
+  const selection = { kind, namespace: route2.namespace, name: route2.name };
+  const Rows = route2.view === "compare" ? CompareView : ChangesView;
+  return /* @__PURE__ */ h20(Fragment12, null, /* @__PURE__ */ h20("div", { class: "toolbar" }, /* @__PURE__ */ h20(KindSelect, { kinds: discovery.kinds, value: route2.kind, optional: true }), /* @__PURE__ */ h20(NamespaceSelect, { value: route2.namespace, disabled: kind?.namespaced === false }), route2.name && /* @__PURE__ */ h20("button", { class: "chip", title: "Show all names", onClick: () => navigate({ name: "" }) }, route2.name, " \u2715"), /* @__PURE__ */ h20(FilterInput, { value: route2.filter, example: "image !system:" }), /* @__PURE__ */ h20(Toggle, { label: "Heartbeats and events", route: route2, field: "heartbeats" })), /* @__PURE__ */ h20(Rows, { route: route2, selection }));
+}
+
+// src/main/typescript/app.tsx
+var TITLES2 = { store: "Store", cluster: "Cluster", timeline: "Timeline" };
+function App() {
+  const current = useObservable(session);
+  return current ? /* @__PURE__ */ h21(Console, { key: current.token, user: current.user }) : /* @__PURE__ */ h21(SignIn, null);
+}
+function Console({ user }) {
+  const current = useObservable(route);
+  const online = useObservable(connected);
+  const discovery = useLoaded("discovery", discover, { everyMillis: 3e4 });
+  useEffect3(() => {
+    addEventListener("keydown", onShortcut);
+    return () => removeEventListener("keydown", onShortcut);
+  }, []);
+  useEffect3(() => {
+    document.title = `${TITLES2[current.page]} \xB7 Leme`;
+  }, [current.page]);
+  const Page = { store: StorePage, cluster: ClusterPage, timeline: TimelinePage }[current.page];
+  return /* @__PURE__ */ h21(Fragment13, null, /* @__PURE__ */ h21(Masthead, { current, user }), !online && /* @__PURE__ */ h21("p", { class: "banner", role: "alert" }, "The gateway does not answer, so this page may be out of date. Trying again\u2026"), /* @__PURE__ */ h21("main", null, /* @__PURE__ */ h21("h1", { class: "unseen" }, TITLES2[current.page]), discovery.value ? /* @__PURE__ */ h21(Page, { route: current, discovery: discovery.value }) : /* @__PURE__ */ h21(Pending, { error: discovery.error })));
+}
+function Masthead({ current, user }) {
+  const dark = useObservable(theme) === "dark";
+  return /* @__PURE__ */ h21("header", { class: "masthead" }, /* @__PURE__ */ h21("span", { class: "brand" }, /* @__PURE__ */ h21("img", { src: "icon.svg", alt: "", width: 22, height: 22 }), "Leme"), /* @__PURE__ */ h21("nav", { "aria-label": "Pages" }, PAGES.map((page, index) => /* @__PURE__ */ h21(
+    "a",
+    {
+      href: hashOfPage(page),
+      "aria-current": page === current.page && "page",
+      "aria-keyshortcuts": String(index + 1)
+    },
+    TITLES2[page]
+  ))), /* @__PURE__ */ h21("span", { class: "muted user" }, user), /* @__PURE__ */ h21("button", { class: "quiet", onClick: switchTheme }, dark ? "Light theme" : "Dark theme"), /* @__PURE__ */ h21("button", { class: "quiet", onClick: () => void signOut() }, "Sign out"));
+}
+function hashOfPage(page) {
+  return hashOf({ page, kind: route.value.kind, namespace: route.value.namespace });
+}
+function onShortcut(event) {
+  const within = (selector) => event.target instanceof Element && event.target.closest(selector);
+  if (event.ctrlKey || event.metaKey || event.altKey) return;
+  if (within("dialog, select, input:not([type=checkbox], [type=range])")) return;
+  const page = PAGES[Number(event.key) - 1];
+  if (page) location.hash = hashOfPage(page);
+  else if (event.key === "/") document.getElementById("filter")?.focus();
+  else if (event.key === "Escape" && route.value.open) closePanel();
+  else return;
+  event.preventDefault();
+}
+
+// src/main/typescript/main.tsx
+async function followAddress() {
+  const token = /^#token=(.*)/.exec(location.hash)?.[1];
+  if (token !== void 0) history.replaceState(null, "", location.pathname);
+  readAddress();
+  if (token !== void 0) await signInWithLink(token);
+}
+followTheme();
+restoreSession();
+addEventListener("hashchange", () => void followAddress());
+await followAddress();
+render(/* @__PURE__ */ h22(App, null), document.body.appendChild(document.createElement("div")));

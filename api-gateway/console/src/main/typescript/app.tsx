@@ -1,0 +1,103 @@
+import { Fragment, h } from "preact";
+import { useEffect } from "preact/hooks";
+import { connected, session } from "./api/client";
+import { discover } from "./api/kinds";
+import { signOut } from "./api/session";
+import { ClusterPage } from "./cluster/cluster-page";
+import { hashOf, PAGES, type Route } from "./model/route";
+import { SignIn } from "./sign-in";
+import { StorePage } from "./store/store-page";
+import { TimelinePage } from "./timeline/timeline-page";
+import { useLoaded, useObservable } from "./ui/hooks";
+import { route } from "./ui/navigation";
+import { Pending } from "./ui/notices";
+import { closePanel } from "./ui/panel";
+import { switchTheme, theme } from "./ui/theme";
+
+const TITLES = { store: "Store", cluster: "Cluster", timeline: "Timeline" };
+
+export function App() {
+  const current = useObservable(session);
+  // Nothing that one user has loaded stays for the next.
+  return current ? <Console key={current.token} user={current.user} /> : <SignIn />;
+}
+
+function Console({ user }: { user: string }) {
+  const current = useObservable(route);
+  const online = useObservable(connected);
+  const discovery = useLoaded("discovery", discover, { everyMillis: 30_000 });
+  useEffect(() => {
+    addEventListener("keydown", onShortcut);
+    return () => removeEventListener("keydown", onShortcut);
+  }, []);
+  useEffect(() => {
+    document.title = `${TITLES[current.page]} · Leme`;
+  }, [current.page]);
+  const Page = { store: StorePage, cluster: ClusterPage, timeline: TimelinePage }[current.page];
+  return (
+    <>
+      <Masthead current={current} user={user} />
+      {!online && (
+        <p class="banner" role="alert">
+          The gateway does not answer, so this page may be out of date. Trying again…
+        </p>
+      )}
+      <main>
+        <h1 class="unseen">{TITLES[current.page]}</h1>
+        {discovery.value ? (
+          <Page route={current} discovery={discovery.value} />
+        ) : (
+          <Pending error={discovery.error} />
+        )}
+      </main>
+    </>
+  );
+}
+
+function Masthead({ current, user }: { current: Route; user: string }) {
+  const dark = useObservable(theme) === "dark";
+  return (
+    <header class="masthead">
+      <span class="brand">
+        <img src="icon.svg" alt="" width={22} height={22} />
+        Leme
+      </span>
+      <nav aria-label="Pages">
+        {PAGES.map((page, index) => (
+          <a
+            href={hashOfPage(page)}
+            aria-current={page === current.page && "page"}
+            aria-keyshortcuts={String(index + 1)}
+          >
+            {TITLES[page]}
+          </a>
+        ))}
+      </nav>
+      <span class="muted user">{user}</span>
+      <button class="quiet" onClick={switchTheme}>
+        {dark ? "Light theme" : "Dark theme"}
+      </button>
+      <button class="quiet" onClick={() => void signOut()}>
+        Sign out
+      </button>
+    </header>
+  );
+}
+
+/** The kind and the namespace go along to another page. */
+function hashOfPage(page: Route["page"]): string {
+  return hashOf({ page, kind: route.value.kind, namespace: route.value.namespace });
+}
+
+function onShortcut(event: KeyboardEvent): void {
+  const within = (selector: string) =>
+    event.target instanceof Element && event.target.closest(selector);
+  if (event.ctrlKey || event.metaKey || event.altKey) return;
+  if (within("dialog, select, input:not([type=checkbox], [type=range])")) return;
+  const page = PAGES[Number(event.key) - 1];
+  if (page) location.hash = hashOfPage(page);
+  else if (event.key === "/") document.getElementById("filter")?.focus();
+  else if (event.key === "Escape" && route.value.open) closePanel();
+  else return;
+  event.preventDefault();
+}

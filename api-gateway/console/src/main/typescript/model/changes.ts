@@ -1,0 +1,74 @@
+import type { Change, NetChange } from "../api/history";
+import { objectKey } from "../api/kinds";
+
+/** A line of the timeline: a change, or with `folded` a run of heartbeats that starts with it. */
+export interface ChangeRow {
+  key: string;
+  change: Change;
+  folded?: number;
+  /** What a filter searches. */
+  text: string;
+}
+
+export function changeRow(change: Change): ChangeRow {
+  const text = `${searchText(change)} ${change.author?.user ?? ""}`.toLowerCase();
+  return { key: change.metadata.name, change, text };
+}
+
+export function searchText({ type, object, differences = [] }: NetChange): string {
+  const paths = differences.map(({ path }) => path);
+  return [type, object.kind, objectKey(object), ...paths].join(" ").toLowerCase();
+}
+
+/**
+ * Puts one row in the place of each run of heartbeats, unless it is unfolded. A run has the key of
+ * its oldest change, which stays when newer ones arrive.
+ */
+export function foldHeartbeats(rows: ChangeRow[], unfolded: ReadonlySet<string>): ChangeRow[] {
+  const result: ChangeRow[] = [];
+  let run: ChangeRow[] = [];
+  const endRun = () => {
+    const [newest, oldest] = [run[0], run.at(-1)];
+    if (newest && oldest && run.length > 1 && !run.some(({ key }) => unfolded.has(key))) {
+      result.push({ ...newest, key: oldest.key, folded: run.length });
+    } else {
+      result.push(...run);
+    }
+    run = [];
+  };
+  for (const row of rows) {
+    if (row.change.heartbeat) {
+      run.push(row);
+    } else {
+      endRun();
+      result.push(row);
+    }
+  }
+  endRun();
+  return result;
+}
+
+/** One line about the differences: the first with its values, and the number of the others. */
+export function summary({ differences = [], omitted = 0, unreadable }: NetChange): string {
+  const [first] = differences;
+  if (!first) return unreadable ?? "";
+  const field = first.path.split(/\.(?![^[]*])/).at(-1) ?? first.path;
+  const others = differences.length - 1 + omitted;
+  const [before, after] = [first.before, first.after].map((value) =>
+    value === undefined ? "none" : typeof value === "object" ? "…" : valueText(value),
+  );
+  const values = first.before === undefined || first.after === undefined || before !== "…";
+  const text = values ? `${field}: ${before ?? ""} → ${after ?? ""}` : field;
+  return others > 0 ? `${text}, and ${others} more` : text;
+}
+
+/** A value as people read it. A string has quotes only if it could be taken for another type. */
+export function valueText(value: unknown): string {
+  const plain = typeof value === "string" && !/^(|true|false|null|-?[\d.]+)$/.test(value);
+  return plain ? value : JSON.stringify(value, null, 2);
+}
+
+/** Service accounts by their names, without the prefix that all of them have. */
+export function shortUser(user: string): string {
+  return user.replace(/^system:serviceaccount:kube-system:|^system:(serviceaccount:)?/, "");
+}

@@ -1,0 +1,46 @@
+export const PAGES = ["store", "cluster", "timeline"] as const;
+
+const EMPTY = {
+  /** The `id` of a kind. */
+  kind: "",
+  namespace: "",
+  /** Narrows the timeline to the objects of one name. */
+  name: "",
+  filter: "",
+  /** The name of a column; after a minus if the order is descending. */
+  sort: "",
+  wide: "",
+  /** The view of the timeline. */
+  view: "",
+  /** The moment of the timeline; empty for now. */
+  at: "",
+  /** The moment that `at` is compared with; empty for the oldest. */
+  from: "",
+  heartbeats: "",
+  /** The key of the row whose panel is open. */
+  open: "",
+  tab: "",
+  store: "",
+};
+
+/** What the console shows. All of it is in the address, as `#/PAGE?FIELD=VALUE`. */
+export type Route = typeof EMPTY & { page: (typeof PAGES)[number] };
+
+const FIELDS = Object.keys(EMPTY) as (keyof typeof EMPTY)[];
+
+export function parseRoute(hash: string): Route {
+  const [, path, search] = /^#\/([^?]*)(.*)$/.exec(hash) ?? [];
+  const route: Route = { ...EMPTY, page: PAGES.find((page) => page === path) ?? "cluster" };
+  const query = new URLSearchParams(search);
+  for (const field of FIELDS) route[field] = query.get(field) ?? "";
+  return route;
+}
+
+export function hashOf(route: Partial<Route> & Pick<Route, "page">): string {
+  const query = new URLSearchParams();
+  for (const field of FIELDS) {
+    const value = route[field];
+    if (value) query.set(field, value);
+  }
+  return `#/${route.page}${query.size > 0 ? "?" : ""}${query.toString()}`;
+}

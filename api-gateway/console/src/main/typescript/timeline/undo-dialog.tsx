@@ -1,0 +1,101 @@
+import { Fragment, h } from "preact";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { ApiError } from "../api/client";
+import type { Change } from "../api/history";
+import { planUndo, sendUndo, type Undo } from "../api/undo";
+import { useLoaded } from "../ui/hooks";
+import { Pending } from "../ui/notices";
+import { Differences, ObjectName } from "./change-parts";
+
+const EFFECTS: Record<string, { sentence: string; button: string }> = {
+  PATCH: { sentence: "This changes", button: "Undo the change" },
+  DELETE: { sentence: "This deletes", button: "Delete the object" },
+  POST: { sentence: "This creates again", button: "Create the object" },
+};
+
+/** Shows what an undo would do, and sends its request only when the user confirms. */
+export function UndoDialog(props: { change: Change; onClose: (done: boolean) => void }) {
+  const { name } = props.change.metadata;
+  const dialog = useRef<HTMLDialogElement>(null);
+  const [attempt, setAttempt] = useState(0);
+  const [sending, setSending] = useState(false);
+  const [failure, setFailure] = useState("");
+  const plan = useLoaded(`${name} ${attempt}`, (signal) => planUndo(name, signal));
+  const request = plan.value?.request;
+  const risky = request?.method === "DELETE" || Boolean(plan.value?.conflicts?.length);
+  useLayoutEffect(() => dialog.current?.showModal(), []);
+
+  async function confirm() {
+    if (!request || sending) return;
+    setSending(true);
+    try {
+      await sendUndo(request);
+      dialog.current?.close("done");
+    } catch (thrown) {
+      setFailure(failureText(ApiError.of(thrown)));
+      setAttempt(attempt + 1);
+      setSending(false);
+    }
+  }
+
+  return (
+    <dialog
+      ref={dialog}
+      aria-labelledby="undo-title"
+      onCancel={(event) => sending && event.preventDefault()}
+      onClose={(event) => props.onClose(event.currentTarget.returnValue === "done")}
+    >
+      <h2 id="undo-title">Undo the change at revision {props.change.revision}?</h2>
+      <div class="dialog-body">
+        {failure && (
+          <p class="callout bad" role="alert">
+            {failure}
+          </p>
+        )}
+        {plan.value ? <Preview plan={plan.value} {...props} /> : <Pending error={plan.error} />}
+      </div>
+      <div class="actions">
+        <button autofocus disabled={sending} onClick={() => dialog.current?.close()}>
+          Cancel
+        </button>
+        {request && (
+          <button
+            class={risky ? "danger" : "primary"}
+            aria-disabled={sending}
+            onClick={() => void confirm()}
+          >
+            {EFFECTS[request.method]?.button ?? "Undo"}
+          </button>
+        )}
+      </div>
+    </dialog>
+  );
+}
+
+function failureText({ status, message }: ApiError): string {
+  if (status === 409) return "The object has changed meanwhile. Check the new preview.";
+  if (status === 0) return "No answer came, so the undo may have happened. Check the new preview.";
+  return message;
+}
+
+function Preview({ plan, change }: { plan: Undo; change: Change }) {
+  return (
+    <>
+      {plan.request && (
+        <p>
+          {EFFECTS[plan.request.method]?.sentence} <ObjectName object={change.object} />.
+        </p>
+      )}
+      <Differences {...plan} />
+      {plan.warnings?.map((warning) => (
+        <p class="callout warn">{warning}</p>
+      ))}
+      {plan.conflicts?.length ? (
+        <>
+          <p class="callout warn">These fields have changed again. The undo overwrites them.</p>
+          <Differences differences={plan.conflicts} />
+        </>
+      ) : null}
+    </>
+  );
+}

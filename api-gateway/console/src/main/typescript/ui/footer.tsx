@@ -1,0 +1,25 @@
+import { type ComponentChildren, h } from "preact";
+
+const KEYS = [
+  ["/", "filter"],
+  ["↑ ↓", "move"],
+  ["Enter", "open"],
+  ["Esc", "close"],
+  ["1 2 3", "pages"],
+];
+
+/** The line below a table: what it holds, and the keys that work in it. */
+export function Footer({ children }: { children: ComponentChildren }) {
+  return (
+    <footer>
+      {children}
+      <span class="keys">
+        {KEYS.map(([key, action]) => (
+          <span>
+            <kbd>{key}</kbd> {action}
+          </span>
+        ))}
+      </span>
+    </footer>
+  );
+}
