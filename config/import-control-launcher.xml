@@ -27,6 +27,16 @@
     <allow pkg="io.leme"/>
   </subpackage>
 
+  <!-- Clients of the HTTP API, which share only pure code with the server. -->
+  <subpackage name="terminal">
+    <allow pkg="com.fasterxml.jackson"/>
+    <allow pkg="picocli"/>
+    <allow pkg="io.leme.gateway.history.diff"/>
+    <allow class="io.leme.gateway.server.access.AccessFileException"/>
+    <allow class="io\.leme\.gateway\.server\.access\.ClientKubeconfig.*" regex="true"/>
+    <allow pkg="io.leme.launcher.terminal"/>
+  </subpackage>
+
   <subpackage name="cluster">
     <allow pkg="com.fasterxml.jackson"/>
     <allow pkg="io.leme.gateway"/>

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Writes the files by which bash, zsh and fish complete the commands and options of a release.
 
-completed_commands='up env store snapshot import gateway bench version help'
+completed_commands='up env log get diff undo top console store snapshot import gateway bench version help'
 
 # write_completion RELEASE: the options are those that each command's help lists. The source tree is
 # asked, because the release may be for another platform.
@@ -10,7 +10,7 @@ write_completion() {
   mkdir -p "$folder"
   start_bash_completion >"$folder/leme.bash"
   start_fish_completion >"$folder/leme.fish"
-  for command in up env store snapshot import gateway bench; do
+  for command in up env log get diff undo top console store snapshot import gateway bench; do
     options=$(options_of "$command")
     printf '    %s) options="%s" ;;\n' "$command" "$options" >>"$folder/leme.bash"
     for option in $options; do

@@ -39,6 +39,7 @@ jvm() {
     *StoreMain) add_server_options "$main" 160 store member ;;
     *CeilingMain) add_server_options "$main" 160 store ;;
     *GatewayMain | *LemeMain) add_server_options "$main" 64 gateway ;;
+    *TerminalMain) words+=("@$parts/terminal.options") ;;
   esac
   # shellcheck disable=SC2206 # options are words
   words+=("$@" ${LEME_JAVA_OPTS:-})
@@ -76,4 +77,25 @@ start() {
   use_prepared_files "$module"
   jvm "$module" "$main" ${options[@]+"${options[@]}"}
   exec -a "${process_name:-${words[0]}}" "${words[@]}" "$@"
+}
+
+# The clients of a gateway have a small cache of their own, because every start loads all classes of
+# its cache. It is made along with that of the gateway.
+terminal_cache() {
+  local cache
+  cache=$(cache_of api-gateway)
+  printf '%s' "${cache%.aot}-terminal.aot"
+}
+
+# start_terminal PROGRAM COMMAND [ARGUMENTS]: as `start`, for a client of a gateway. PROGRAM is the name
+# by which it was called.
+start_terminal() {
+  local options=("-Dleme.program=$1") words
+  shift
+  prepare api-gateway
+  if [[ ${LEME_AOT:-on} != off && -s $(terminal_cache) ]] && has_cache api-gateway; then
+    options+=("-XX:AOTCache=$(terminal_cache)")
+  fi
+  jvm api-gateway io.leme.launcher.TerminalMain "${options[@]}"
+  exec "${words[@]}" "$@"
 }

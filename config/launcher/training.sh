@@ -27,8 +27,11 @@ train() {
     raft-store) start_members_in_training "$cache.new" ;;
     api-gateway) start_gateway_in_training "$cache.new" ;;
   esac
+  [[ $module${with_nodes:-} != api-gateway ]] || rm -f "$(terminal_cache)"
   if await_line "$ready" "$log" "${pids[0]}"; then
     [[ -z ${3:-} ]] || keep_libraries "$directory/native" "$3"
+    [[ $module${with_nodes:-} != api-gateway ]] || train_terminal >>"$log" 2>&1 \
+      || say "the training of 'leme log' failed, so it will start more slowly"
     load_in_training "$module" >>"$log" 2>&1 \
       || say "the training of $module ended early, so its first requests will be slower"
   else
@@ -104,6 +107,15 @@ load_in_training() {
       bench_options=-XX:TieredStopAtLevel=1 run_bench train-gateway --against "$directory/data/kubeconfig"
       ;;
   esac
+}
+
+# One command stands for all clients of a gateway, which share most of their classes.
+train_terminal() {
+  local words cache
+  cache=$(terminal_cache)
+  LEME_JAVA_OPTS='' jvm api-gateway io.leme.launcher.TerminalMain "-XX:AOTCacheOutput=$cache.new"
+  "${words[@]}" log namespaces --since 1h --kubeconfig "$directory/data/kubeconfig" </dev/null \
+    && mv "$cache.new" "$cache"
 }
 
 run_bench() {

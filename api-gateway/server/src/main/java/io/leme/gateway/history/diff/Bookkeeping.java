@@ -74,7 +74,7 @@ public final class Bookkeeping {
     /// Whether a change of the field at a path is hardly what somebody means by "the last change".
     /// That also holds for all finalizers and owners, which operators add to the objects of others.
     public static boolean isRoutine(GroupKind kind, String path) {
-        return covers(kind, path)
+        return (covers(kind, path) && !path.equals("metadata.deletionTimestamp"))
                 || FieldPaths.isWithin(path, FieldPaths.FINALIZERS)
                 || FieldPaths.isWithin(path, "metadata.ownerReferences");
     }

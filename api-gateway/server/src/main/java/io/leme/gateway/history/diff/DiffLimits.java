@@ -26,8 +26,8 @@ public enum DiffLimits {
     }
 
     /// Masks the values of a Secret first, so that not even a cut tells anything about them.
-    Differences apply(GroupVersionKind kind, List<Difference> all) {
-        List<Difference> shown =
+    Differences apply(GroupVersionKind kind, List<DifferingField> all) {
+        List<DifferingField> shown =
                 all.stream()
                         .limit(maxDifferences)
                         .map(each -> shortened(SecretValues.masked(kind, each)))
@@ -36,7 +36,7 @@ public enum DiffLimits {
     }
 
     /// Long values are cut to the part where they begin to differ.
-    private Difference shortened(Difference whole) {
+    private DifferingField shortened(DifferingField whole) {
         String before = text(whole.before());
         String after = text(whole.after());
         int common = 0;
@@ -46,7 +46,7 @@ public enum DiffLimits {
         }
         boolean fits = Math.max(before.length(), after.length()) <= maxValueChars;
         int start = fits || common < maxValueChars / 2 ? 0 : common - CONTEXT_CHARS;
-        return new Difference(
+        return new DifferingField(
                 cut(whole.path(), 0, MAX_PATH_CHARS),
                 shortened(whole.before(), before, start),
                 shortened(whole.after(), after, start));

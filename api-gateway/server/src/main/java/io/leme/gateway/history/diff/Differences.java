@@ -7,7 +7,7 @@ import java.util.List;
 /// Differences as they may be shown: bounded, and without the values of a Secret.
 ///
 /// @param omitted the number of those beyond the bound
-public record Differences(List<Difference> items, int omitted) {
+public record Differences(List<DifferingField> items, int omitted) {
     public static final Differences NONE = new Differences(List.of(), 0);
 
     public Differences {

@@ -51,8 +51,9 @@ public final class Heartbeats {
 
     private static boolean changesOnly(
             ObjectNode before, ObjectNode after, Predicate<String> paths) {
-        List<Difference> all = ObjectDiff.all(ObjectField.root(Optional.empty()), before, after);
-        return !all.isEmpty() && all.stream().map(Difference::path).allMatch(paths);
+        List<DifferingField> all =
+                ObjectDiff.all(ObjectField.root(Optional.empty()), before, after);
+        return !all.isEmpty() && all.stream().map(DifferingField::path).allMatch(paths);
     }
 
     private static boolean isWithinAny(String path, List<String> fields) {

@@ -49,7 +49,7 @@ public final class ObjectDiff {
         if (before == null || after == null) {
             return Differences.NONE;
         }
-        List<Difference> all = all(ObjectField.root(schemas.find(kind)), before, after);
+        List<DifferingField> all = all(ObjectField.root(schemas.find(kind)), before, after);
         if (all.size() > 1) {
             all.removeIf(each -> each.path().equals(FieldPaths.LAST_APPLIED));
         }
@@ -58,14 +58,14 @@ public final class ObjectDiff {
     }
 
     /// Neither bounded nor masked.
-    static List<Difference> all(ObjectField root, ObjectNode before, ObjectNode after) {
-        List<Difference> found = new ArrayList<>();
+    static List<DifferingField> all(ObjectField root, ObjectNode before, ObjectNode after) {
+        List<DifferingField> found = new ArrayList<>();
         compare(root, before, after, found);
         return found;
     }
 
     private static void compare(
-            ObjectField field, JsonNode before, JsonNode after, List<Difference> found) {
+            ObjectField field, JsonNode before, JsonNode after, List<DifferingField> found) {
         if (IGNORED.contains(field.path()) || JsonEquality.same(before, after)) {
             return;
         }
@@ -84,12 +84,14 @@ public final class ObjectDiff {
                 compare(field.element(Integer.toString(i)), before.get(i), after.get(i), found);
             }
         } else {
-            found.add(new Difference(field.path(), before, after));
+            found.add(new DifferingField(field.path(), before, after));
         }
     }
 
     private static void compareParts(
-            List<Parts> versions, Function<String, ObjectField> fields, List<Difference> found) {
+            List<Parts> versions,
+            Function<String, ObjectField> fields,
+            List<DifferingField> found) {
         for (String key : Parts.allKeys(versions)) {
             compare(
                     fields.apply(key),
@@ -108,12 +110,12 @@ public final class ObjectDiff {
     }
 
     /// A change of the order of elements, shown by their keys. Init containers run in that order.
-    static Optional<Difference> order(ObjectField list, Parts before, Parts after) {
+    static Optional<DifferingField> order(ObjectField list, Parts before, Parts after) {
         List<String> earlier = before.keysSharedWith(after);
         List<String> later = after.keysSharedWith(before);
         return earlier.equals(later)
                 ? Optional.empty()
-                : Optional.of(new Difference(list.path(), array(earlier), array(later)));
+                : Optional.of(new DifferingField(list.path(), array(earlier), array(later)));
     }
 
     private static ArrayNode array(List<String> keys) {

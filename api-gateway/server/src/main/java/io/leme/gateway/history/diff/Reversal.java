@@ -21,14 +21,14 @@ import java.util.function.Function;
 /// after it, and now. A field that has changed again is reverted too, and noted as a conflict.
 final class Reversal {
     private final GroupKind kind;
-    private final List<Difference> conflicts = new ArrayList<>();
+    private final List<DifferingField> conflicts = new ArrayList<>();
 
     Reversal(GroupKind kind) {
         this.kind = kind;
     }
 
     /// From the value that the change wrote to the present one.
-    List<Difference> conflicts() {
+    List<DifferingField> conflicts() {
         return conflicts;
     }
 
@@ -56,7 +56,7 @@ final class Reversal {
         if (field.path().equals(FieldPaths.LAST_APPLIED)) {
             return present;
         }
-        conflicts.add(new Difference(field.path(), after, present));
+        conflicts.add(new DifferingField(field.path(), after, present));
         return before;
     }
 

@@ -8,14 +8,14 @@ import io.leme.machinery.meta.GroupVersionKind;
 final class SecretValues {
     private SecretValues() {}
 
-    static Difference masked(GroupVersionKind kind, Difference difference) {
+    static DifferingField masked(GroupVersionKind kind, DifferingField difference) {
         if (!kind.group().isEmpty() || !kind.kind().equals("Secret") || !isSecret(difference)) {
             return difference;
         }
         JsonNode before = difference.before();
         JsonNode after = difference.after();
         boolean both = !before.isMissingNode() && !after.isMissingNode();
-        return new Difference(
+        return new DifferingField(
                 difference.path(),
                 before.isMissingNode() ? before : TextNode.valueOf(both ? "*** (before)" : "***"),
                 after.isMissingNode() ? after : TextNode.valueOf(both ? "*** (after)" : "***"));
@@ -23,7 +23,7 @@ final class SecretValues {
 
     /// Only what is known to be harmless is shown. That excludes all annotations, because kubectl
     /// is not the only tool that keeps a copy of the object in one.
-    private static boolean isSecret(Difference difference) {
+    private static boolean isSecret(DifferingField difference) {
         String path = difference.path();
         boolean isMetadata =
                 path.startsWith("metadata.") && !FieldPaths.isWithin(path, FieldPaths.ANNOTATIONS);

@@ -14,7 +14,7 @@ import java.util.Optional;
 public record UndoPlan(
         Optional<UndoRequest> request,
         Differences differences,
-        List<Difference> conflicts,
+        List<DifferingField> conflicts,
         List<String> warnings) {
     public UndoPlan {
         conflicts = List.copyOf(conflicts);

@@ -64,7 +64,8 @@ public final class UndoPlanner {
                             + "; without an owner it will be deleted again");
         }
         contents().ifPresent(each -> warnings.add(each + " do not come back with it"));
-        UndoRequest request = UndoRequest.create(resource, Manifests.of(kind.groupKind(), deleted));
+        UndoRequest request =
+                UndoRequest.create(resource, CreationManifest.of(kind.groupKind(), deleted));
         return new UndoPlan(Optional.of(request), Differences.NONE, List.of(), warnings);
     }
 
@@ -72,7 +73,7 @@ public final class UndoPlanner {
         if (isTerminating(present)) {
             return UndoPlan.nothing("the object is being deleted already");
         }
-        List<Difference> conflicts =
+        List<DifferingField> conflicts =
                 ObjectDiff.all(root(), created, present).stream()
                         .filter(each -> !Bookkeeping.isRoutine(kind.groupKind(), each.path()))
                         .filter(each -> !each.path().equals(FieldPaths.LAST_APPLIED))
@@ -96,9 +97,9 @@ public final class UndoPlanner {
                     "the object is as it was before, except for its status and what the"
                             + " server and controllers keep");
         }
-        List<Difference> conflicts = new ArrayList<>();
+        List<DifferingField> conflicts = new ArrayList<>();
         if (!uid(after).equals(uid(present))) {
-            conflicts.add(new Difference("metadata.uid", uid(after), uid(present)));
+            conflicts.add(new DifferingField("metadata.uid", uid(after), uid(present)));
         }
         conflicts.addAll(reversal.conflicts());
         return new UndoPlan(
@@ -112,7 +113,7 @@ public final class UndoPlanner {
         return ObjectField.root(schemas.find(kind));
     }
 
-    private List<Difference> shown(List<Difference> conflicts) {
+    private List<DifferingField> shown(List<DifferingField> conflicts) {
         return DiffLimits.LONG.apply(kind, conflicts).items();
     }
 

@@ -36,6 +36,11 @@ record KubeconfigUser(Path file, ConfigField user) {
                 .map(user::at)
                 .filter(ConfigField::isPresent)
                 .forEach(each -> each.forbidden("not supported"));
+        return credentials(secure);
+    }
+
+    /// Like [#read], but passes over the fields that webhooks don't support.
+    WebhookUser credentials(boolean secure) {
         WebhookClient.AuthorizationHeader authorization = secure ? authorization() : () -> "";
         return new WebhookUser(identity(), authorization);
     }

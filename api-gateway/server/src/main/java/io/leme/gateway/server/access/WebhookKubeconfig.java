@@ -6,27 +6,17 @@ import io.leme.gateway.webhook.ReviewWebhook;
 import io.leme.gateway.webhook.WebhookClient;
 import io.leme.gateway.webhook.WebhookCredentials;
 import io.leme.gateway.webhook.WebhookUser;
-import io.leme.machinery.pki.ClientTls;
 import io.leme.machinery.pki.Identity;
-import io.leme.machinery.pki.PemFiles;
 import java.io.IOException;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.cert.X509Certificate;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import javax.net.ssl.SNIHostName;
-import javax.net.ssl.SNIServerName;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /// Creates the client of a webhook from the current context of a kubeconfig. Its cluster is the
@@ -100,11 +90,9 @@ public final class WebhookKubeconfig {
         if (cluster.at("proxy-url").isPresent()) {
             cluster.at("proxy-url").forbidden("not supported");
         }
-        String server = server();
-        boolean secure = server.startsWith("https:");
-        WebhookUser credentials = new KubeconfigUser(file, user).read(secure);
-        List<SNIServerName> names = secure ? serverNames() : List.of();
-        var connector = new Connector(credentials, authorities(), names, secure);
+        KubeconfigCluster server = KubeconfigCluster.read(file, cluster);
+        WebhookUser credentials = new KubeconfigUser(file, user).read(server.isSecure());
+        var connector = new Connector(credentials, server);
         cluster.requireValid();
         try {
             var _ = connector.client();
@@ -112,92 +100,32 @@ public final class WebhookKubeconfig {
             throw new AccessFileException(file, e);
         }
         return new WebhookClient(
-                connector, server, !names.isEmpty(), credentials.authorization(), MAX_ANSWER_BYTES);
-    }
-
-    /// The URL without a name and a password, which are not sent and must not appear in errors.
-    private String server() {
-        ConfigField field = cluster.at("server");
-        String server = field.requiredText();
-        try {
-            var address = new URI(server);
-            if (address.getHost() != null && server.matches("https?:.*")) {
-                return address.getRawUserInfo() == null
-                        ? server
-                        : server.replace(address.getRawUserInfo() + "@", "");
-            }
-            if (field.hasText()) {
-                field.invalidWithoutValue("must be an http or https URL");
-            }
-        } catch (URISyntaxException wrong) {
-            field.invalidWithoutValue(wrong.getReason());
-        }
-        return "";
-    }
-
-    /// Empty if the server is not to be verified.
-    private Optional<List<X509Certificate>> authorities() {
-        var authorities =
-                KubeconfigUser.pem(file, cluster, "certificate-authority", PemFiles::certificates);
-        ConfigField insecure = cluster.at("insecure-skip-tls-verify");
-        if (!insecure.flag(false)) {
-            return Optional.of(authorities.orElse(List.of()));
-        }
-        if (authorities.isPresent()) {
-            insecure.forbidden("not allowed with a certificate authority");
-        }
-        return Optional.empty();
-    }
-
-    private List<SNIServerName> serverNames() {
-        ConfigField name = cluster.at("tls-server-name");
-        try {
-            return name.hasText() ? List.of(new SNIHostName(name.text())) : List.of();
-        } catch (IllegalArgumentException _) {
-            name.invalid("must be a host name");
-            return List.of();
-        }
+                connector,
+                server.server(),
+                !server.names().isEmpty(),
+                credentials.authorization(),
+                MAX_ANSWER_BYTES);
     }
 
     /// The HTTP client for the present certificate of the gateway.
     private static final class Connector implements WebhookClient.Connector {
         private final WebhookUser user;
-        private final Optional<List<X509Certificate>> authorities;
-        private final List<SNIServerName> names;
-        private final HttpClient.Version version;
+        private final KubeconfigCluster server;
         private Optional<Identity> shown = Optional.empty();
         private @Nullable HttpClient client;
 
-        /// @param authorities empty to verify no server
-        Connector(
-                WebhookUser user,
-                Optional<List<X509Certificate>> authorities,
-                List<SNIServerName> names,
-                boolean secure) {
+        Connector(WebhookUser user, KubeconfigCluster server) {
             this.user = user;
-            this.authorities = authorities;
-            this.names = names;
-            this.version = secure ? HttpClient.Version.HTTP_2 : HttpClient.Version.HTTP_1_1;
+            this.server = server;
         }
 
         @Override
         public synchronized HttpClient client() throws GeneralSecurityException, IOException {
             Optional<Identity> identity = user.identity().get();
             if (client == null || !identity.equals(shown)) {
-                SSLContext tls =
-                        authorities.isPresent()
-                                ? ClientTls.trusting(authorities.get(), identity)
-                                : ClientTls.trustingAll(identity);
-                SSLParameters parameters = tls.getDefaultSSLParameters();
-                if (!names.isEmpty()) {
-                    parameters.setServerNames(names);
-                }
-                client =
-                        HttpClient.newBuilder()
-                                .sslContext(tls)
-                                .sslParameters(parameters)
-                                .version(version)
-                                .build();
+                var version =
+                        server.isSecure() ? HttpClient.Version.HTTP_2 : HttpClient.Version.HTTP_1_1;
+                client = server.client(identity).version(version).build();
                 shown = identity;
             }
             return client;

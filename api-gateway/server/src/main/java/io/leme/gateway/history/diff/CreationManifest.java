@@ -7,11 +7,11 @@ import io.leme.machinery.meta.GroupKind;
 import java.util.List;
 
 /// Turns a stored object back into one that a client could create.
-final class Manifests {
+final class CreationManifest {
     private static final List<String> JOB_LABELS =
             List.of("controller-uid", "batch.kubernetes.io/controller-uid");
 
-    private Manifests() {}
+    private CreationManifest() {}
 
     /// A copy without the status, and without what the server or a controller had assigned.
     static ObjectNode of(GroupKind kind, ObjectNode stored) {

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 ///
 /// @param before a missing node if the field was added
 /// @param after a missing node if the field was removed
-public record Difference(String path, JsonNode before, JsonNode after) {
+public record DifferingField(String path, JsonNode before, JsonNode after) {
     public ObjectNode toJson() {
         ObjectNode json = JsonNodeFactory.instance.objectNode().put("path", path);
         if (!before.isMissingNode()) {

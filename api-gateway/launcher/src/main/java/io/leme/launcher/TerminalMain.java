@@ -1,0 +1,19 @@
+package io.leme.launcher;
+
+import io.leme.launcher.terminal.TerminalCommands;
+import io.leme.launcher.terminal.text.Terminal;
+import java.util.List;
+
+/// `leme log`, `get`, `diff`, `undo`, `top` and `console`. The system property `leme.program` is
+/// the name by which they were called, if that is not `leme`.
+public final class TerminalMain {
+    private TerminalMain() {}
+
+    public static void main(String[] arguments) {
+        // These commands log nothing, and setting up Logback would delay their start.
+        System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
+        System.setProperty("slf4j.internal.verbosity", "WARN");
+        String program = System.getProperty("leme.program", "leme");
+        System.exit(TerminalCommands.run(program, List.of(arguments), Terminal.ofProcess()));
+    }
+}

@@ -1,0 +1,197 @@
+package io.leme.launcher.terminal;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.launcher.terminal.api.ApiPath;
+import io.leme.launcher.terminal.api.ClusterConnection;
+import io.leme.launcher.terminal.api.HistoryClient;
+import io.leme.launcher.terminal.api.ResourceType;
+import io.leme.launcher.terminal.text.Documents;
+import io.leme.launcher.terminal.text.Output;
+import io.leme.launcher.terminal.text.Printable;
+import io.leme.launcher.terminal.text.Terminal;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// `leme get`: `kubectl get` at a moment of the past.
+@Command(
+        description = "Shows objects as they were at a moment, in the forms of kubectl get.",
+        footer = {
+            "",
+            TypedMoment.HELP,
+            "",
+            "Examples:",
+            "  leme get pods -A --at 14:05",
+            "  leme get deploy,pods -l app=web --at 10m -o wide",
+            "  leme get configmap/settings --at 1042 -o yaml"
+        })
+final class GetCommand extends ApiCommand {
+    private static final String TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io";
+    private static final String PAGE_SIZE = "2000";
+
+    private enum Format {
+        TABLE,
+        WIDE,
+        YAML,
+        JSON,
+        NAME
+    }
+
+    @Mixin private TargetOptions selection = new TargetOptions();
+
+    @Option(names = "--at", paramLabel = "MOMENT", description = "Default: now.")
+    private String at = "now";
+
+    @Option(
+            names = {"-l", "--selector"},
+            paramLabel = "LABELS",
+            description = "Such as app=web,tier!=test.")
+    private String labels = "";
+
+    @Option(
+            names = "--field-selector",
+            paramLabel = "FIELDS",
+            description = "Such as status.phase=Running.")
+    private String fields = "";
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FORMAT",
+            description = "wide, yaml, json or name.")
+    private Format format = Format.TABLE;
+
+    @Option(names = "--no-headers", description = "Leave out the names of the columns.")
+    private boolean withoutHeaders;
+
+    @Option(names = "--show-managed-fields", description = "Keep managedFields in YAML and JSON.")
+    private boolean withManagedFields;
+
+    /// Reads the objects of a target: a single one, or the pages of a list.
+    private interface Pages {
+        void read(ObjectTarget target, String accept, Consumer<ObjectNode> reader);
+    }
+
+    @Override
+    void run(Terminal terminal, ClusterConnection api) {
+        String moment = TypedMoment.name("--at", at, terminal.clock());
+        List<ObjectTarget> targets = selection.all(api);
+        if (targets.isEmpty()) {
+            throw usageError("name a type, such as pods");
+        }
+        if (!targets.getFirst().name().isEmpty() && !(labels + fields).isEmpty()) {
+            throw usageError("a selector can't be combined with a name");
+        }
+        var history = new HistoryClient(api, terminal);
+        String revision = history.revision(moment);
+        Pages pages =
+                (target, accept, reader) ->
+                        history.readPages(
+                                path(revision, target),
+                                accept,
+                                page -> {
+                                    reader.accept(page);
+                                    return true;
+                                });
+        if (format != Format.TABLE && format != Format.WIDE) {
+            printObjects(targets, pages, terminal.out());
+        } else if (!printTables(targets, pages, terminal.out())) {
+            String namespace = targets.getFirst().namespace();
+            terminal.note(
+                    "No resources found"
+                            + (namespace.isEmpty() ? "" : " in " + namespace + " namespace")
+                            + ".");
+        }
+    }
+
+    private ApiPath path(String revision, ObjectTarget target) {
+        ApiPath path = HistoryClient.at(revision, target.path());
+        return target.name().isEmpty()
+                ? path.with("labelSelector", labels)
+                        .with("fieldSelector", fields)
+                        .with("limit", PAGE_SIZE)
+                : path;
+    }
+
+    private boolean printTables(List<ObjectTarget> targets, Pages pages, Output out) {
+        boolean kinds = targets.stream().map(ObjectTarget::type).distinct().count() > 1;
+        var layout =
+                new ObjectTable.Layout(
+                        format == Format.WIDE, selection.isAllNamespaces(), kinds, !withoutHeaders);
+        Map<ResourceType, ObjectTable> tables = new LinkedHashMap<>();
+        for (ObjectTarget target : targets) {
+            pages.read(
+                    target,
+                    TABLE,
+                    tables.computeIfAbsent(target.type(), type -> new ObjectTable(type, layout))
+                            ::add);
+        }
+        List<ObjectTable> filled =
+                tables.values().stream().filter(each -> !each.isEmpty()).toList();
+        for (int i = 0; i < filled.size(); i++) {
+            out.print(i == 0 || withoutHeaders ? "" : "\n");
+            filled.get(i).print(out);
+        }
+        return !filled.isEmpty();
+    }
+
+    private void printObjects(List<ObjectTarget> targets, Pages pages, Output out) {
+        List<ObjectNode> objects = new ArrayList<>();
+        for (ObjectTarget target : targets) {
+            pages.read(
+                    target,
+                    ClusterConnection.JSON,
+                    page -> {
+                        for (JsonNode each :
+                                target.name().isEmpty()
+                                        ? page.path("items")
+                                        : List.<JsonNode>of(page)) {
+                            if (format == Format.NAME) {
+                                out.line(
+                                        Printable.of(
+                                                target.type()
+                                                        .qualifiedName(
+                                                                each.path("metadata")
+                                                                        .path("name")
+                                                                        .asText())));
+                            } else if (each instanceof ObjectNode object) {
+                                objects.add(shown(object, target.type()));
+                            }
+                        }
+                    });
+        }
+        ObjectNode document =
+                targets.size() == 1 && !targets.getFirst().name().isEmpty() && !objects.isEmpty()
+                        ? objects.getFirst()
+                        : list(objects);
+        if (format == Format.JSON) {
+            Documents.json(document, out);
+        } else if (format == Format.YAML) {
+            Documents.yaml(document, out);
+        }
+    }
+
+    /// The items of a list lack their type.
+    private ObjectNode shown(ObjectNode object, ResourceType type) {
+        object.put("apiVersion", type.resource().groupVersion().toString())
+                .put("kind", type.kind());
+        if (!withManagedFields) {
+            object.withObjectProperty("metadata").remove("managedFields");
+        }
+        return object;
+    }
+
+    private static ObjectNode list(List<ObjectNode> objects) {
+        ObjectNode list =
+                JsonNodeFactory.instance.objectNode().put("apiVersion", "v1").put("kind", "List");
+        list.putObject("metadata").put("resourceVersion", "");
+        list.putArray("items").addAll(objects);
+        return list;
+    }
+}

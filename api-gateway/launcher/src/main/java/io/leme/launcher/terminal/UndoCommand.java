@@ -1,0 +1,207 @@
+package io.leme.launcher.terminal;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.launcher.terminal.api.ApiPath;
+import io.leme.launcher.terminal.api.ClusterConnection;
+import io.leme.launcher.terminal.api.HistoryClient;
+import io.leme.launcher.terminal.api.RefusedRequest;
+import io.leme.launcher.terminal.api.TerminalFailure;
+import io.leme.launcher.terminal.text.Output;
+import io.leme.launcher.terminal.text.Printable;
+import io.leme.launcher.terminal.text.Style;
+import io.leme.launcher.terminal.text.Terminal;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// `leme undo`: shows a plan, has the server try it, asks, and writes it like any client.
+@Command(
+        description = {
+            "Takes back a change of an object. Shows first what it would do, and asks.",
+            ("Without --change or --to it takes the last change that is neither status,"
+                            + " a heartbeat nor a")
+                    + (" controller's bookkeeping. Only the fields that the change made"
+                            + " are reverted.")
+        },
+        footer = {
+            "",
+            TypedMoment.HELP,
+            "",
+            "Examples:",
+            "  leme undo deploy/web                  its last change",
+            "  leme undo --change 1042.0             a change that leme log has listed",
+            "  leme undo cm/settings --to 14:05      all changes since then",
+            "  leme undo deploy/web --dry-run        only show and check"
+        })
+final class UndoCommand extends ApiCommand {
+    /// An object whose status changes all the time may need several.
+    private static final int MAX_ATTEMPTS = 10;
+
+    @Mixin private TargetOptions targets = new TargetOptions();
+
+    @Option(names = "--change", paramLabel = "NAME", description = "The change to undo.")
+    private @Nullable String change;
+
+    @Option(names = "--to", paramLabel = "MOMENT", description = "Make the object as it was then.")
+    private @Nullable String to;
+
+    @Option(names = "--dry-run", description = "Show and check, but write nothing.")
+    private boolean dryRun;
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Don't ask; needed without a terminal.")
+    private boolean yes;
+
+    @Option(names = "--force", description = "Also overwrite fields that have changed again since.")
+    private boolean force;
+
+    @Override
+    void run(Terminal terminal, ClusterConnection api) {
+        UndoSubject subject = subject(terminal, api);
+        var printer = new ChangePrinter(terminal, change != null);
+        subject.change().ifPresent(each -> printer.heading(each, false));
+        List<JsonNode> shown = List.of();
+        List<JsonNode> approved = List.of();
+        for (int attempt = 1; ; attempt++) {
+            ObjectNode plan = subject.planner().get();
+            List<JsonNode> effect = effect(plan);
+            if (!effect.equals(shown)) {
+                show(subject, plan, printer, terminal);
+                shown = effect;
+            }
+            try {
+                if (!effect.equals(approved)) {
+                    send(plan.path("request"), true, api);
+                    if (dryRun) {
+                        terminal.out().line(outcome(subject, plan) + " (server dry run)");
+                        return;
+                    }
+                    confirm(terminal);
+                    approved = effect;
+                }
+                send(plan.path("request"), false, api);
+                terminal.out().line(outcome(subject, plan));
+                return;
+            } catch (RefusedRequest refused) {
+                if (refused.code() != HttpURLConnection.HTTP_CONFLICT || attempt == MAX_ATTEMPTS) {
+                    throw new TerminalFailure(
+                            "the server refuses the undo: " + refused.getMessage(),
+                            refused.advice());
+                }
+            }
+        }
+    }
+
+    private UndoSubject subject(Terminal terminal, ClusterConnection api) {
+        if (change != null && to != null) {
+            throw usageError("--change can't be combined with --to");
+        }
+        var history = new HistoryClient(api, terminal);
+        Optional<ObjectTarget> target = targets.atMostOne(api);
+        if (change != null) {
+            return UndoSubject.namedChange(change, target, history);
+        }
+        ObjectTarget object =
+                target.filter(each -> !each.name().isEmpty())
+                        .orElseThrow(() ->
+                                usageError("name an object, such as deploy/web, or a --change"));
+        return to == null
+                ? UndoSubject.lastChange(object, history)
+                : UndoSubject.since(
+                        TypedMoment.name("--to", to, terminal.clock()), object, history, api);
+    }
+
+    /// What the user agrees to. While only the object's version moves, there is no second question.
+    private static List<JsonNode> effect(ObjectNode plan) {
+        JsonNode request = plan.path("request");
+        JsonNode body = request.path("body").deepCopy();
+        for (String guard : List.of("metadata", "preconditions")) {
+            if (body.path(guard) instanceof ObjectNode preconditions) {
+                preconditions.remove("resourceVersion");
+            }
+        }
+        return List.of(
+                request.path("method"), body, plan.path("differences"), plan.path("conflicts"));
+    }
+
+    /// @throws TerminalFailure if the plan is not to be carried out
+    private void show(
+            UndoSubject subject, ObjectNode plan, ChangePrinter printer, Terminal terminal) {
+        List<String> warnings = plan.path("warnings").valueStream().map(JsonNode::asText).toList();
+        if (!plan.has("request")) {
+            throw new TerminalFailure("nothing to undo: " + String.join("; ", warnings));
+        }
+        Output out = terminal.out();
+        String name = out.styled(Style.BOLD, subject.name());
+        out.line(
+                switch (plan.path("request").path("method").asText()) {
+                    case "POST" -> "The undo creates " + name + " again.";
+                    case "DELETE" -> "The undo deletes " + name + ".";
+                    default -> "The undo changes " + name + ":";
+                });
+        printer.differences(plan);
+        if (!plan.path("conflicts").isEmpty()) {
+            out.line("These fields have changed again since:");
+            plan.path("conflicts").forEach(each -> printer.difference(each, Integer.MAX_VALUE));
+        }
+        warnings.forEach(each -> terminal.note("Warning: " + each));
+        out.flush();
+        if (!plan.path("conflicts").isEmpty() && !force) {
+            throw new TerminalFailure(
+                    "nothing was written, because later changes would be lost",
+                    "Use --force to overwrite them.");
+        }
+    }
+
+    private void confirm(Terminal terminal) {
+        if (yes) {
+            return;
+        }
+        BufferedReader keyboard =
+                terminal.keyboard()
+                        .orElseThrow(() ->
+                                new TerminalFailure(
+                                        "nothing was written, because there is no"
+                                                + " terminal to ask on",
+                                        "Use --yes or --dry-run."));
+        terminal.out().print("Go ahead? [y/N] ");
+        terminal.out().flush();
+        try {
+            if (!String.valueOf(keyboard.readLine()).strip().matches("(?i)y|yes")) {
+                throw new TerminalFailure("nothing was written");
+            }
+        } catch (IOException e) {
+            throw new TerminalFailure(
+                    "nothing was written, because the answer can't be read: " + e.getMessage());
+        }
+    }
+
+    private static void send(JsonNode request, boolean trial, ClusterConnection api) {
+        String method = request.path("method").asText();
+        JsonNode body = request.path("body").deepCopy();
+        // A delete that has a body takes its options from there, and ignores the query.
+        if (trial && method.equals("DELETE") && body instanceof ObjectNode options) {
+            options.putArray("dryRun").add("All");
+        }
+        ApiPath path =
+                new ApiPath(request.path("path").asText()).with("dryRun", trial ? "All" : "");
+        var _ = api.send(method, path, request.path("contentType").asText(), body);
+    }
+
+    private static String outcome(UndoSubject subject, ObjectNode plan) {
+        return Printable.of(subject.name())
+                + switch (plan.path("request").path("method").asText()) {
+                    case "POST" -> " created";
+                    case "DELETE" -> " deleted";
+                    default -> " reverted";
+                };
+    }
+}

@@ -1,0 +1,120 @@
+package io.leme.launcher.terminal;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.history.diff.Bookkeeping;
+import io.leme.gateway.history.diff.UndoPlanner;
+import io.leme.launcher.terminal.api.ApiPath;
+import io.leme.launcher.terminal.api.ClusterConnection;
+import io.leme.launcher.terminal.api.HistoryClient;
+import io.leme.launcher.terminal.api.RefusedRequest;
+import io.leme.launcher.terminal.api.TerminalFailure;
+import io.leme.machinery.meta.GroupKind;
+import io.leme.machinery.meta.GroupVersionResource;
+import java.net.HttpURLConnection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// What `leme undo` takes back: one change, or all changes of an object since a moment.
+///
+/// @param name of the object, such as `deployment.apps/web`
+/// @param change empty for all since a moment
+/// @param planner returns an `Undo` for the object as it is at each call
+record UndoSubject(String name, Optional<JsonNode> change, Supplier<ObjectNode> planner) {
+    private static final ApiPath CHANGES = HistoryClient.GROUP.child("changes");
+
+    /// The newest change of an object that is neither a heartbeat, status nor bookkeeping.
+    static UndoSubject lastChange(ObjectTarget target, HistoryClient history) {
+        List<JsonNode> found = new ArrayList<>();
+        ChangeSelection.of(target.fields())
+                .with("heartbeat", "false")
+                .read(history, change -> isRoutine(change) || !found.add(change), () -> {});
+        if (found.isEmpty()) {
+            throw new TerminalFailure(
+                    "the history has no change of " + target + " to undo",
+                    history.oldest().map(history::beginning).orElse(""));
+        }
+        return of(found.getFirst(), history);
+    }
+
+    /// @param target the object that the change has to be of
+    static UndoSubject namedChange(
+            String name, Optional<ObjectTarget> target, HistoryClient history) {
+        ObjectNode change = history.get(CHANGES.child(name));
+        JsonNode object = change.path("object");
+        if (target.isPresent()
+                && !target.get().fields().entrySet().stream()
+                        .allMatch(each ->
+                                object.path(each.getKey()).asText("").equals(each.getValue()))) {
+            String namespace = object.path("namespace").asText("");
+            throw new TerminalFailure(
+                    "change %s is of %s%s, not of %s"
+                            .formatted(
+                                    name,
+                                    ChangePrinter.name(object),
+                                    namespace.isEmpty() ? "" : " in namespace " + namespace,
+                                    target.get()));
+        }
+        return of(change, history);
+    }
+
+    /// This plan is made here, because it needs no schema: nothing has changed after "now".
+    static UndoSubject since(
+            String moment, ObjectTarget target, HistoryClient history, ClusterConnection api) {
+        ApiPath past = HistoryClient.at(history.revision(moment), target.path());
+        ObjectNode before = unlessAbsent(() -> history.get(past));
+        GroupVersionResource resource = target.type().resource();
+        var planner =
+                new UndoPlanner(
+                        _ -> Optional.empty(),
+                        resource,
+                        resource.groupVersion().kind(target.type().kind()));
+        return new UndoSubject(
+                target.type().qualifiedName(target.name()),
+                Optional.empty(),
+                () -> {
+                    ObjectNode present = unlessAbsent(() -> api.get(target.path()));
+                    if (before == null && present == null) {
+                        throw new TerminalFailure(target + " existed neither then nor now");
+                    }
+                    ObjectNode undo = JsonNodeFactory.instance.objectNode();
+                    planner.plan(before, present, present).writeTo(undo);
+                    return undo;
+                });
+    }
+
+    private static UndoSubject of(JsonNode change, HistoryClient history) {
+        ApiPath undo = CHANGES.child(change.path("metadata").path("name").asText()).child("undo");
+        return new UndoSubject(
+                ChangePrinter.name(change.path("object")),
+                Optional.of(change),
+                () -> history.get(undo));
+    }
+
+    /// The differences of the status come last, so others can't hide among the omitted ones. A
+    /// change that can't be read is not passed over, because it may be the one that is meant.
+    private static boolean isRoutine(JsonNode change) {
+        JsonNode object = change.path("object");
+        var kind = new GroupKind(object.path("group").asText(""), object.path("kind").asText(""));
+        return change.path("type").asText().equals("Modified")
+                && !change.hasNonNull("unreadable")
+                && change.path("differences")
+                        .valueStream()
+                        .allMatch(each -> Bookkeeping.isRoutine(kind, each.path("path").asText()));
+    }
+
+    private static @Nullable ObjectNode unlessAbsent(Supplier<ObjectNode> get) {
+        try {
+            return get.get();
+        } catch (RefusedRequest refused) {
+            if (refused.code() == HttpURLConnection.HTTP_NOT_FOUND) {
+                return null;
+            }
+            throw refused;
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package io.leme.launcher.terminal.api;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.common.time.HumanTime;
+import io.leme.launcher.terminal.text.Terminal;
+import java.net.HttpURLConnection;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/// Calls the group `history.leme.io`, and adds to its errors what the user can do about them.
+public final class HistoryClient {
+    public static final String API_VERSION = "history.leme.io/v1alpha1";
+    public static final ApiPath GROUP = new ApiPath("/apis/" + API_VERSION);
+
+    private final ClusterConnection api;
+    private final Terminal terminal;
+
+    public HistoryClient(ClusterConnection api, Terminal terminal) {
+        this.api = api;
+        this.terminal = terminal;
+    }
+
+    /// The revision of a moment, which unlike `now` stays the same over several requests.
+    public String revision(String moment) {
+        return get(GROUP.child("moments").child(moment)).path("revision").asText();
+    }
+
+    /// The oldest moment; empty if the user may not see it.
+    public Optional<ObjectNode> oldest() {
+        try {
+            return Optional.of(api.get(GROUP.child("moments").child("oldest")));
+        } catch (RefusedRequest _) {
+            return Optional.empty();
+        }
+    }
+
+    /// Such as "The history begins at 2026-12-26T09:30:11.004Z (revision 1)."
+    public String beginning(ObjectNode oldest) {
+        String revision = "revision " + oldest.path("revision").asText();
+        return "The history begins at "
+                + (oldest.hasNonNull("time")
+                        ? HumanTime.format(
+                                        Instant.parse(oldest.path("time").asText()),
+                                        terminal.clock().getZone())
+                                + " ("
+                                + revision
+                                + ")."
+                        : revision + ".");
+    }
+
+    /// The path of an ordinary get or list at a revision.
+    public static ApiPath at(String revision, ApiPath ordinary) {
+        return new ApiPath(
+                GROUP.child("moments").child(revision).child("objects").text() + ordinary.text());
+    }
+
+    public ObjectNode get(ApiPath path) {
+        return explained(() -> api.get(path));
+    }
+
+    public ObjectNode post(ApiPath path, ObjectNode body) {
+        return explained(() -> api.post(path, body));
+    }
+
+    /// As [ClusterConnection#readPages].
+    public void readPages(ApiPath path, String accept, Predicate<ObjectNode> reader) {
+        try {
+            api.readPages(path, accept, reader);
+        } catch (RefusedRequest refused) {
+            throw explanation(refused);
+        }
+    }
+
+    private ObjectNode explained(Supplier<ObjectNode> call) {
+        try {
+            return call.get();
+        } catch (RefusedRequest refused) {
+            throw explanation(refused);
+        }
+    }
+
+    private TerminalFailure explanation(RefusedRequest refused) {
+        if (refused.code() == HttpURLConnection.HTTP_NOT_FOUND && !isServed()) {
+            return new TerminalFailure(
+                    api.server() + " keeps no history of objects",
+                    "Start the gateway with --history-retention, such as"
+                            + " --history-retention=24h,1GiB.");
+        }
+        String advice =
+                switch (refused.code()) {
+                    case HttpURLConnection.HTTP_GONE ->
+                            oldest().map(each -> beginning(each) + " ").orElse("")
+                                    + "The gateway's --history-retention says how much is kept.";
+                    case HttpURLConnection.HTTP_FORBIDDEN ->
+                            "You need a ClusterRole for the group history.leme.io, and"
+                                    + " permission to read the objects themselves.";
+                    default -> refused.advice();
+                };
+        return new RefusedRequest(refused.code(), String.valueOf(refused.getMessage()), advice);
+    }
+
+    private boolean isServed() {
+        try {
+            return api.get(GROUP).path("resources").findValuesAsText("name").contains("changes");
+        } catch (RefusedRequest refused) {
+            return refused.code() != HttpURLConnection.HTTP_NOT_FOUND;
+        }
+    }
+}

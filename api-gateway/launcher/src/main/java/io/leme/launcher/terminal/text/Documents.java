@@ -1,0 +1,41 @@
+package io.leme.launcher.terminal.text;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.machinery.codec.JsonText;
+import io.leme.machinery.codec.yaml.Yaml;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+
+/// Writes objects as JSON or YAML, with sorted fields as kubectl does.
+public final class Documents {
+    private Documents() {}
+
+    public static void json(ObjectNode document, Output out) {
+        String text = new String(JsonText.pretty(sorted(document)), StandardCharsets.UTF_8);
+        // kubectl indents by four spaces.
+        Printable.json(text)
+                .lines()
+                .forEach(line ->
+                        out.line(" ".repeat(line.length() - line.stripLeading().length()) + line));
+    }
+
+    /// The encoder quotes and escapes the texts that have control characters.
+    public static void yaml(ObjectNode document, Output out) {
+        out.print(new String(Yaml.text((ObjectNode) sorted(document)), StandardCharsets.UTF_8));
+    }
+
+    private static JsonNode sorted(JsonNode value) {
+        if (value instanceof ObjectNode object) {
+            ObjectNode copy = object.objectNode();
+            object.propertyStream()
+                    .sorted(Map.Entry.comparingByKey())
+                    .forEachOrdered(each -> copy.set(each.getKey(), sorted(each.getValue())));
+            return copy;
+        }
+        return value instanceof ArrayNode list
+                ? list.arrayNode().addAll(list.valueStream().map(Documents::sorted).toList())
+                : value;
+    }
+}

@@ -1,0 +1,20 @@
+package io.leme.launcher.terminal.text;
+
+/// How a text looks where colours are in use.
+public enum Style {
+    BOLD(1),
+    DIM(2),
+    RED(31),
+    GREEN(32),
+    YELLOW(33);
+
+    private final int code;
+
+    Style(int code) {
+        this.code = code;
+    }
+
+    String apply(String text) {
+        return "\033[" + code + "m" + text + "\033[0m";
+    }
+}

@@ -1,0 +1,8 @@
+/// What the commands read from and write to: the terminal, its colours, tables and documents.
+///
+/// Every text that comes from a server passes [Printable] before it is written, so that the name or
+/// the value of an object can't send commands to a terminal.
+@NullMarked
+package io.leme.launcher.terminal.text;
+
+import org.jspecify.annotations.NullMarked;
