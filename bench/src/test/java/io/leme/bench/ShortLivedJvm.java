@@ -2,14 +2,13 @@ package io.leme.bench;
 
 import io.leme.fixtures.AotCache;
 import io.leme.fixtures.ServerJvm;
-import io.leme.fixtures.UpTraining;
 import java.util.List;
 import java.util.stream.Stream;
 
 /// JVM options for servers that run for seconds only: the C2 compiler would use more CPU time than
 /// it saves, and most of the rest goes into the start.
 public final class ShortLivedJvm {
-    private static final AotCache CACHE = new AotCache(new UpTraining());
+    private static final AotCache CACHE = AotCache.sharedWithLauncher();
 
     private ShortLivedJvm() {}
 

@@ -1,5 +1,6 @@
 package io.leme.test;
 
+import io.leme.fixtures.AotCache;
 import io.leme.fixtures.ServerJvm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,11 +12,14 @@ import java.nio.file.Path;
 public final class BuiltLeme {
     private static final Path HOME = Path.of("target", "leme-home").toAbsolutePath();
 
+    private static final AotCache CACHE = AotCache.sharedWithLauncher();
+
     private BuiltLeme() {}
 
     /// Lets this JVM find it.
     public static void install() {
         Path launcher = HOME.resolve("leme");
+        CACHE.plan(1);
         try {
             Files.createDirectories(HOME);
             Files.writeString(
@@ -27,12 +31,12 @@ public final class BuiltLeme {
                       store) main=io.leme.store.StoreMain; shift ;;
                     esac
                     export LEME_LOG_LEVEL=DEBUG
-                    exec '%s' %s $LEME_JAVA_OPTS -cp '%s' $main "$@"
+                    exec '%s' %s '%s' $LEME_JAVA_OPTS $main "$@"
                     """
                             .formatted(
                                     Path.of(System.getProperty("java.home"), "bin", "java"),
                                     String.join(" ", ServerJvm.OPTIONS),
-                                    System.getProperty("java.class.path")));
+                                    String.join("' '", CACHE.options())));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
