@@ -7,6 +7,7 @@ import io.leme.client.kv.Kv;
 import io.leme.client.lease.Leases;
 import io.leme.client.maintenance.Cluster;
 import io.leme.client.maintenance.Maintenance;
+import io.leme.client.top.Top;
 import io.leme.client.watch.Watches;
 
 /// Implements [LemeClient] on a gRPC [Connection].
@@ -44,6 +45,11 @@ record ConnectedClient(Connection connection) implements LemeClient {
     @Override
     public History history() {
         return connection.history();
+    }
+
+    @Override
+    public Top top() {
+        return connection.top();
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.leme.client.kv.Kv;
 import io.leme.client.lease.Leases;
 import io.leme.client.maintenance.Cluster;
 import io.leme.client.maintenance.Maintenance;
+import io.leme.client.top.Top;
 import io.leme.client.watch.Watches;
 
 /// Client of one etcd or Leme cluster, shared by all threads of a program.
@@ -40,6 +41,11 @@ public interface LemeClient extends AutoCloseable {
     /// Reads when revisions were written, by whom, and what they changed.
     default History history() {
         throw new UnsupportedOperationException("this client does not read the history");
+    }
+
+    /// Reads which prefixes and clients load the store the most.
+    default Top top() {
+        throw new UnsupportedOperationException("this client does not read the load");
     }
 
     /// Fails all requests in flight, ends watchers and lease renewals, and waits at most 5 s for

@@ -11,6 +11,7 @@
 /// | [io.leme.client.lease] | leases, which delete their keys when they expire |
 /// | [io.leme.client.maintenance] | the members of the cluster and their status |
 /// | [io.leme.client.history] | when keys were changed, and by whom (Leme only) |
+/// | [io.leme.client.top] | the prefixes and clients with the most load (Leme only) |
 ///
 /// Failures are in [io.leme.client.error], settings in [io.leme.client.config]. None of these
 /// packages shows a type of gRPC or protobuf. The implementation is in `io.leme.client.grpc` and

@@ -20,6 +20,7 @@ import io.leme.wire.rpc.KvProto;
 import io.leme.wire.rpc.LeaseProto;
 import io.leme.wire.rpc.MaintenanceProto;
 import io.leme.wire.rpc.WatchProto;
+import io.leme.wire.top.TopProto;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -59,6 +60,13 @@ final class WireContractTest {
         describe(HistoryProto.getDescriptor());
 
         assertThat(String.join("\n", lines) + "\n").isEqualTo(contract("history.txt"));
+    }
+
+    @Test
+    void theTopServiceKeepsItsNamesAndNumbers() throws IOException {
+        describe(TopProto.getDescriptor());
+
+        assertThat(String.join("\n", lines) + "\n").isEqualTo(contract("top.txt"));
     }
 
     private static String contract(String file) throws IOException {

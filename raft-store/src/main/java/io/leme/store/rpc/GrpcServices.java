@@ -65,6 +65,7 @@ final class GrpcServices {
     private final Services services;
     private final PortEnvironment environment;
     private final OpenStreams streams;
+    private final TopWiring top;
     private final EventLoopReads eventLoopReads = new EventLoopReads();
     private final CurrentStages current = new CurrentStages();
 
@@ -77,6 +78,7 @@ final class GrpcServices {
         this.services = services;
         this.environment = environment;
         this.streams = streams;
+        this.top = new TopWiring(services, environment);
     }
 
     static int maxMessageBytes(StoreSettings settings) {
@@ -150,7 +152,7 @@ final class GrpcServices {
                         current,
                         ranges.heapRanges(),
                         responseMemoryFull);
-        return List.of(keyValues.bind(ranges), history.bindService());
+        return List.of(top.counted(keyValues.bind(ranges)), history.bindService());
     }
 
     private List<BindableService> otherServices(ResponseHeaderFactory headers) {
@@ -161,7 +163,13 @@ final class GrpcServices {
                         environment.timers());
         MaintenanceServices maintenanceServices = services.maintenanceServices();
         return List.of(
-                new WatchService(services.watches(), services.callers(), headers, streams, timer),
+                new WatchService(
+                        services.watches(),
+                        services.callers(),
+                        headers,
+                        streams,
+                        timer,
+                        top.meter()),
                 new LeaseService(
                         services.leases(),
                         maintenanceServices.quota(),
@@ -177,6 +185,7 @@ final class GrpcServices {
                         services.callers(),
                         headers),
                 new AuthService(services.accounts(), services.callers(), headers),
+                top.service(headers),
                 new HealthStatusManager().getHealthService());
     }
 

@@ -1,6 +1,7 @@
 package io.leme.store.rpc;
 
 import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.PeerCalls;
 import io.leme.store.consensus.groupcommit.CompletionExecutors;
 import io.leme.store.mvcc.ReadViewSource;
 import io.leme.store.service.BoundedExecutor;
@@ -16,6 +17,7 @@ import java.util.random.RandomGenerator;
 /// @param traces present if tracing is enabled
 public record PortEnvironment(
         Leadership leadership,
+        PeerCalls peers,
         ReadViewSource views,
         Metrics metrics,
         ScheduledExecutorService timers,

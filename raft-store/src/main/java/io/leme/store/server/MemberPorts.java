@@ -74,6 +74,7 @@ public final class MemberPorts {
         PortEnvironment environment =
                 new PortEnvironment(
                         node.leadership(),
+                        node.peerCalls(),
                         views,
                         metrics,
                         threads.timers,

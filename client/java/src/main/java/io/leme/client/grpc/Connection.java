@@ -11,6 +11,7 @@ import io.leme.client.kv.Kv;
 import io.leme.client.lease.Leases;
 import io.leme.client.maintenance.Cluster;
 import io.leme.client.maintenance.Maintenance;
+import io.leme.client.top.Top;
 import io.leme.client.watch.Watches;
 
 /// Creates, connects and closes the parts of one client.
@@ -66,6 +67,10 @@ public final class Connection implements AutoCloseable {
 
     public History history() {
         return new GrpcHistory(calls);
+    }
+
+    public Top top() {
+        return new GrpcTop(calls);
     }
 
     @Override

@@ -35,6 +35,7 @@ public final class SoleWriterInterceptor implements ServerInterceptor {
                     "v3electionpb.Election/Observe",
                     "lemepb.History/Locate",
                     "lemepb.History/Changes",
+                    "lemepb.Top/Top",
                     "grpc.health.v1.Health/Check",
                     "grpc.health.v1.Health/List",
                     "grpc.health.v1.Health/Watch");

@@ -32,6 +32,7 @@ final class LazyRangeResponse extends InputStream implements Drainable {
     private final Function<KeySink, Result.Ranged> keys;
     private final BooleanSupplier buffersFull;
     private @Nullable RuntimeException failure;
+    private int sentBytes;
 
     /// @param keys reads the keys and passes them on
     /// @param buffersFull whether there is no memory left for more of a large response
@@ -56,7 +57,13 @@ final class LazyRangeResponse extends InputStream implements Drainable {
         } catch (OutOfMemoryError noBuffer) {
             failure = new StoreErrorException(StoreError.NO_ROOM_FOR_ANSWER);
         }
-        return output.getTotalBytesWritten();
+        sentBytes = output.getTotalBytesWritten();
+        return sentBytes;
+    }
+
+    /// The size of the message, once it is drained.
+    int sentBytes() {
+        return sentBytes;
     }
 
     @SuppressWarnings("IllegalCatch")

@@ -43,6 +43,7 @@ final class ServerWatchStream extends ServerCall.Listener<WatchRequest>
     private final WatchWriter writer;
     private final HubWatchStream stream;
     private final CallerAuthenticator callers;
+    private final WatchTraffic traffic;
     private final Future<?> progressTimer;
     private final boolean requiresLeader;
     private volatile boolean ended;
@@ -52,10 +53,12 @@ final class ServerWatchStream extends ServerCall.Listener<WatchRequest>
             WatchWriter writer,
             WatchHub hub,
             CallerAuthenticator callers,
-            ProgressTimer timer) {
+            ProgressTimer timer,
+            WatchTraffic traffic) {
         this.call = call;
         this.writer = writer;
         this.callers = callers;
+        this.traffic = traffic;
         this.stream = hub.open(this);
         this.progressTimer = timer.start(stream::tick);
         this.requiresLeader = RequireLeaderInterceptor.appliesToCurrentCall();
@@ -109,6 +112,7 @@ final class ServerWatchStream extends ServerCall.Listener<WatchRequest>
     @Override
     public void send(WatchMessage message) {
         if (!ended) {
+            traffic.count(message);
             writer.send(message);
         }
     }

@@ -1,15 +1,18 @@
 package io.leme.store.rpc.watch;
 
 import io.grpc.BindableService;
+import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
+import io.leme.common.top.TrafficMeter;
 import io.leme.store.rpc.call.OpenStreams;
 import io.leme.store.rpc.call.ServiceDefinitions;
 import io.leme.store.rpc.convert.ResponseHeaderFactory;
 import io.leme.store.rpc.http2.MessageStreamInterceptor;
+import io.leme.store.rpc.top.CallOrigin;
 import io.leme.store.service.CallerAuthenticator;
 import io.leme.store.watch.WatchHub;
 import io.leme.store.watch.WatchMessage;
@@ -30,6 +33,7 @@ public final class WatchService implements BindableService {
     private final WatchResponseMarshaller frames;
     private final OpenStreams streams;
     private final ProgressTimer timer;
+    private final TrafficMeter meter;
 
     /// Runs the progress check of each stream every `interval` plus up to a tenth, so that streams
     /// that were opened together are not woken together.
@@ -47,12 +51,14 @@ public final class WatchService implements BindableService {
             CallerAuthenticator callers,
             ResponseHeaderFactory headers,
             OpenStreams streams,
-            ProgressTimer timer) {
+            ProgressTimer timer,
+            TrafficMeter meter) {
         this.hub = hub;
         this.callers = callers;
         this.frames = new WatchResponseMarshaller(headers);
         this.streams = streams;
         this.timer = timer;
+        this.meter = meter;
     }
 
     @Override
@@ -73,7 +79,10 @@ public final class WatchService implements BindableService {
                 MessageStreamInterceptor.current()
                         .<WatchWriter>map(stream -> new Http2WatchWriter(call, stream, frames))
                         .orElseGet(() -> new GrpcWatchWriter(call));
-        ServerWatchStream opened = new ServerWatchStream(call, writer, hub, callers, timer);
+        var traffic =
+                new WatchTraffic(meter, new CallOrigin(call, metadata, Context.current(), callers));
+        ServerWatchStream opened =
+                new ServerWatchStream(call, writer, hub, callers, timer, traffic);
         streams.add(opened);
         return opened;
     }

@@ -1,5 +1,6 @@
 package io.leme.store.watch.event;
 
+import io.leme.store.base.Bytes;
 import io.leme.store.mvcc.revision.Event;
 import io.leme.store.mvcc.revision.ValueTable;
 import java.util.Objects;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// Threads: any.
 public final class EventField {
     private final EventEncoder encoder;
+    private final Bytes key;
     private final int length;
 
     /// Until it is encoded; it has a previous value only if that belongs into the message.
@@ -21,6 +23,7 @@ public final class EventField {
 
     EventField(Event event, boolean withPrevious, EventEncoder encoder) {
         this.encoder = encoder;
+        this.key = event.kv().key();
         if (ValueTable.isLarge(event.kv().value())) {
             this.event =
                     withPrevious ? event : new Event(event.kind(), event.kv(), Optional.empty());
@@ -32,7 +35,11 @@ public final class EventField {
         }
     }
 
-    int length() {
+    public Bytes key() {
+        return key;
+    }
+
+    public int length() {
         return length;
     }
 

@@ -1,0 +1,6 @@
+/// Finds what takes the space of the state, by prefix. Scans run in the background, in short steps,
+/// and only while somebody asks for their results.
+@NullMarked
+package io.leme.store.service.space;
+
+import org.jspecify.annotations.NullMarked;
