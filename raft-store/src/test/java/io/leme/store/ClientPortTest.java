@@ -18,6 +18,10 @@ import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
 import io.leme.fixtures.FreePorts;
 import io.leme.store.TestCertificates.Identity;
+import io.leme.wire.history.ChangesRequest;
+import io.leme.wire.history.HistoryGrpc;
+import io.leme.wire.history.KeyRange;
+import io.leme.wire.history.LocateRequest;
 import io.leme.wire.rpc.AuthEnableRequest;
 import io.leme.wire.rpc.AuthGrpc;
 import io.leme.wire.rpc.AuthUserAddRequest;
@@ -227,9 +231,12 @@ class ClientPortTest {
                                                 .build())
                                 .getResponsesCount())
                 .isEqualTo(1);
-        assertThat(new JsonCaller(reader).call("Changes", "{ranges:[{key:<a>}]}"))
-                .contains("value: \"1\"");
-        assertThat(new JsonCaller(reader).call("Locate", "{}")).startsWith("OK");
+        HistoryGrpc.HistoryBlockingStub history = HistoryGrpc.newBlockingStub(reader);
+        var ofKey =
+                ChangesRequest.newBuilder()
+                        .addRanges(KeyRange.newBuilder().setKey(get("a").getKey()));
+        assertThat(history.changes(ofKey.build()).getChangesCount()).isEqualTo(1);
+        assertThat(history.locate(LocateRequest.getDefaultInstance()).hasFound()).isTrue();
         assertDenied(() -> keys.put(put("a", "2")));
         assertDenied(() ->
                 keys.txn(
