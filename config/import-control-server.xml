@@ -133,11 +133,21 @@
     <allow pkg="io.leme.gateway.telemetry"/>
   </subpackage>
 
-  <!-- SubjectAccessReviews and the like, which answer a question instead of storing an object. -->
+  <!-- The API group of the history, which reads the store's history through the client. -->
   <subpackage name="history">
+    <allow pkg="io.leme.client"/>
     <allow pkg="io.leme.gateway.history"/>
+    <allow class="io.leme.gateway.audit.RequestAudit"/>
+    <allow pkg="io.leme.gateway.authz" exact-match="true"/>
+    <allow pkg="io.leme.gateway.http" exact-match="true"/>
+    <allow pkg="io.leme.gateway.http.request"/>
+    <allow class="io.leme.gateway.http.filter.AuthorizationFilter"/>
+    <allow pkg="io.leme.gateway.registry"/>
+    <disallow pkg="io.leme.gateway.storage.etcd"/>
+    <allow pkg="io.leme.gateway.storage"/>
   </subpackage>
 
+  <!-- SubjectAccessReviews and the like, which answer a question instead of storing an object. -->
   <subpackage name="review">
     <disallow pkg="io.leme.gateway.storage.etcd"/>
     <allow pkg="io.leme.gateway.storage"/>
@@ -231,9 +241,10 @@
     <disallow pkg="io.leme.gateway.storage.etcd"/>
     <allow pkg="io.leme.gateway.storage"/>
 
-    <!-- The only place that names the client. -->
+    <!-- The only place in the storage that names the client. -->
     <subpackage name="etcd">
       <allow pkg="io.leme.client"/>
+      <allow class="io.leme.gateway.config.HistoryRetention"/>
       <allow pkg="io.leme.gateway.storage.etcd"/>
     </subpackage>
   </subpackage>

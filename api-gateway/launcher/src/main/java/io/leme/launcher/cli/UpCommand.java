@@ -214,7 +214,7 @@ public final class UpCommand implements CommandRunner.Command {
                 settings.controllers(),
                 settings.api(),
                 KubeletSettings.ofCluster(() -> keyPair(UpCertificates.kubeletClient(folder))),
-                StorageSettings.encrypted(encryption(settings)),
+                StorageSettings.of(encryption(settings), settings.gateway().history()),
                 ServingSettings.standardWith(settings.gateway().browsers()),
                 settings.gateway().audit());
     }

@@ -92,7 +92,8 @@ final class StoreOptions {
                     MEDIA_TYPE,
                     EVENT_TTL,
                     LEASE_REUSE,
-                    COMPACTION);
+                    COMPACTION,
+                    HistoryOptions.OF_GATEWAY);
 
     private StoreOptions() {}
 
@@ -127,7 +128,14 @@ final class StoreOptions {
                                 LEASE_REUSE,
                                 Duration.ofSeconds(values.number(LEASE_REUSE)),
                                 checks),
-                        notNegative(COMPACTION, values.duration(COMPACTION), checks));
+                        notNegative(COMPACTION, values.duration(COMPACTION), checks),
+                        HistoryOptions.ofGateway(values, checks));
+        if (settings.history().isOn() && settings.compactionInterval().isZero()) {
+            notices.add(
+                    "--history-retention limits nothing, because"
+                            + " --etcd-compaction-interval is 0; the history is served as far as"
+                            + " the store has it.");
+        }
         checkPlacement(settings, values.list(SERVERS), checks.problems());
         return settings;
     }

@@ -89,6 +89,7 @@ final class UpOptions {
                                     FROM,
                                     CALL_SERVERS,
                                     StoreOptions.PREFIX,
+                                    HistoryOptions.OF_UP,
                                     ENCRYPT),
                             ArchiveOptions.ALL,
                             SimulationOptions.ALL,
@@ -139,7 +140,8 @@ final class UpOptions {
                         encryption,
                         values.isOn(ENCRYPT),
                         AuditOptions.settings(values, checks, notices),
-                        values.isOn(CONSOLE) ? BrowserSettings.CONSOLE : BrowserSettings.NONE);
+                        values.isOn(CONSOLE) ? BrowserSettings.CONSOLE : BrowserSettings.NONE,
+                        HistoryOptions.ofUp(values, checks, inMemory, backup));
         return new UpSettings(
                 data,
                 directory.isPresent(),

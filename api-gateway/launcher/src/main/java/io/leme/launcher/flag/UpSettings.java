@@ -4,6 +4,7 @@ import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.AuditSettings;
 import io.leme.gateway.config.BuiltInController;
 import io.leme.gateway.config.EncryptionSettings;
+import io.leme.gateway.config.HistoryRetention;
 import io.leme.gateway.config.serving.BrowserSettings;
 import io.leme.launcher.flag.option.FlagChecks;
 import io.leme.launcher.flag.option.OptionValues;
@@ -66,7 +67,8 @@ public record UpSettings(
             EncryptionSettings encryption,
             boolean makesKey,
             AuditSettings audit,
-            BrowserSettings browsers) {}
+            BrowserSettings browsers,
+            HistoryRetention history) {}
 
     public ApiSettings api() {
         return gateway.api();

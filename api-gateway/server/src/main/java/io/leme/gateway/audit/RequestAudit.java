@@ -65,6 +65,21 @@ public final class RequestAudit {
         this.object = request.object();
     }
 
+    /// The audit ID of the request.
+    public String id() {
+        return request.id();
+    }
+
+    /// Keeps the body of the response out of the events, whatever the policy asks for.
+    public void omitResponse() {
+        if (records(AuditLevel.REQUEST_RESPONSE)) {
+            scope =
+                    new AuditPolicy.Scope(
+                            AuditLevel.REQUEST, scope.omitStages(), scope.omitManagedFields());
+            annotations.setLevel(AuditLevel.REQUEST);
+        }
+    }
+
     public AuditAnnotations annotations() {
         return annotations;
     }

@@ -223,6 +223,11 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
     }
 
     @Override
+    public ObjectStore at(long revision, Runnable onUnreadable) {
+        return below.at(revision, onUnreadable);
+    }
+
+    @Override
     public boolean supportsProgress() {
         return below.supportsProgress();
     }

@@ -14,28 +14,32 @@ import java.util.Optional;
 /// @param eventTtl how long an event lasts after its last change; zero for no limit
 /// @param leaseReuse how long further events get the lease of an earlier one
 /// @param compactionInterval zero if the gateway does not compact
+/// @param history what compaction leaves in the main store
 public record StorageSettings(
         EncryptionSettings encryption,
         boolean protobuf,
         Map<GroupResource, List<String>> overrides,
         Duration eventTtl,
         Duration leaseReuse,
-        Duration compactionInterval) {
-    public static final StorageSettings STANDARD = encrypted(EncryptionSettings.NONE);
+        Duration compactionInterval,
+        HistoryRetention history) {
+    public static final StorageSettings STANDARD =
+            of(EncryptionSettings.NONE, HistoryRetention.OFF);
 
     public StorageSettings {
         overrides = Map.copyOf(overrides);
     }
 
-    /// The defaults, with this encryption.
-    public static StorageSettings encrypted(EncryptionSettings encryption) {
+    /// The defaults, with this encryption and history.
+    public static StorageSettings of(EncryptionSettings encryption, HistoryRetention history) {
         return new StorageSettings(
                 encryption,
                 false,
                 Map.of(),
                 Duration.ofHours(1),
                 Duration.ofMinutes(1),
-                Duration.ofMinutes(5));
+                Duration.ofMinutes(5),
+                history);
     }
 
     /// The endpoints of the store of a resource; empty for the main store.

@@ -8,12 +8,14 @@ import io.leme.gateway.http.request.RequestInfo;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.meta.User;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +48,8 @@ public final class Exchange {
     private Runnable createCheck = () -> {};
     private Function<Action, Decision> decisions = _ -> new Decision.NoOpinion("");
     private Optional<Duration> watchTimeout = Optional.empty();
+    private Predicate<Action> impersonatorCheck = _ -> true;
+    private @Nullable InstantSource tableClock;
 
     public Exchange(Request request) {
         this.request = request;
@@ -82,6 +86,25 @@ public final class Exchange {
     public void impersonate(User other) {
         impersonator = user;
         user = other;
+    }
+
+    /// Whether the impersonator may do a further action as the user. A constrained impersonation is
+    /// granted for single actions.
+    public boolean isImpersonationAllowed(Action action) {
+        return impersonatorCheck.test(action);
+    }
+
+    public void setImpersonatorCheck(Predicate<Action> check) {
+        impersonatorCheck = check;
+    }
+
+    /// The clock from which the ages in a table count, if that is not the present.
+    public Optional<InstantSource> tableClock() {
+        return Optional.ofNullable(tableClock);
+    }
+
+    public void setTableClock(InstantSource clock) {
+        tableClock = clock;
     }
 
     /// Identifies the request in audit events; empty outside of the full chain.

@@ -10,6 +10,7 @@ import io.leme.gateway.http.body.ListDocument;
 import io.leme.gateway.registry.DeleteResult;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceList;
+import io.leme.gateway.storage.WriteAuthor;
 import io.leme.machinery.audit.AuditLevel;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.GroupVersionResource;
@@ -40,7 +41,8 @@ record InProcessCall(
     /// @param work may add the body of the request
     <T> T record(AuditTrail trail, Function<RequestAudit, T> work) {
         RequestAudit audit = receive(trail);
-        T result = within(audit, () -> work.apply(audit));
+        var author = new WriteAuthor(user.name(), "", userAgent, verb, audit.id());
+        T result = author.around(() -> within(audit, () -> work.apply(audit)));
         if (audit.records(AuditLevel.METADATA)) {
             respond(audit, result);
             audit.complete();

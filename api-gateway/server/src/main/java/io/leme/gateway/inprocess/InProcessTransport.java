@@ -12,6 +12,7 @@ import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.ResourceList;
 import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.WatchSignal;
+import io.leme.gateway.storage.WriteAuthor;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.ApiRequest;
 import io.leme.machinery.apiclient.ApiTransport;
@@ -58,7 +59,10 @@ final class InProcessTransport implements ApiTransport {
     @Override
     public ObjectNode send(ApiRequest request) {
         if (!api.audit().isEnabled()) {
-            return dispatch(request);
+            return request instanceof ApiRequest.Get
+                    ? dispatch(request)
+                    : WriteAuthor.of(user, options.fieldManager(), verb(request))
+                            .around(() -> dispatch(request));
         }
         return call(request)
                 .record(
@@ -77,6 +81,16 @@ final class InProcessTransport implements ApiTransport {
                             }
                             return dispatch(request);
                         });
+    }
+
+    private static String verb(ApiRequest request) {
+        return switch (request) {
+            case ApiRequest.Get _ -> "get";
+            case ApiRequest.Create _, ApiRequest.Post _ -> "create";
+            case ApiRequest.Update _ -> "update";
+            case ApiRequest.Patch _ -> "patch";
+            case ApiRequest.Delete _ -> "delete";
+        };
     }
 
     private InProcessCall call(ApiRequest request) {

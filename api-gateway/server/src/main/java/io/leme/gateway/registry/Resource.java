@@ -27,6 +27,13 @@ public interface Resource {
         return Optional.empty();
     }
 
+    /// The same resource as it was at a revision of its store, for gets and lists.
+    ///
+    /// @param onUnreadable runs for each value that can't be read
+    default Resource at(long revision, Runnable onUnreadable) {
+        throw unsupported("history");
+    }
+
     /// @param resourceVersion text of the query parameter: empty, `0`, or a number
     default ApiObject get(NamespacedName name, String resourceVersion) {
         throw unsupported("get");

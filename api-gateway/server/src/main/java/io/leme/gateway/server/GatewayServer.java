@@ -21,6 +21,7 @@ import io.leme.gateway.inprocess.ServedApi;
 import io.leme.gateway.server.serving.ServingCertificates;
 import io.leme.gateway.server.snapshot.ClusterSnapshots;
 import io.leme.gateway.server.snapshot.ResetParticipant;
+import io.leme.gateway.server.store.HistoryWiring;
 import io.leme.gateway.telemetry.MemoryMetrics;
 import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.gateway.telemetry.StateMetrics;
@@ -237,6 +238,21 @@ public final class GatewayServer implements AutoCloseable {
                 participant);
     }
 
+    /// Adds the API group of the history to the catalog and the routes, if it is served.
+    private Handler withHistory(ApiWiring api, Handler routes) {
+        StorageStage storage = api.storage();
+        ServedCatalog catalog = api.registry().catalog();
+        Optional<HistoryWiring> history =
+                HistoryWiring.of(
+                        settings,
+                        storage.connection().client(),
+                        storage.stores(),
+                        catalog::enabled,
+                        schemas);
+        history.ifPresent(each -> catalog.addComputed(each.resources()));
+        return history.map(each -> each.before(routes, api.context().clock())).orElse(routes);
+    }
+
     private void sweep(CachedObjectStores caches) {
         caches.sweep();
         memory.requests().disconnectStalled();
@@ -249,8 +265,15 @@ public final class GatewayServer implements AutoCloseable {
         var writer = new ProtobufWriter(schemas.builtIn());
         Optional<String> keysUri = settings.api().tokens().keysUri();
         Handler routes =
-                GatewayRoutes.of(
-                        api, checks, metrics, keysUri, settings.kubelets(), extension.containers());
+                withHistory(
+                        api,
+                        GatewayRoutes.of(
+                                api,
+                                checks,
+                                metrics,
+                                keysUri,
+                                settings.kubelets(),
+                                extension.containers()));
         Authenticator users = api.access().authenticator();
         Handler chain =
                 HandlerChain.around(

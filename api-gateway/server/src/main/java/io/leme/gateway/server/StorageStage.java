@@ -12,11 +12,11 @@ import io.leme.gateway.encryption.Encryption;
 import io.leme.gateway.http.probe.HealthCheck;
 import io.leme.gateway.server.access.EncryptionFile;
 import io.leme.gateway.server.store.ResourceStores;
-import io.leme.gateway.storage.etcd.Compactor;
+import io.leme.gateway.server.store.StoreCompaction;
+import io.leme.gateway.storage.etcd.ReadWindow;
 import io.leme.gateway.storage.format.StorageEncoding;
 import io.leme.gateway.storage.format.StorageFormat;
 import io.leme.gateway.telemetry.StoreCallMetrics;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -72,19 +72,19 @@ record StorageStage(
             clients.put(endpoints, connection.client());
         }
 
+        var window = new ReadWindow();
+        if (storage.history().isOn()) {
+            retry(main.endpoints())
+                    .untilDone(() -> window.refresh(connections.getFirst().client().kv()));
+        }
         var stores =
                 new ResourceStores(
-                        settings, clients, format, new StoreCallMetrics(context.metrics()));
+                        settings, clients, format, window, new StoreCallMetrics(context.metrics()));
         var caches =
                 closer.add(
                         new CachedObjectStores(stores, CacheSettings.STANDARD, context.memory()));
         encryption.onNewKeys(caches::retryUnreadable);
-        Duration interval = storage.compactionInterval();
-        if (activity.maintains() && interval.isPositive()) {
-            for (LemeClient each : clients.values()) {
-                closer.add(Compactor.start(each.kv(), interval, caches::requestProgress));
-            }
-        }
+        StoreCompaction.start(settings, clients, window, caches::requestProgress, closer);
         return new StorageStage(
                 connections.getFirst(),
                 connections,

@@ -74,6 +74,14 @@ public interface ObjectStore {
     /// The same objects, of which new ones are only created under a precondition.
     ObjectStore withPrecondition(CreatePrecondition precondition);
 
+    /// The objects as they were at a revision, for gets and lists. It reaches all of the history
+    /// that the store has, also what has expired for the other methods.
+    ///
+    /// @param onUnreadable runs for each value that can't be read
+    default ObjectStore at(long revision, Runnable onUnreadable) {
+        throw ApiErrors.expired("no state is kept of revision " + revision);
+    }
+
     /// Opens a watch; later errors are delivered as signals.
     ObjectWatch watch(WatchQuery query);
 

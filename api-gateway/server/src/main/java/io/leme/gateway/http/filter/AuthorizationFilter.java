@@ -103,7 +103,8 @@ public final class AuthorizationFilter implements Filter {
                 : Selectors.NONE;
     }
 
-    static ApiException forbidden(String user, Action action, String reason) {
+    /// The refusal of an action, in the words of Kubernetes.
+    public static ApiException forbidden(String user, Action action, String reason) {
         String because = reason.isEmpty() ? "" : ": " + reason;
         String message = "User " + quoted(user) + " cannot " + describe(action) + because;
         // A doubled slash leaves the name of the resource empty.

@@ -62,6 +62,11 @@ final class ImpersonationCheck {
         return ofRequest.or(() -> ask(name())).or(this::uid).or(this::groups).or(this::extra);
     }
 
+    /// Whether a constrained mode that has been granted extends to a further action.
+    boolean covers(Action action) {
+        return ask(on(action)).isEmpty();
+    }
+
     private Action on(Action request) {
         return switch (request) {
             case Action.OnResource resource -> resource.as(mode.verbOn(resource.verb()));

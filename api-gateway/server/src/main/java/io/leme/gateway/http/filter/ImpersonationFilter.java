@@ -40,6 +40,10 @@ final class ImpersonationFilter implements Filter {
         if (wanted.isPresent()) {
             Action request = AuthorizationFilter.action(exchange);
             ImpersonationMode mode = grantingMode(exchange.user(), wanted.get(), request);
+            if (mode.isConstrained()) {
+                var check = new ImpersonationCheck(authorizer, mode, exchange.user(), wanted.get());
+                exchange.setImpersonatorCheck(check::covers);
+            }
             exchange.impersonate(wanted.get().user(mode));
             String constraint = mode.isConstrained() ? mode.verb() : "";
             exchange.audit()

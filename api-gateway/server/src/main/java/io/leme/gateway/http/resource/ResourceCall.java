@@ -7,7 +7,9 @@ import io.leme.gateway.http.request.RequestInfo;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceDefinition;
+import io.leme.gateway.storage.WriteAuthor;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.User;
 import java.util.List;
 
 /// A request for a resource that exists.
@@ -39,6 +41,16 @@ record ResourceCall(Exchange exchange, RequestInfo.OfResource info, Resource res
     /// The caller's identity and callbacks for the registry.
     RequestContext context() {
         return new RequestContext(exchange.user(), exchange::warn, exchange::requireCreateAllowed);
+    }
+
+    /// What the store records about the writes of this request.
+    WriteAuthor author() {
+        return new WriteAuthor(
+                exchange.user().name(),
+                exchange.impersonator().map(User::name).orElse(""),
+                WriteAuthor.clientOf(request().header("user-agent")),
+                info.verb(),
+                exchange.auditId());
     }
 
     /// Whether to indent the response: as the `pretty` parameter says, or if the client is a

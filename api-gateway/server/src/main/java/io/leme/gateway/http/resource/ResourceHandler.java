@@ -93,7 +93,7 @@ public final class ResourceHandler implements Handler {
         }
         var call = new ResourceCall(exchange, info, exchange.decorated(resource.get()));
         ResourceAudit.deprecated(call);
-        return verb.apply(call);
+        return info.isReading() ? verb.apply(call) : call.author().around(() -> verb.apply(call));
     }
 
     private Reply notFound(ResourceCatalog catalog, RequestInfo.OfResource info) {

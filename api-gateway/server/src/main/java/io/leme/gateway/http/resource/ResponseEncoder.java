@@ -208,7 +208,8 @@ final class ResponseEncoder {
                 call.info().subresource().equals("scale")
                         ? call.definition().withColumns(ScaleView.COLUMNS)
                         : call.definition();
-        return new TableConverter(shown, version, included, clock);
+        return new TableConverter(
+                shown, version, included, call.exchange().tableClock().orElse(clock));
     }
 
     private static Reply reply(int code, NegotiatedMediaType negotiated, byte[] body) {

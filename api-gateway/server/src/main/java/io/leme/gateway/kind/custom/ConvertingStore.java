@@ -80,6 +80,11 @@ record ConvertingStore(ObjectStore delegate, VersionConversion conversion) imple
     }
 
     @Override
+    public ObjectStore at(long revision, Runnable onUnreadable) {
+        return new ConvertingStore(delegate.at(revision, onUnreadable), conversion);
+    }
+
+    @Override
     public ObjectWatch watch(WatchQuery query) {
         return conversion.toServed(delegate.watch(query));
     }

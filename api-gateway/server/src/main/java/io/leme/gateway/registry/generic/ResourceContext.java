@@ -57,6 +57,17 @@ record ResourceContext(
                 dependencies);
     }
 
+    /// See [ObjectStore#at].
+    ResourceContext at(long revision, Runnable onUnreadable) {
+        return new ResourceContext(
+                definition,
+                strategy,
+                conversion,
+                store.at(revision, onUnreadable),
+                ownership,
+                dependencies);
+    }
+
     GroupResource groupResource() {
         return definition.resource().groupResource();
     }

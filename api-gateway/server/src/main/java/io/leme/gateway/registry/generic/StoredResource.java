@@ -14,6 +14,7 @@ import io.leme.gateway.registry.VersionConversion;
 import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.OnUnreadable;
+import io.leme.gateway.storage.WriteAuthor;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.DecodedObject;
 import io.leme.machinery.codec.ObjectDecoder;
@@ -32,6 +33,7 @@ import io.leme.machinery.meta.status.StatusReason;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// All verbs of a kind that is kept in a store, driven by its strategy. This is the `Store` of
 /// kube-apiserver's generic registry.
@@ -163,6 +165,11 @@ public final class StoredResource implements Resource {
     }
 
     @Override
+    public Resource at(long revision, Runnable onUnreadable) {
+        return new StoredResource(resource.at(revision, onUnreadable), Map.of());
+    }
+
+    @Override
     public ApiObject get(NamespacedName name, String resourceVersion) {
         return reads.get(name, resourceVersion);
     }
@@ -200,7 +207,10 @@ public final class StoredResource implements Resource {
     public ApiObject create(
             RequestContext context, String namespace, ObjectNode object, WriteOptions options) {
         if (context.isDirect()) {
-            return audited().create(context.audited(), namespace, object, options);
+            return direct(
+                    context,
+                    "create",
+                    to -> to.create(context.audited(), namespace, object, options));
         }
         return creation.create(context, namespace, object, options);
     }
@@ -213,7 +223,10 @@ public final class StoredResource implements Resource {
             ObjectNode object,
             WriteOptions options) {
         if (context.isDirect()) {
-            return audited().update(context.audited(), name, subresource, object, options);
+            return direct(
+                    context,
+                    "update",
+                    to -> to.update(context.audited(), name, subresource, object, options));
         }
         updates.requireMatchingUrl(name, ObjectMeta.of(object));
         return write(
@@ -234,7 +247,10 @@ public final class StoredResource implements Resource {
             ObjectPatch patch,
             WriteOptions options) {
         if (context.isDirect()) {
-            return audited().patch(context.audited(), name, subresource, patch, options);
+            return direct(
+                    context,
+                    "patch",
+                    to -> to.patch(context.audited(), name, subresource, patch, options));
         }
         UpdateOperation.DesiredState patched =
                 current ->
@@ -262,7 +278,10 @@ public final class StoredResource implements Resource {
             ObjectNode configuration,
             WriteOptions options) {
         if (context.isDirect()) {
-            return audited().apply(context.audited(), name, subresource, configuration, options);
+            return direct(
+                    context,
+                    "patch",
+                    to -> to.apply(context.audited(), name, subresource, configuration, options));
         }
         boolean viewed = resource.strategy().view(subresource).isPresent();
         ResourceContext written = viewed ? resource.withKind(kindOf(subresource)) : resource;
@@ -345,7 +364,10 @@ public final class StoredResource implements Resource {
             ObjectNode body,
             WriteOptions options) {
         if (context.isDirect()) {
-            return audited().act(context.audited(), name, subresource, body, options);
+            return direct(
+                    context,
+                    "create",
+                    to -> to.act(context.audited(), name, subresource, body, options));
         }
         SubresourceAction action = actions.get(subresource);
         if (action == null) {
@@ -360,7 +382,7 @@ public final class StoredResource implements Resource {
     public DeleteResult delete(
             RequestContext context, NamespacedName name, ApiDeleteOptions options) {
         if (context.isDirect()) {
-            return audited().delete(context.audited(), name, options);
+            return direct(context, "delete", to -> to.delete(context.audited(), name, options));
         }
         return deletion.delete(context, name, options);
     }
@@ -377,7 +399,10 @@ public final class StoredResource implements Resource {
             ListOptions selection,
             ApiDeleteOptions options) {
         if (context.isDirect()) {
-            return audited().deleteCollection(context.audited(), namespace, selection, options);
+            return direct(
+                    context,
+                    "deletecollection",
+                    to -> to.deleteCollection(context.audited(), namespace, selection, options));
         }
         options.requireValidForCollection();
         ResourceList listed = list(namespace, selection);
@@ -391,7 +416,9 @@ public final class StoredResource implements Resource {
         return listed;
     }
 
-    private Resource audited() {
-        return resource.dependencies().audit().around(this);
+    /// Audits a write of the gateway itself, and names its author.
+    private <T> T direct(RequestContext context, String verb, Function<Resource, T> write) {
+        return WriteAuthor.of(context.requester(), WriteAuthor.GATEWAY_CLIENT, verb)
+                .around(() -> write.apply(resource.dependencies().audit().around(this)));
     }
 }

@@ -17,9 +17,9 @@ public record ActivityLimits(Activity activity, Authorizer others) implements Au
     private static final Set<String> WRITES =
             Set.of("create", "update", "patch", "delete", "deletecollection");
 
-    /// The groups of the reviews, which are created to ask a question, and not stored.
+    /// The groups of reviews and comparisons, which are created to ask a question, and not stored.
     private static final Set<String> REVIEWS =
-            Set.of("authentication.k8s.io", "authorization.k8s.io");
+            Set.of("authentication.k8s.io", "authorization.k8s.io", "history.leme.io");
 
     private static final Set<String> COMMANDS = Set.of("exec", "attach", "portforward", "proxy");
 

@@ -9,6 +9,7 @@ import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.ObjectStores;
 import io.leme.gateway.storage.StoredType;
 import io.leme.gateway.storage.etcd.EtcdKeySpace;
+import io.leme.gateway.storage.etcd.ReadWindow;
 import io.leme.gateway.storage.format.StorageFormat;
 import io.leme.gateway.storage.keyed.KeyObjectStore;
 import io.leme.gateway.storage.keyed.KeySpace;
@@ -16,6 +17,7 @@ import io.leme.gateway.storage.keyed.StorageFailure;
 import io.leme.gateway.storage.route.GatedKeySpace;
 import io.leme.gateway.storage.route.KeyRoutes;
 import io.leme.gateway.storage.route.ReadOnlyKeySpace;
+import io.leme.gateway.storage.route.WindowedKeySpace;
 import io.leme.gateway.telemetry.StoreCallMetrics;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.workqueue.WorkGate;
@@ -42,6 +44,7 @@ public final class ResourceStores implements ObjectStores {
 
     private final ServerSettings settings;
     private final StorageFormat format;
+    private final ReadWindow window;
     private final StoreCallMetrics metrics;
     private final Map<List<String>, EtcdKeySpace> stores = new HashMap<>();
     private final EtcdKeySpace main;
@@ -49,17 +52,24 @@ public final class ResourceStores implements ObjectStores {
     private final WorkGate gate = WorkGate.OF_CONTROLLERS.orElse(WorkGate.NONE);
 
     /// @param clients of all stores, by their endpoints
+    /// @param window of the main store
     public ResourceStores(
             ServerSettings settings,
             Map<List<String>, LemeClient> clients,
             StorageFormat format,
+            ReadWindow window,
             StoreCallMetrics metrics) {
+        this.window = window;
         this.metrics = metrics;
         this.settings = settings;
         this.format = format;
         clients.forEach((endpoints, client) -> stores.put(endpoints, new EtcdKeySpace(client)));
         this.main = store(settings.store().endpoints());
         this.routes = new KeyRoutes(main);
+    }
+
+    StorageFormat format() {
+        return format;
     }
 
     /// The endpoints of the store of a resource.
@@ -77,8 +87,9 @@ public final class ResourceStores implements ObjectStores {
         }
         KeySpace writer =
                 new MeasuredKeySpace(writer(type.resource(), store), type.resource(), metrics);
+        KeySpace keys = stores.size() == 1 ? writer : routes.route(type.keyPrefix(), store, writer);
         return new KeyObjectStore(
-                stores.size() == 1 ? writer : routes.route(type.keyPrefix(), store, writer),
+                store.equals(main) ? new WindowedKeySpace(keys, window::oldest) : keys,
                 type,
                 format);
     }

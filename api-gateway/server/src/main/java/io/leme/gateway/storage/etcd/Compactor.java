@@ -30,24 +30,29 @@ public final class Compactor {
     private static final Logger LOG = LoggerFactory.getLogger(Compactor.class);
 
     private final Kv kv;
+    private final ReadWindow window;
     private final Runnable afterRecording;
     private long knownVersion;
 
     /// 0 until the first round.
     private long recordedRevision;
 
-    Compactor(Kv kv, Runnable afterRecording) {
+    Compactor(Kv kv, ReadWindow window, Runnable afterRecording) {
         this.kv = kv;
+        this.window = window;
         this.afterRecording = afterRecording;
     }
 
     /// Runs until the result is closed.
     ///
+    /// @param window learns in each round where it begins
     /// @param afterRecording run in each round after the revision for the next compaction was
     ///   recorded. Watches without recent changes should then request progress, so that they never
     ///   have to resume from a compacted revision.
-    public static PeriodicTask start(Kv kv, Duration interval, Runnable afterRecording) {
-        return PeriodicTask.start("compaction", interval, new Compactor(kv, afterRecording)::run);
+    public static PeriodicTask start(
+            Kv kv, ReadWindow window, Duration interval, Runnable afterRecording) {
+        return PeriodicTask.start(
+                "compaction", interval, new Compactor(kv, window, afterRecording)::run);
     }
 
     /// One round.
@@ -63,14 +68,17 @@ public final class Compactor {
                 turn.succeeded()
                         ? knownVersion + 1
                         : turn.range(0).first().map(KeyValue::version).orElse(0L);
+        if (!turn.succeeded()) {
+            window.accept(turn.range(0));
+        }
         afterRecording.run();
-
         if (turn.succeeded() && target > 0) {
-            compact(target);
+            window.set(target);
+            compact(kv, target);
         }
     }
 
-    private void compact(long revision) {
+    static void compact(Kv kv, long revision) {
         try {
             kv.compact(revision, false);
             LOG.debug("Compacted up to revision {}", revision);

@@ -4,6 +4,7 @@ import io.leme.client.LemeClient;
 import io.leme.client.error.ErrorCode;
 import io.leme.client.error.ErrorReason;
 import io.leme.client.error.StoreException;
+import io.leme.client.kv.Author;
 import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.Compare;
 import io.leme.client.kv.KeyRange;
@@ -15,6 +16,7 @@ import io.leme.client.kv.RangeResult;
 import io.leme.client.kv.Txn;
 import io.leme.client.kv.TxnResult;
 import io.leme.client.watch.WatchRequest;
+import io.leme.gateway.storage.WriteAuthor;
 import io.leme.gateway.storage.keyed.KeySpace;
 import io.leme.gateway.storage.keyed.StorageFailure;
 import io.leme.machinery.meta.WriteGuard;
@@ -118,7 +120,7 @@ public final class EtcdKeySpace implements KeySpace {
                                 Compare.unchangedSince(otherKey, other.modRevision()))
                         .then(Operation.put(bytes, ByteSequence.wrap(value)))
                         .otherwise(Operation.get(bytes), Operation.get(otherKey));
-        TxnResult result = call(() -> client.kv().txn(txn));
+        TxnResult result = call(() -> client.kv().txn(txn, author()));
         if (result.succeeded()) {
             return new Creation.Done(result.revision());
         }
@@ -152,10 +154,21 @@ public final class EtcdKeySpace implements KeySpace {
                 when(guards, Compare.unchangedSince(key, expected))
                         .then(write)
                         .otherwise(Operation.get(key));
-        TxnResult result = call(() -> client.kv().txn(txn));
+        TxnResult result = call(() -> client.kv().txn(txn, author()));
         return result.succeeded()
                 ? new Attempt.Done(result.revision())
                 : new Attempt.Lost(result.range(0).first().map(EtcdKeySpace::entry));
+    }
+
+    /// For whom this thread writes.
+    static Author author() {
+        WriteAuthor author = WriteAuthor.current();
+        return new Author(
+                author.user(),
+                author.client(),
+                author.verb(),
+                author.auditId(),
+                author.impersonator());
     }
 
     private static Txn when(List<WriteGuard> guards, Compare... own) {

@@ -127,7 +127,7 @@ public final class KeyRestorer {
                 bytes += bytes(operations.get(to++));
             }
             var txn = new Txn(List.of(), operations.subList(from, to), List.of());
-            revision = call(() -> client.kv().txn(txn).revision());
+            revision = call(() -> client.kv().txn(txn, EtcdKeySpace.author()).revision());
             from = to;
         }
         return revision;

@@ -36,6 +36,9 @@ public final class ObjectValues {
     private final OwnWrites ownWrites = new OwnWrites();
     private final Set<ApiObject.ReadError> logged = ConcurrentHashMap.newKeySet();
 
+    /// Null to log the values that can't be read. Set before the instance is shared.
+    private @Nullable Runnable onUnreadable;
+
     ObjectValues(
             StoredType type,
             ObjectCodec codec,
@@ -54,6 +57,19 @@ public final class ObjectValues {
                 new JsonCodec(type.kind(), OpenSchema.WITHOUT_FIELDS, null),
                 ValueTransformer.IDENTITY,
                 ValueTransformer.IDENTITY);
+    }
+
+    /// The same values, for a reader of the past. There, a value whose key has been retired is no
+    /// fault of the cluster, so it is not logged.
+    public ObjectValues reportingTo(Runnable unreadable) {
+        var past = new ObjectValues(type, codec, transformer, definitionTransformer);
+        past.onUnreadable = unreadable;
+        return past;
+    }
+
+    /// The JSON in a value.
+    byte[] json(String key, byte[] value) throws IOException {
+        return codec.decode(transformer.fromStorage(key, value).value()).json();
     }
 
     /// @param value taken over
@@ -100,7 +116,9 @@ public final class ObjectValues {
                         ("StorageError: corrupt object, Code: 7, Key: %s, ResourceVersion: 0,"
                                         + " AdditionalErrorMsg: %s revision=%d: %s")
                                 .formatted(key, step, revision, why));
-        if (logged.size() < MAX_LOGGED_VALUES && logged.add(error)) {
+        if (onUnreadable != null) {
+            onUnreadable.run();
+        } else if (logged.size() < MAX_LOGGED_VALUES && logged.add(error)) {
             LOG.error("Can't read the value of {} at revision {}: {}", key, revision, why);
         }
         return new StoredValue(nameOnly(key, revision).unreadable(error), new byte[0], null, false);

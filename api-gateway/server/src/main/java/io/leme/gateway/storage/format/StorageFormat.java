@@ -7,7 +7,10 @@ import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.codec.schema.MessageSchema;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersionKind;
+import java.io.IOException;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /// How the objects of all types are stored.
@@ -20,6 +23,7 @@ public final class StorageFormat {
     private final Function<GroupResource, ValueTransformer> transformers;
     private final StorageEncoding encoding;
     private final ProtobufWriter protobuf;
+    private final Map<GroupResource, ObjectValues> builtInValues = new ConcurrentHashMap<>();
 
     /// @param schemas of the stored kinds
     /// @param transformers returns the transformer of a resource; called when a store is opened
@@ -37,14 +41,32 @@ public final class StorageFormat {
     /// The values of one type.
     public ObjectValues of(StoredType type) {
         boolean custom = !type.definitionKey().isEmpty();
-        return new ObjectValues(
-                type,
-                codec(type, custom),
-                transformers.apply(type.resource()),
-                custom
-                        ? transformers.apply(
-                                new GroupResource(DEFINITIONS_GROUP, "customresourcedefinitions"))
-                        : ValueTransformer.IDENTITY);
+        var values =
+                new ObjectValues(
+                        type,
+                        codec(type, custom),
+                        transformers.apply(type.resource()),
+                        custom
+                                ? transformers.apply(
+                                        new GroupResource(
+                                                DEFINITIONS_GROUP, "customresourcedefinitions"))
+                                : ValueTransformer.IDENTITY);
+        if (!custom) {
+            builtInValues.put(type.resource(), values);
+        }
+        return values;
+    }
+
+    /// Decrypts and decodes a value from the history. A custom object stays as it was stored, so it
+    /// needs neither its definition nor a webhook.
+    ///
+    /// @return JSON, unless the value of a custom object is damaged
+    /// @throws IOException if the value can't be read
+    public byte[] pastJson(GroupResource resource, String key, byte[] value) throws IOException {
+        ObjectValues builtIn = builtInValues.get(resource);
+        return builtIn == null
+                ? transformers.apply(resource).fromStorage(key, value).value()
+                : builtIn.json(key, value);
     }
 
     /// The gateway's own allocations have more fields than the message `RangeAllocation`.

@@ -169,6 +169,18 @@ public final class KeyObjectStore implements ObjectStore {
     }
 
     @Override
+    public ObjectStore at(long revision, Runnable onUnreadable) {
+        var past =
+                new KeyObjectStore(
+                        new PastKeySpace(keys.withoutWindow(), revision),
+                        type,
+                        values.reportingTo(onUnreadable),
+                        null);
+        past.pages.expectValuesOf(pages);
+        return past;
+    }
+
+    @Override
     public ObjectWatch watch(WatchQuery query) {
         return errors.call("watch", () -> FeedWatch.open(keys, type, query, pages));
     }

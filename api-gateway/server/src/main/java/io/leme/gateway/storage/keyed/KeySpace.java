@@ -116,6 +116,11 @@ public interface KeySpace {
         return true;
     }
 
+    /// The same keys with all the history that the store has.
+    default KeySpace withoutWindow() {
+        return this;
+    }
+
     /// Opens a feed of changes.
     ///
     /// @param after revision after which the feed begins

@@ -60,6 +60,11 @@ final class PageReader {
         }
     }
 
+    /// Takes over what another reader of the type has learned about the size of its values.
+    void expectValuesOf(PageReader other) {
+        largestValueBytes.set(other.largestValueBytes.get());
+    }
+
     /// Refuses a read of a revision that the store has not reached.
     void requireReached(ReadVersion version, long reached) {
         long asked =

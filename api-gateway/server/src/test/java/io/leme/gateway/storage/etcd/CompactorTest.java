@@ -97,7 +97,7 @@ class CompactorTest {
     }
 
     private Compactor compactor() {
-        return new Compactor(kv, noted::incrementAndGet);
+        return new Compactor(kv, new ReadWindow(), noted::incrementAndGet);
     }
 
     private long change() {

@@ -1,0 +1,79 @@
+package io.leme.gateway.history;
+
+import io.leme.gateway.authz.Action;
+import io.leme.gateway.authz.Decision;
+import io.leme.gateway.http.Exchange;
+import io.leme.gateway.http.filter.AuthorizationFilter;
+import io.leme.machinery.meta.GroupResource;
+import io.leme.machinery.meta.User;
+import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.StatusReason;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/// The sender of a request to the group. It remembers the decisions about it for that request only.
+///
+/// Threads: that of the request.
+public final class Caller {
+    private static final ScopedValue<Caller> CURRENT = ScopedValue.newInstance();
+
+    private final Exchange exchange;
+    private final Map<Action, Boolean> decisions = new HashMap<>();
+
+    Caller(Exchange exchange) {
+        this.exchange = exchange;
+    }
+
+    /// @throws ApiException Forbidden unless this thread handles a request of the port
+    public static Caller current() {
+        return CURRENT.orElseThrow(() ->
+                ApiErrors.of(StatusReason.FORBIDDEN, "the history is served only at the port"));
+    }
+
+    <T> T around(Supplier<T> work) {
+        return ScopedValue.where(CURRENT, this).call(work::get);
+    }
+
+    public User user() {
+        return exchange.user();
+    }
+
+    /// @param namespace empty for all
+    public boolean mayList(GroupResource resource, String namespace) {
+        return may(ReadRights.list(resource, namespace));
+    }
+
+    /// Whether the user may do an action, and so may whoever impersonates the user.
+    ///
+    /// @throws ApiException InternalError if an authorizer fails. It names no object, because the
+    ///   caller may have no right to know of it.
+    public boolean may(Action action) {
+        return decisions.computeIfAbsent(action, this::decide);
+    }
+
+    private boolean decide(Action action) {
+        return switch (exchange.decide(action)) {
+            case Decision.Allowed _ -> exchange.isImpersonationAllowed(action);
+            case Decision.NoOpinion _, Decision.Denied _ -> false;
+            case Decision.Failed _ ->
+                    throw ApiErrors.internal(
+                            "an authorizer has failed to decide what you may read");
+        };
+    }
+
+    /// How many actions the authorizer has been asked about.
+    int questions() {
+        return decisions.size();
+    }
+
+    ApiException refusal(Action action) {
+        return AuthorizationFilter.forbidden(user().name(), action, "");
+    }
+
+    /// Adds a warning to the response.
+    public void warn(String text) {
+        exchange.warn(text);
+    }
+}

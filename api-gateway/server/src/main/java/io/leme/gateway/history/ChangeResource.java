@@ -1,0 +1,183 @@
+package io.leme.gateway.history;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.client.history.Change;
+import io.leme.client.history.ChangesQuery;
+import io.leme.client.history.Locator;
+import io.leme.client.history.Position;
+import io.leme.client.kv.ByteSequence;
+import io.leme.client.kv.KeyRange;
+import io.leme.gateway.history.diff.DiffLimits;
+import io.leme.gateway.history.diff.Differences;
+import io.leme.gateway.history.diff.UndoPlan;
+import io.leme.gateway.history.diff.UndoPlanner;
+import io.leme.gateway.registry.Resource;
+import io.leme.gateway.registry.ResourceDefinition;
+import io.leme.gateway.registry.ResourceList;
+import io.leme.gateway.storage.ObjectPage;
+import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.codec.TreeCost;
+import io.leme.machinery.memory.RequestMemory;
+import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.option.ListOptions;
+import io.leme.machinery.meta.option.ResourceVersionMatch;
+import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.StatusReason;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// The resource `changes`, with its subresource `undo`.
+final class ChangeResource implements Resource {
+    private static final String UNDO = "Undo";
+    private static final Pattern NAME = Pattern.compile("([1-9][0-9]{0,17})\\.(0|[1-9][0-9]{0,8})");
+
+    private final HistorySources sources;
+    private final StoreHistory store;
+    private final ResourceDefinition definition =
+            HistoryGroup.describe("changes", ChangeJson.KIND)
+                    .verbs("get", "list")
+                    .subresource(
+                            new ResourceDefinition.Subresource(
+                                    "undo", HistoryGroup.VERSION.kind(UNDO), List.of("get")))
+                    .columns(ChangeJson.columns())
+                    .build();
+
+    /// A change that the caller may see.
+    private record Visible(Change change, ObjectVersions versions) {
+        long revision() {
+            return change.position().revision();
+        }
+    }
+
+    ChangeResource(HistorySources sources) {
+        this.sources = sources;
+        this.store = new StoreHistory(sources.client());
+    }
+
+    @Override
+    public ResourceDefinition definition() {
+        return definition;
+    }
+
+    @Override
+    public ResourceList list(String namespace, ListOptions options) {
+        if (!options.labelSelector().isEverything()) {
+            throw ApiErrors.badRequest("changes have no labels; select them by fields");
+        }
+        if (options.match() == ResourceVersionMatch.EXACT) {
+            throw ApiErrors.badRequest(
+                    "changes have no exact lists; select them by the field until");
+        }
+        var selector = ChangeSelector.parse(options.fieldSelector());
+        ObjectPage page =
+                new ChangeScan(sources, selector, options.limit(), Caller.current())
+                        .read(options.continueToken());
+        return new ResourceList(
+                HistoryGroup.VERSION,
+                definition.listKind(),
+                page.resourceVersion(),
+                page.continueToken(),
+                page.remainingItemCount(),
+                page.items());
+    }
+
+    @Override
+    public ApiObject get(NamespacedName name, String resourceVersion) {
+        Visible found = find(name.name());
+        ObjectVersions versions = found.versions();
+        ObjectNode json = ChangeJson.of(sources, found.change(), versions, DiffLimits.LONG);
+        Optional.ofNullable(versions.before()).ifPresent(before -> json.set("before", before));
+        Optional.ofNullable(versions.after()).ifPresent(after -> json.set("after", after));
+        return ApiObject.own(json, found.revision());
+    }
+
+    @Override
+    public ApiObject get(NamespacedName name, String subresource, String resourceVersion) {
+        if (subresource.isEmpty()) {
+            return get(name, resourceVersion);
+        }
+        ObjectNode undo = HistoryGroup.object(UNDO, name.name());
+        plan(find(name.name())).writeTo(undo);
+        return ApiObject.own(undo, 0);
+    }
+
+    /// A change that the caller may not see is not found, because a refusal would have to name its
+    /// object.
+    private Visible find(String name) {
+        var rights = new ReadRights(Caller.current(), sources);
+        var layout = new KeyLayout(sources);
+        return position(name)
+                .flatMap(position -> changeAt(position, layout))
+                .flatMap(change ->
+                        layout.parse(change.event().kv().key().toUtf8())
+                                .filter(key ->
+                                        change.position().revision()
+                                                >= rights.ofObject(key.resource(), key.name()))
+                                .flatMap(key -> ObjectVersions.of(sources, key, change.event()))
+                                .map(versions -> new Visible(change, versions)))
+                .orElseThrow(() -> ApiErrors.notFound(definition.resource().groupResource(), name));
+    }
+
+    private static Optional<Position> position(String name) {
+        Matcher parts = NAME.matcher(name);
+        return parts.matches()
+                ? Optional.of(
+                        new Position(
+                                Long.parseLong(parts.group(1)), Integer.parseInt(parts.group(2))))
+                : Optional.empty();
+    }
+
+    private Optional<Change> changeAt(Position position, KeyLayout layout) {
+        if (position.revision() > store.locate(Locator.newest()).newest().revision()) {
+            return Optional.empty();
+        }
+        RequestMemory.requireWorkspace(ChangeScan.WORKSPACE_BYTES);
+        ChangesQuery query =
+                ChangesQuery.of(KeyRange.prefix(ByteSequence.utf8(layout.root())))
+                        .between(position.revision(), position.revision())
+                        .startingAt(position)
+                        .withPrevious()
+                        .limit(1);
+        return store.changes(query).changes().stream()
+                .filter(each -> each.position().equals(position))
+                .findFirst();
+    }
+
+    /// All three objects are read as they are served, with the same version and defaults.
+    private UndoPlan plan(Visible found) {
+        ObjectVersions versions = found.versions();
+        Resource resource = versions.served(sources).orElse(null);
+        if (resource == null || !versions.readable()) {
+            String why =
+                    resource == null
+                            ? "the kind is not served; bring its definition back first"
+                            : "a value of the change can't be decrypted or decoded";
+            return new UndoPlan(Optional.empty(), Differences.NONE, List.of(), List.of(why));
+        }
+        NamespacedName name = versions.key().name();
+        return new UndoPlanner(
+                        sources.schemas(),
+                        resource.definition().resource(),
+                        resource.definition().kind())
+                .plan(
+                        objectIn(resource.at(found.revision() - 1, () -> {}), name),
+                        objectIn(resource.at(found.revision(), () -> {}), name),
+                        objectIn(resource, name));
+    }
+
+    private static @Nullable ObjectNode objectIn(Resource resource, NamespacedName name) {
+        try {
+            ApiObject object = resource.get(name, "");
+            RequestMemory.charge(
+                    TreeCost.atMostOfJson(object.json()) / 2 + 3L * object.jsonLength());
+            return object.copy();
+        } catch (ApiException failure) {
+            failure.throwUnless(StatusReason.NOT_FOUND);
+            return null;
+        }
+    }
+}

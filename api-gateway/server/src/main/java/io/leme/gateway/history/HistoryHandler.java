@@ -1,0 +1,47 @@
+package io.leme.gateway.history;
+
+import io.leme.gateway.audit.RequestAudit;
+import io.leme.gateway.http.Exchange;
+import io.leme.gateway.http.Handler;
+import io.leme.gateway.http.Reply;
+import io.leme.gateway.http.ResourceRoutes;
+import io.leme.gateway.http.request.RequestInfo;
+import java.time.InstantSource;
+
+/// Prepares the requests for the group, and hands all others on.
+public final class HistoryHandler implements Handler {
+    private final HistorySources sources;
+    private final InstantSource clock;
+    private final Handler routes;
+
+    /// @param clock of the timestamps in objects
+    /// @param routes the end of the handler chain
+    public HistoryHandler(HistorySources sources, InstantSource clock, Handler routes) {
+        this.sources = sources;
+        this.clock = clock;
+        this.routes = routes;
+    }
+
+    @Override
+    public Reply handle(Exchange exchange) {
+        if (!(exchange.info() instanceof RequestInfo.OfResource info)
+                || !info.group().equals(HistoryGroup.VERSION.group())
+                || !info.version().equals(HistoryGroup.VERSION.version())) {
+            return routes.handle(exchange);
+        }
+        exchange.audit().ifPresent(RequestAudit::omitResponse);
+        var caller = new Caller(exchange);
+        return caller.around(() ->
+                asksForObjects(info)
+                        ? new PastObjects(sources, clock, routes).handle(exchange, info, caller)
+                        : routes.handle(exchange));
+    }
+
+    private boolean asksForObjects(RequestInfo.OfResource info) {
+        return info.resource().equals(MomentResource.PLURAL)
+                && info.subresource().equals(MomentResource.OBJECTS)
+                && info.namespace().isEmpty()
+                && !info.shape().belowNamespace()
+                && ResourceRoutes.find(sources.catalog().get(), info).isPresent();
+    }
+}

@@ -1,0 +1,35 @@
+package io.leme.gateway.history;
+
+import io.leme.client.LemeClient;
+import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.gateway.storage.format.StorageFormat;
+import io.leme.machinery.codec.schema.KindSchemas;
+import io.leme.machinery.meta.GroupResource;
+import io.leme.machinery.meta.status.ApiErrors;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/// What the resources of the history read.
+///
+/// @param client of the main store
+/// @param root the prefix of all keys, without a slash at its end
+/// @param inMainStore whether the objects of a resource are in that store
+/// @param catalog the resources that clients are served
+public record HistorySources(
+        LemeClient client,
+        String root,
+        Predicate<GroupResource> inMainStore,
+        Supplier<ResourceCatalog> catalog,
+        StorageFormat format,
+        KindSchemas schemas) {
+
+    /// @throws ApiException BadRequest if the resource is in a store of its own
+    void requireInMainStore(GroupResource resource) {
+        if (!inMainStore.test(resource)) {
+            throw ApiErrors.badRequest(
+                    ("%s have no history, because --etcd-servers-overrides puts them"
+                                    + " into another store")
+                            .formatted(resource));
+        }
+    }
+}
