@@ -22,7 +22,7 @@ public final class Caller {
     private final Exchange exchange;
     private final Map<Action, Boolean> decisions = new HashMap<>();
 
-    Caller(Exchange exchange) {
+    public Caller(Exchange exchange) {
         this.exchange = exchange;
     }
 

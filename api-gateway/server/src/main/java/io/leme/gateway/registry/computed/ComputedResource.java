@@ -22,7 +22,7 @@ import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /// A cluster-scoped, read-only resource whose objects are computed for each request.
-final class ComputedResource implements Resource {
+public final class ComputedResource implements Resource {
     /// The objects have no history, and so no resourceVersion.
     private static final long VERSION = 0;
 
@@ -32,7 +32,7 @@ final class ComputedResource implements Resource {
     private final Supplier<List<ObjectNode>> objects;
 
     /// @param objects computes all objects, sorted by name
-    ComputedResource(ResourceDefinition definition, Supplier<List<ObjectNode>> objects) {
+    public ComputedResource(ResourceDefinition definition, Supplier<List<ObjectNode>> objects) {
         this.definition = definition;
         this.objects = objects;
     }
