@@ -43,6 +43,34 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} has raised the alarm {{ $labels.alarm_type }}"
+  - name: leme-archive
+    rules:
+      - alert: LemeArchiveLag
+        expr: leme_archive_lag_seconds{job="leme-store"} > 10
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "The archive is {{ $value | humanizeDuration }} behind the leader {{ $labels.instance }}"
+      - alert: LemeArchiveStale
+        expr: time() - max by (job) (leme_archive_complete_timestamp_seconds{job="leme-store"}) > 300
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "The archive does not advance: recent moments cannot be restored"
+      - alert: LemeArchiveFailures
+        expr: increase(leme_archive_failures_total{job="leme-store"}[5m]) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} keeps failing to read, write or delete pieces of the archive"
+      # A gap is often counted right after a start, before the first scrape, which increase() misses.
+      - alert: LemeArchiveGap
+        expr: >-
+          increase(leme_archive_gaps_total{job="leme-store"}[1h]) > 0
+          or (leme_archive_gaps_total{job="leme-store"} > 0 and time() - process_start_time_seconds{job="leme-store"} < 3600)
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} could not continue the archive from its end: some moments cannot be restored"
   - name: leme-gateway
     rules:
       - alert: LemeGatewayDown
