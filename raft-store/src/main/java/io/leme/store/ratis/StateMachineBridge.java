@@ -218,13 +218,15 @@ final class StateMachineBridge extends BaseStateMachine implements LogSpace {
             return purgeable;
         }
         long applied = getLastAppliedTermIndex().getIndex();
-        long notForArchive =
-                Math.max(
-                        archived,
-                        Math.max(applied - unarchivedEntries, retention.beyondMaxBytes()));
+        long beyondBounds = Math.max(applied - unarchivedEntries, retention.beyondMaxBytes());
+        long notForArchive = Math.max(archived, beyondBounds);
         if (notForArchive < purgeable) {
-            // As after a start, when Ratis accepts no index below that of the state.
-            return RaftLog.INVALID_LOG_INDEX;
+            // After a start, Ratis accepts no index below that of the state. So the entries before
+            // it stay together, until the oldest that the archive may lack is beyond the bounds.
+            long first = Objects.requireNonNull(division).getRaftLog().getStartIndex();
+            return Math.max(first, archived + 1) > beyondBounds
+                    ? RaftLog.INVALID_LOG_INDEX
+                    : purgeable;
         }
         purgeable =
                 Math.clamp(
