@@ -4,6 +4,7 @@ import static io.leme.store.ratis.Cluster.eventually;
 import static io.leme.store.ratis.Cluster.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.store.consensus.CommittedLog;
 import io.leme.store.consensus.EntryLog.Outcome;
 import io.leme.store.consensus.PeerCounters;
 import io.leme.store.consensus.ReadIndex;
@@ -49,7 +50,7 @@ class CheckpointTest {
     }
 
     @Test
-    void itCatchesUpByACheckpointAndThenByTheLog() {
+    void itCatchesUpByACheckpointAndThenByTheLog() throws IOException {
         cluster.start(away);
 
         eventually("it catches up", this::equalsTheLeader);
@@ -57,6 +58,10 @@ class CheckpointTest {
         eventually("it follows the log", this::equalsTheLeader);
         assertThat(firstLogIndex(cluster.node(away).log())).isGreaterThan(100);
         assertThat(cluster.node(away).halts()).isEmpty();
+        CommittedLog applied = cluster.node(away).log().committedLog();
+        long last = cluster.node(away).state().applied().index();
+        assertThat(applied.read(1, 1, 1)).as("an entry from before the checkpoint").isEmpty();
+        assertThat(applied.read(last, last, 1)).hasSize(1);
         eventually("both sides count it", () -> copies(true) > 0 && copies(false) > 0);
     }
 

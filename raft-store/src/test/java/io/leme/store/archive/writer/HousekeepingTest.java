@@ -1,0 +1,124 @@
+package io.leme.store.archive.writer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.leme.store.archive.bucket.FaultyBucket.Call;
+import io.leme.store.archive.format.BaseName;
+import io.leme.store.archive.format.Catalog;
+import io.leme.store.archive.format.SegmentName;
+import io.leme.store.archive.writer.FakeCluster.Member;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Bases every hour, and a retention of three.
+final class HousekeepingTest {
+    @TempDir private Path directory;
+    private FakeCluster cluster;
+    private Member leader;
+    private BaseName first;
+
+    @BeforeEach
+    void aLeaderHasWrittenItsFirstBase() throws IOException {
+        cluster = new FakeCluster(directory);
+        leader = cluster.member().elect().rounds(2);
+        first = cluster.head().bases().getFirst();
+    }
+
+    @Test
+    void everyMomentWithinTheRetentionStaysAndOlderPiecesGo() throws IOException {
+        for (int step = 0; step < 30; step++) {
+            if (step % 4 == 0) {
+                leader = cluster.member().elect();
+            }
+            writeFor(1, Duration.ofMinutes(20));
+
+            BaseName oldest = cluster.head().bases().getFirst();
+            assertThat(oldest.timeMillis())
+                    .isLessThanOrEqualTo(
+                            Math.max(
+                                    first.timeMillis(),
+                                    cluster.millis.get() - Duration.ofHours(3).toMillis()));
+            assertThat(cluster.archivedAfter(oldest)).isEqualTo(cluster.logAfter(oldest));
+        }
+        leader.after(Duration.ofMinutes(1));
+
+        var catalog = new Catalog(cluster.bucket);
+        List<BaseName> bases = cluster.head().bases();
+        assertThat(catalog.bases(first.timeline())).hasSize(4).isEqualTo(bases);
+        assertThat(catalog.heads(first.timeline())).hasSize(3);
+        List<SegmentName> segments = new ArrayList<>();
+        catalog.segmentsAfter(first.timeline(), -1, segments::add);
+        assertThat(segments.getFirst().last()).isEqualTo(bases.getFirst().index());
+    }
+
+    @Test
+    void aClusterThatWasIdleForLongerThanTheRetentionIsContinued() throws IOException {
+        writeFor(1, Duration.ofHours(1));
+        for (int day = 0; day < 3; day++) {
+            leader.after(Duration.ofDays(1));
+        }
+
+        cluster.member().elect().rounds(1);
+
+        assertThat(cluster.bucket.objects).doesNotContainKey(first.toString());
+        assertThat(cluster.timeline).contains(first.timeline());
+    }
+
+    @Test
+    void nothingIsDeletedWhileNoHeadCanBeWritten() throws IOException {
+        writeFor(2, Duration.ofHours(1));
+        cluster.bucket.fail(".head", Call.PUT);
+
+        writeFor(5, Duration.ofHours(1));
+
+        assertThat(cluster.head().bases()).startsWith(first);
+        assertThat(cluster.archivedAfter(first)).isEqualTo(cluster.logAfter(first));
+    }
+
+    @Test
+    void aLostBaseIsReplacedAndStaysInTheHead() throws IOException {
+        cluster.bucket.objects.remove(first.toString());
+
+        writeFor(1, Duration.ofMinutes(1));
+
+        assertThat(cluster.head().bases()).hasSize(2).startsWith(first);
+    }
+
+    @Test
+    void aLostBaseDoesNotReplaceAnOlderOne() throws IOException {
+        writeFor(2, Duration.ofHours(1));
+        cluster.bucket.objects.remove(cluster.head().bases().get(1).toString());
+
+        writeFor(5, Duration.ofMinutes(30));
+
+        assertThat(cluster.head().bases()).startsWith(first);
+        assertThat(cluster.archivedAfter(first)).isEqualTo(cluster.logAfter(first));
+    }
+
+    @Test
+    void segmentsGoOnWhileBasesFailAndBasesWhileDeletionsFail() throws IOException {
+        cluster.bucket.fail(".base", Call.PUT);
+        writeFor(5, Duration.ofHours(1));
+        assertThat(leader.progress.failures()).isEqualTo(5);
+        assertThat(cluster.archivedAfter(first)).isEqualTo(cluster.logAfter(first));
+
+        cluster.bucket.fail("", Call.DELETE);
+        writeFor(6, Duration.ofHours(1));
+        assertThat(new Catalog(cluster.bucket).bases(first.timeline())).hasSize(7);
+        assertThat(cluster.head().bases()).hasSize(4);
+    }
+
+    private void writeFor(int steps, Duration step) {
+        for (int i = 0; i < steps; i++) {
+            cluster.write("at " + cluster.millis);
+            leader.after(step);
+            leader.rounds(1);
+        }
+    }
+}

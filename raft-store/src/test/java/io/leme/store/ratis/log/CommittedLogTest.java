@@ -1,0 +1,119 @@
+package io.leme.store.ratis.log;
+
+import static io.leme.store.ratis.Cluster.eventually;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.leme.fixtures.LongTests;
+import io.leme.store.consensus.CommittedEntry;
+import io.leme.store.consensus.CommittedLog;
+import io.leme.store.ratis.Cluster;
+import io.leme.store.ratis.config.RatisSettings.Retention;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A member that would keep no entries, but keeps up to 300 for the archive.
+@Tag("server")
+final class CommittedLogTest {
+    private static final Retention FOR_ARCHIVE = new Retention(20, 0, 4096, 300);
+
+    @TempDir private Path directory;
+    private Cluster cluster;
+
+    @BeforeEach
+    void start() {
+        cluster = Cluster.start(directory, 1, FOR_ARCHIVE, Optional.empty());
+    }
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    @Test
+    void aReaderFollowsTheLogOverItsFilesAndARestart() throws IOException {
+        write(60);
+        cluster.stop(1);
+        cluster.start(1);
+        CommittedLog log = cluster.leader().log().committedLog();
+        List<CommittedEntry> entries = new ArrayList<>();
+        for (int round = 0; round < 10; round++) {
+            write(7);
+            while (entries.size() <= applied()) {
+                List<CommittedEntry> more = log.read(entries.size(), applied(), 1000);
+                assertThat(more).hasSizeBetween(1, 6);
+                entries.addAll(more);
+            }
+        }
+
+        assertThat(entries)
+                .filteredOn(entry -> entry.envelopes().hasRemaining())
+                .map(entry -> UTF_8.decode(entry.envelopes().duplicate()).toString())
+                .isEqualTo(cluster.leader().state().lines());
+        assertThat(log.read(70, 70, 1)).containsExactly(entries.get(70));
+
+        log.keepAfter(100);
+        write(40);
+        eventually("archived entries are deleted", () -> firstInLog() > 50);
+        assertThat(log.read(101, 101, 1)).containsExactly(entries.get(101));
+    }
+
+    @Test
+    void restartsDoNotLetTheLogGrowBeyondItsBound() {
+        LongTests.require();
+        write(200);
+        cluster.stop(1);
+        cluster.start(1);
+        write(150);
+
+        eventually("the oldest entries are deleted", () -> firstInLog() > 100);
+        eventually("and their file", () -> readsNothingAt(1));
+    }
+
+    @Test
+    void aDamagedEntryEndsTheRead() throws IOException {
+        write(40);
+        Path file = Segment.in(cluster.settings(1).segments()).getFirst().file();
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[bytes.length / 2] ^= 1;
+        Files.write(file, bytes);
+
+        CommittedLog log = cluster.leader().log().committedLog();
+        int intact = log.read(0, applied(), 1 << 20).size();
+
+        assertThat(intact).isBetween(5, 30);
+        assertThat(readsNothingAt(intact)).isTrue();
+    }
+
+    private boolean readsNothingAt(long index) {
+        try {
+            return cluster.leader().log().committedLog().read(index, index, 1).isEmpty();
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    private void write(int lines) {
+        for (int i = 0; i < lines; i++) {
+            Cluster.get(cluster.leader().submit(applied() + "x".repeat(130)));
+        }
+    }
+
+    private long applied() {
+        return cluster.leader().log().leadership().appliedIndex();
+    }
+
+    private long firstInLog() {
+        return cluster.leader().division().getRaftLog().getStartIndex();
+    }
+}
