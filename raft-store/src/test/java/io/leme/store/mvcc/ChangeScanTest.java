@@ -11,6 +11,7 @@ import io.leme.store.command.Author;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
+import io.leme.store.command.Range;
 import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.error.StoreError;
 import io.leme.store.mvcc.changes.ChangePage;
@@ -36,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Random commands, and random queries of changes, against the naive key space.
+/// Random commands, and random queries of changes and ranges, against the naive key space.
 ///
 /// `-Dmodel.rounds=N` and `-Dmodel.seed=N` run longer or elsewhere.
 @Tag("slow")
@@ -72,6 +73,13 @@ final class ChangeScanTest {
                         assertThat(allPages(view, query))
                                 .as("seed %d, round %d: %s", seed, round, query)
                                 .isEqualTo(expected(query));
+                    }
+                    Range range = commands.range(naive.revision());
+                    if (range.revision() <= naive.revision()
+                            && range.revision() >= naive.compactRevision()) {
+                        assertThat(view.range(range))
+                                .as("seed %d, round %d: %s", seed, round, range)
+                                .isEqualTo(naive.range(range));
                     }
                 }
             }

@@ -62,6 +62,33 @@ final class BackendContractTest {
 
     @ParameterizedTest
     @EnumSource
+    void aSnapshotIsReadInReverseAndWithSeeksAcrossItsLayers(BackendKind kind) {
+        try (Backend backend = open(kind)) {
+            List.of("a", "b", "d", "f", "h").forEach(key -> put(backend, text(key), text("old")));
+            backend.flush();
+            List.of("c", "f", "g").forEach(key -> put(backend, text(key), text("new")));
+            Batch batch = backend.newBatch();
+            batch.delete(Table.LIVE, text("d"));
+            backend.write(batch);
+
+            List<String> seen = new ArrayList<>();
+            try (Snapshot snapshot = backend.snapshot();
+                    Cursor reverse = snapshot.reverseCursor(Table.LIVE, text("b"), text("h"));
+                    Cursor forward = snapshot.cursor(Table.LIVE, text("a"), text("h"))) {
+                while (reverse.next()) {
+                    seen.add(reverse.key() + "=" + Bytes.from(reverse.value()));
+                }
+                assertThat(forward.next() && forward.seek(text("d"))).isTrue();
+                assertThat(forward.key() + "=" + Bytes.from(forward.value())).isEqualTo("f=new");
+                assertThat(forward.seek(text("g0"))).isFalse();
+            }
+
+            assertThat(seen).containsExactly("g=new", "f=new", "c=new", "b=old");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void aRangeOfRowsIsDeletedWithoutItsUpperBound(BackendKind kind) {
         try (Backend backend = open(kind)) {
             for (String key : List.of("a", "b", "c", "d")) {

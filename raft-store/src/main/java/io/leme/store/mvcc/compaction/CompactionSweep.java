@@ -5,7 +5,6 @@ import io.leme.store.base.ByteInput;
 import io.leme.store.base.Bytes;
 import io.leme.store.mvcc.revision.EventRow;
 import io.leme.store.mvcc.revision.PastKey;
-import io.leme.store.mvcc.revision.PastRow;
 import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.mvcc.revision.ValueTable;
 import io.leme.store.storage.Backend;
@@ -17,18 +16,15 @@ import org.jspecify.annotations.Nullable;
 
 /// Removes the versions and events from disk that a compaction has hidden, in bounded steps.
 ///
-/// For a compact revision C there are two phases. The first copies values into those rows of `past`
-/// that refer to an event below C for their value ([PastRow]). These versions were superseded above
-/// C, by events that exist when the phase begins, because versions that are superseded after the
-/// compaction are stored with their values at once. So the phase looks only at the events that
-/// exist when it begins, and new events do not prolong it.
+/// For a compact revision C there are two phases. The first is the [ValueCopy].
 ///
 /// The second phase scans the events from where the last sweep stopped up to C. Each of them
 /// superseded at most one version, which is removed. At the end the events below C are removed.
 /// Those of C itself are kept, because a watch may start at C and must still see a deletion at C.
 ///
 /// Before the second phase, the large values that were released up to C are removed with their
-/// releases ([ValueTable]). The remaining releases are the progress of that.
+/// releases ([ValueTable]). The remaining releases are the progress of that. Then the
+/// [LifetimeSweep] runs.
 ///
 /// A sweep is local to its member. Its progress differs between members, but no reply depends on
 /// it, because every read checks the compact revision first. The progress is stored in rows of its
@@ -37,49 +33,22 @@ final class CompactionSweep {
     /// Row name of the progress of the second phase: the first event that was not scanned.
     private static final Bytes REMOVE_PROGRESS = Bytes.utf8("sweep");
 
-    /// Row name of the progress of the first phase: a [CopyProgress].
-    private static final Bytes COPY_PROGRESS = Bytes.utf8("sweep.whole");
-
-    /// A step ends with the value that exceeds this number of written bytes.
-    private static final long MAX_BYTES = 4L << 20;
-
     private final Backend backend;
     private final int maxRows;
     private final CompactionStats stats;
+    private final ValueCopy copy;
+    private final LifetimeSweep lifetimes;
 
     /// Where the next step looks for releases, so that it does not pass the removed ones again.
     private Bytes nextRelease = ValueTable.FIRST_RELEASE;
-
-    /// The events that the first phase still has to scan for one compact revision.
-    ///
-    /// Row: the revision (8 bytes), then `from` and `end`, each with its length. Rows of old
-    /// releases have no `end`, which means the end of all events.
-    private record CopyProgress(Bytes from, Bytes end) {
-        static @Nullable CopyProgress of(@Nullable Bytes row, long target, Bytes endOfAll) {
-            if (row == null) {
-                return null;
-            }
-            var input = new ByteInput(row);
-            if (input.fixed64() != target) {
-                return null;
-            }
-            return new CopyProgress(input.sized(), input.hasMore() ? input.sized() : endOfAll);
-        }
-
-        Bytes toRow(long target, Bytes next) {
-            var row = new ArrayOutput(Long.BYTES * 5 + 2);
-            row.fixed64(target);
-            row.sized(next);
-            row.sized(end);
-            return row.toBytes();
-        }
-    }
 
     /// @param maxRows the maximum number of events that one step scans
     CompactionSweep(Backend backend, int maxRows, CompactionStats stats) {
         this.stats = stats;
         this.backend = backend;
         this.maxRows = maxRows;
+        this.copy = new ValueCopy(backend, maxRows);
+        this.lifetimes = new LifetimeSweep(backend, maxRows);
     }
 
     /// Runs one step; returns false if there is nothing left to do.
@@ -91,7 +60,9 @@ final class CompactionSweep {
         if (target < 0 || from.compareTo(end) >= 0) {
             return false;
         }
-        if (copyValues(target, position.revision()) || removeValues(target)) {
+        // The last sweep has left the events of its compact revision.
+        long oldest = Math.max(0, EventRow.revisionOf(from) - 1);
+        if (copy.step(oldest, position) || removeValues(target) || lifetimes.step(target)) {
             return true;
         }
 
@@ -106,54 +77,6 @@ final class CompactionSweep {
             stats.ended();
         }
         return next != null;
-    }
-
-    /// Runs one step of the first phase; returns false if there are no events left to scan.
-    private boolean copyValues(long target, long revision) {
-        Bytes endOfAll = EventRow.firstOf(revision + 1);
-        CopyProgress stored =
-                CopyProgress.of(backend.get(Table.META, COPY_PROGRESS), target, endOfAll);
-        CopyProgress remaining =
-                stored == null ? new CopyProgress(EventRow.firstOf(target + 1), endOfAll) : stored;
-        if (remaining.from.compareTo(remaining.end) >= 0) {
-            return false;
-        }
-
-        Batch batch = backend.newBatch();
-        Bytes next = copyValues(remaining.from, remaining.end, target, batch);
-        batch.put(Table.META, COPY_PROGRESS, remaining.toRow(target, next));
-        backend.writeInBackground(batch);
-        return true;
-    }
-
-    /// Returns the first event that was not scanned, or `end` if all were.
-    private Bytes copyValues(Bytes from, Bytes end, long target, Batch batch) {
-        try (Cursor events = backend.cursor(Table.REVISIONS, from, end)) {
-            long bytes = 0;
-            for (int scanned = 0; events.next(); scanned++) {
-                Bytes row = events.key();
-                if (scanned == maxRows || bytes > MAX_BYTES) {
-                    return row;
-                }
-                Bytes key = EventRow.keyOf(events.value());
-                Bytes past = new PastKey(key, EventRow.revisionOf(row)).toRow();
-                bytes += copyValues(past, target, batch);
-            }
-        }
-        return end;
-    }
-
-    /// @return how many bytes were added to the batch
-    private int copyValues(Bytes pastKey, long target, Batch batch) {
-        Bytes row = backend.get(Table.PAST, pastKey);
-        if (row == null
-                || !PastRow.needsEvent(row.toBuffer())
-                || PastRow.modOf(row.toBuffer()) >= target) {
-            return 0;
-        }
-        Bytes rowWithValue = PastRow.of(PastRow.version(row.toBuffer(), backend), false);
-        batch.put(Table.PAST, pastKey, rowWithValue);
-        return rowWithValue.length();
     }
 
     /// Removes some of the released values; returns false if there are none left.

@@ -3,6 +3,7 @@ package io.leme.store.mvcc.range;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.mvcc.cache.LatestVersionCache;
+import io.leme.store.mvcc.revision.LifetimeRow;
 import io.leme.store.mvcc.revision.PastKey;
 import io.leme.store.mvcc.revision.PastRow;
 import io.leme.store.mvcc.revision.StoredVersion;
@@ -90,6 +91,16 @@ public final class KeyReader {
         Cursor live = live(range);
         Cursor past = rows.cursor(Table.PAST, PastKey.firstOf(range.from()), pastUntil);
         return new RevisionCursor(live, past, rows, revision);
+    }
+
+    /// The same, from the lifetimes of keys where the state has them.
+    ///
+    /// @param current the latest revision
+    KeyCursor at(KeyInterval range, long revision, long current) {
+        // A reader of rows that change meanwhile does not see the lifetimes of its own batch.
+        return cache == null && LifetimeRow.areCompleteAfter(revision, rows)
+                ? new LifetimeCursor(rows, range, revision, current)
+                : at(range, revision);
     }
 
     private Cursor live(KeyInterval range) {

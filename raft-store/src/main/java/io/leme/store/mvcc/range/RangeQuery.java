@@ -186,7 +186,7 @@ public final class RangeQuery {
     }
 
     private KeyCursor cursor(KeyInterval range) {
-        return isLatest() ? keys.latest(range) : keys.at(range, request.revision());
+        return isLatest() ? keys.latest(range) : keys.at(range, request.revision(), current);
     }
 
     private long revision() {

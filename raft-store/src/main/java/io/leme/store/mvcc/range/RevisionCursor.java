@@ -12,7 +12,13 @@ import org.jspecify.annotations.Nullable;
 
 /// Iterates over the keys that are visible at an older revision. Merges the rows of `live` that
 /// have not changed since then with those of `past` that were superseded later. No key is in both.
+///
+/// It passes every key that has a row in `past`. Where [LifetimeCursor] can be used, that is
+/// faster.
 final class RevisionCursor implements KeyCursor {
+    /// A seek costs about as much as this many steps.
+    private static final int STEPS_BEFORE_SEEK = 8;
+
     private final Cursor live;
     private final Cursor past;
     private final Reader rows;
@@ -23,6 +29,7 @@ final class RevisionCursor implements KeyCursor {
 
     private @Nullable Bytes pastKey;
     private long supersededAt;
+    private int stepsInKey;
     private boolean onLive;
     private boolean onPast;
 
@@ -59,13 +66,22 @@ final class RevisionCursor implements KeyCursor {
     }
 
     private void advancePast() {
-        if (past.next()) {
+        if (stepsInKey < STEPS_BEFORE_SEEK ? past.next() : past.seek(afterInvisibleRows())) {
             PastKey row = PastKey.of(past.key());
+            stepsInKey = Objects.equals(row.key(), pastKey) ? stepsInKey + 1 : 0;
             pastKey = row.key();
             supersededAt = row.supersededAt();
         } else {
             pastKey = null;
         }
+    }
+
+    /// Only the first row of a key that was superseded after the revision can be visible.
+    private Bytes afterInvisibleRows() {
+        Bytes key = Objects.requireNonNull(pastKey);
+        return supersededAt <= revision
+                ? new PastKey(key, revision + 1).toRow()
+                : PastKey.firstOf(key.successor());
     }
 
     private boolean isLiveVisible() {

@@ -8,6 +8,7 @@ import io.leme.store.mvcc.range.KeyCounter;
 import io.leme.store.mvcc.range.MemoryLimit;
 import io.leme.store.mvcc.revision.Event;
 import io.leme.store.mvcc.revision.EventRow;
+import io.leme.store.mvcc.revision.LifetimeRow;
 import io.leme.store.mvcc.revision.PastKey;
 import io.leme.store.mvcc.revision.PastRow;
 import io.leme.store.mvcc.revision.RevisionEvents;
@@ -111,6 +112,17 @@ final class Mutation {
                     version == null
                             ? EventRow.delete(key, inRow)
                             : EventRow.put(key, version, inRow));
+            if (version == null && stamp != null) {
+                endLifetime(key);
+            }
+        }
+    }
+
+    /// A key that this revision has created was never visible, and has no lifetime.
+    private void endLifetime(Bytes key) {
+        StoredVersion last = before(key);
+        if (last != null) {
+            LifetimeRow.append(rows, key, last.create(), revision);
         }
     }
 

@@ -90,6 +90,29 @@ public final class CompactionSweepTest {
 
     @ParameterizedTest
     @EnumSource
+    void aSweepOfALongHistoryTakesStepsOnlyForWhatItRemoves(BackendKind kind) {
+        try (Backend backend = kind.factory().open(root)) {
+            change(backend, keys -> keys.put(put("a", "outlives its event")));
+            change(backend, keys -> keys.put(put("b", "outlives two sweeps")));
+            for (int i = 0; i < 120; i++) {
+                change(backend, keys -> keys.put(put("c", "1")));
+            }
+            change(backend, keys -> keys.put(put("a", "2")));
+            change(backend, keys -> keys.put(put("b", "2")));
+
+            for (long compacted : List.of(3L, 6L)) {
+                change(backend, keys -> keys.compact(new Compact(compacted)));
+                sweep(backend);
+            }
+
+            assertThat(revisions(backend)).startsWith(6L);
+            assertThat(valueAt(backend, "a", 6)).isEqualTo("outlives its event");
+            assertThat(valueAt(backend, "b", 6)).isEqualTo("outlives two sweeps");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void theEventsOfTheCompactedRevisionStayForAWatchThatStartsThere(BackendKind kind) {
         try (Backend backend = kind.factory().open(root)) {
             change(backend, keys -> keys.put(put("a", "1")));

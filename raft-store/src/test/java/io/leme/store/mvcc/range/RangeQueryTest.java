@@ -72,7 +72,7 @@ final class RangeQueryTest {
             assertThat(new RangeQuery(keys, page(rest, 10), 11, remaining).run().count())
                     .isEqualTo(5);
 
-            assertThat(steps).as("b, c and the first past row").hasSize(3);
+            assertThat(steps).as("the look for a stamp, b, c and the first past row").hasSize(4);
             assertThat(new RangeQuery(keys, page(rest, 5), 11, remaining).run().count())
                     .isEqualTo(3);
             assertThat(new RangeQuery(keys, page(shorter, 10), 11, remaining).run().count())

@@ -1,0 +1,149 @@
+package io.leme.store.mvcc.range;
+
+import io.leme.store.base.ByteInput;
+import io.leme.store.base.Bytes;
+import io.leme.store.base.KeyInterval;
+import io.leme.store.mvcc.revision.KeySink;
+import io.leme.store.mvcc.revision.PastKey;
+import io.leme.store.mvcc.revision.PastRow;
+import io.leme.store.mvcc.revision.StoredVersion;
+import io.leme.store.storage.Cursor;
+import io.leme.store.storage.Reader;
+import io.leme.store.storage.Table;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Iterates over the keys that are visible at an older revision, at a cost that does not grow with
+/// the history. They are the keys of `live` that were created by then, and the [DeletedKeys]. A
+/// version that was superseded since takes one seek in `past`, and only when it is asked for, so a
+/// count takes none.
+final class LifetimeCursor implements KeyCursor {
+    private final Reader rows;
+    private final KeyInterval range;
+    private final long revision;
+    private final long current;
+    private final Cursor live;
+    private final DeletedKeys deleted;
+
+    /// Opened for the first superseded version.
+    private @Nullable Cursor past;
+
+    /// The keys at which `live` and `past` stand.
+    private @Nullable Bytes liveKey;
+
+    private @Nullable Bytes pastKey;
+    private Source source = Source.NOT_STARTED;
+
+    private enum Source {
+        NOT_STARTED,
+        LIVE,
+        DELETED,
+        ENDED
+    }
+
+    /// @param rows must have all [LifetimeRow]s after `revision`
+    /// @param current the revision of `rows`
+    LifetimeCursor(Reader rows, KeyInterval range, long revision, long current) {
+        this.rows = rows;
+        this.range = range;
+        this.revision = revision;
+        this.current = current;
+        this.deleted = new DeletedKeys(revision);
+        this.live = rows.cursor(Table.LIVE, range.from(), range.upperBound().orElse(null));
+    }
+
+    @Override
+    public boolean next() {
+        do {
+            advance();
+            Bytes deletedKey = deleted.key();
+            if (liveKey != null && (deletedKey == null || liveKey.compareTo(deletedKey) < 0)) {
+                source = Source.LIVE;
+            } else {
+                source = deletedKey == null ? Source.ENDED : Source.DELETED;
+            }
+        } while (source != Source.ENDED && !existed());
+        return source != Source.ENDED;
+    }
+
+    private void advance() {
+        switch (source) {
+            case NOT_STARTED -> {
+                deleted.open(rows, range, current);
+                advanceLive();
+            }
+            case LIVE -> advanceLive();
+            case DELETED -> deleted.advance();
+            case ENDED -> {}
+        }
+    }
+
+    private void advanceLive() {
+        liveKey = live.next() ? live.key() : null;
+    }
+
+    private boolean existed() {
+        if (source == Source.DELETED) {
+            return deleted.existed();
+        }
+        ByteInput header = StoredVersion.header(live.value());
+        header.varint(); // the mod revision
+        header.varint(); // the sub revision
+        return header.varint() <= revision;
+    }
+
+    @Override
+    public Bytes key() {
+        return Objects.requireNonNull(
+                source == Source.LIVE ? liveKey : deleted.key(), "the cursor stands on no key");
+    }
+
+    @Override
+    public StoredVersion version() {
+        return isUnchanged() ? StoredVersion.of(live.value(), rows) : superseded();
+    }
+
+    @Override
+    public void passTo(KeySink sink) {
+        if (isUnchanged()) {
+            StoredVersion.passTo(key(), live.value(), rows, sink);
+        } else {
+            sink.take(key(), superseded());
+        }
+    }
+
+    private boolean isUnchanged() {
+        return source == Source.LIVE && StoredVersion.modOf(live.value()) <= revision;
+    }
+
+    private StoredVersion superseded() {
+        Bytes key = key();
+        Bytes target = new PastKey(key, revision + 1).toRow();
+        boolean found;
+        if (past == null) {
+            past =
+                    rows.cursor(
+                            Table.PAST,
+                            target,
+                            range.upperBound().map(PastKey::firstOf).orElse(null));
+            found = past.next();
+        } else {
+            found = Objects.equals(key, pastKey) || past.seek(target);
+        }
+        if (!found || past.key().compareTo(new PastKey(key, current).toRow()) > 0) {
+            throw new IllegalStateException(
+                    "the version of %s at revision %d is gone".formatted(key, revision));
+        }
+        pastKey = key;
+        return PastRow.version(past.value(), rows);
+    }
+
+    @Override
+    public void close() {
+        live.close();
+        deleted.close();
+        if (past != null) {
+            past.close();
+        }
+    }
+}
