@@ -37,7 +37,10 @@ class LogCommandTest {
             assertThat(all.output())
                     .startsWith(
                             "index\tterm\tproposer\tcommand\n0\t1\t-\tconfiguration { voters: [")
-                    .contains("\tmember_publish { ID: ", "\tput { key: \"k\" }\n");
+                    .contains(
+                            "\tmember_publish { ID: ",
+                            "\tput { key: \"k\" } stamp { time: \"2",
+                            " store_user: \"test\" }\n");
             assertThat(one.output()).startsWith("{\"index\":1,\"term\":1,").hasLineCount(1);
         }
     }

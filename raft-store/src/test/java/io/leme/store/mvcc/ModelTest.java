@@ -6,6 +6,7 @@ import io.leme.store.apply.BackendKind;
 import io.leme.store.apply.StateUnderTest;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
+import io.leme.store.command.Author;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
@@ -58,7 +59,7 @@ final class ModelTest {
     /// The twin stays in format 1, whose hashes other tests compare with etcd's.
     @ParameterizedTest
     @CsvSource({"HEAP, 6", "ROCKSDB, 7"})
-    void largeValuesAreTheSameBeforeAndAfterFormatTwoBegins(BackendKind kind, long givenSeed) {
+    void allFormatsGiveTheSameResultsAndHashes(BackendKind kind, long givenSeed) {
         long seed = Long.getLong("model.seed", givenSeed);
         var random = new Random(seed);
         var commands = new RandomCommands(random, true);
@@ -71,6 +72,10 @@ final class ModelTest {
                 String where = "seed %d, round %d".formatted(seed, round);
                 if (round == 30) {
                     state.apply(new RaiseFormat(2, List.of()));
+                }
+                if (round == 150) {
+                    state.useStamps();
+                    state.applyAt(1_000, Author.NONE);
                 }
                 twin.apply(applyOneEntry(state, naive, commands, random, where));
                 compareReads(state, naive, commands, random, where);

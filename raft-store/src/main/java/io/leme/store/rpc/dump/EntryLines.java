@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.util.RawValue;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
 import io.leme.store.base.MalformedBytesException;
+import io.leme.store.command.Author;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.Envelope;
@@ -15,8 +16,15 @@ import io.leme.store.consensus.StoredEntry;
 import io.leme.store.consensus.StoredEntry.Commands;
 import io.leme.store.consensus.StoredEntry.Configuration;
 import java.io.IOException;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /// Formats an entry of the log. Both formats throw an [IOException] when its commands cannot be
 /// decoded, as those of a later release.
@@ -25,6 +33,10 @@ import java.util.List;
 public final class EntryLines {
     /// The names of the columns of [#text].
     public static final String TEXT_HEADER = "index\tterm\tproposer\tcommand";
+
+    /// RFC 3339 in UTC, always with milliseconds.
+    private static final DateTimeFormatter TIME =
+            new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
 
     private EntryLines() {}
 
@@ -37,7 +49,12 @@ public final class EntryLines {
             case Commands commands -> {
                 for (Envelope envelope : decode(commands)) {
                     String start = position + Long.toHexString(envelope.origin()) + "\t";
-                    envelope.commands().forEach(command -> lines.add(start + text(command)));
+                    for (int i = 0; i < envelope.commands().size(); i++) {
+                        lines.add(
+                                start
+                                        + text(envelope.commands().get(i))
+                                        + text(stamp(envelope, i)));
+                    }
                 }
             }
         }
@@ -53,8 +70,12 @@ public final class EntryLines {
             case Commands commands -> {
                 ArrayNode list = line.putArray("commands");
                 for (Envelope envelope : decode(commands)) {
-                    for (Command command : envelope.commands()) {
-                        json(envelope.origin(), command, list.addObject());
+                    for (int i = 0; i < envelope.commands().size(); i++) {
+                        ObjectNode command = list.addObject();
+                        json(envelope.origin(), envelope.commands().get(i), command);
+                        stamp(envelope, i)
+                                .forEach((name, value) ->
+                                        command.withObjectProperty("stamp").put(name, value));
                     }
                 }
             }
@@ -73,6 +94,35 @@ public final class EntryLines {
         }
     }
 
+    /// The time of the envelope and the author of one of its commands, without the empty fields.
+    private static Map<String, String> stamp(Envelope envelope, int command) {
+        Map<String, String> fields = new LinkedHashMap<>();
+        if (envelope.timeMillis() != Envelope.NO_TIME) {
+            Author author = envelope.authors().get(command);
+            fields.put("time", TIME.format(Instant.ofEpochMilli(envelope.timeMillis())));
+            fields.put("store_user", author.storeUser());
+            fields.put("user", author.user());
+            fields.put("impersonator", author.impersonator());
+            fields.put("client", author.client());
+            fields.put("verb", author.verb());
+            fields.put("audit_id", author.auditId());
+            fields.values().removeIf(String::isEmpty);
+        }
+        return fields;
+    }
+
+    private static String text(Map<String, String> stamp) {
+        return stamp.isEmpty()
+                ? ""
+                : stamp.entrySet().stream()
+                        .map(field -> field.getKey() + ": \"" + escaped(field.getValue()) + "\"")
+                        .collect(Collectors.joining(" ", " stamp { ", " }"));
+    }
+
+    private static String escaped(String text) {
+        return TextFormat.escapeBytes(ByteString.copyFromUtf8(text));
+    }
+
     private static String text(Configuration members) {
         return "configuration { voters: %s learners: %s old_voters: %s }"
                 .formatted(
@@ -89,8 +139,7 @@ public final class EntryLines {
             return text;
         }
         return "%s header { username: \"%s\" auth_revision: %s }"
-                .formatted(
-                        text, TextFormat.escapeBytes(ByteString.copyFromUtf8(user)), authRevision);
+                .formatted(text, escaped(user), authRevision);
     }
 
     private static void json(Configuration members, ObjectNode into) {

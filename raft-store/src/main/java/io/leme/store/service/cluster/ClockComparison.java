@@ -25,7 +25,7 @@ public final class ClockComparison {
     private static final Logger LOG = LoggerFactory.getLogger(ClockComparison.class);
 
     /// The request is empty; the answer is the wall clock in milliseconds, 8 bytes.
-    private static final byte CLOCK = 33;
+    static final byte CLOCK = 33;
 
     private static final Duration PERIOD = Duration.ofSeconds(10);
     private static final Duration TIMEOUT = Duration.ofSeconds(2);

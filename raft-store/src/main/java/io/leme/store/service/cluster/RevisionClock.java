@@ -58,7 +58,7 @@ public final class RevisionClock {
     public long envelopeMillis() {
         return format.getAsLong() < StateFormat.STAMPS
                 ? Envelope.NO_TIME
-                : Math.max(Envelope.NO_TIME + 1, millis());
+                : Math.max(Envelope.NO_TIME, millis());
     }
 
     long millis() {

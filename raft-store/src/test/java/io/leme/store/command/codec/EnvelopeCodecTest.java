@@ -143,6 +143,34 @@ final class EnvelopeCodecTest {
     }
 
     @Test
+    void theEncodingWithTimeAndAuthorsIsFrozen() throws IOException {
+        String known = Files.readString(GOLDEN.resolve("with-time.hex")).strip();
+
+        assertThat(HexFormat.of().formatHex(EnvelopeCodec.encode(Samples.withTime())))
+                .isEqualTo(known);
+    }
+
+    @Test
+    void anEntryMayHoldEnvelopesOfBothVersions() {
+        Envelope old = envelope("put");
+        byte[] first = EnvelopeCodec.encode(Samples.withTime());
+        byte[] second = EnvelopeCodec.encode(old);
+
+        ByteBuffer entry = ByteBuffer.allocate(first.length + second.length).put(first).put(second);
+
+        assertThat(EnvelopeCodec.decode(entry.flip())).containsExactly(Samples.withTime(), old);
+    }
+
+    @Test
+    void anEnvelopeWithATimeThatIsCutShortIsRefused() {
+        byte[] encoded = EnvelopeCodec.encode(Samples.withTime());
+
+        for (int length = 0; length < encoded.length; length++) {
+            assertThat(isRefused(Arrays.copyOf(encoded, length))).as("%d bytes", length).isTrue();
+        }
+    }
+
+    @Test
     void anEntryMayLieInNativeMemory() {
         var envelope = new Envelope(1, 2, new ArrayList<>(Samples.all().values()));
         byte[] encoded = EnvelopeCodec.encode(envelope);

@@ -15,8 +15,11 @@ class EnvelopeFuzzTest implements FuzzTarget {
     @Override
     public List<byte[]> seeds() {
         List<Command> all = List.copyOf(Samples.all().values());
-        return Stream.concat(Stream.of(all), all.stream().map(List::of))
-                .map(commands -> EnvelopeCodec.encode(new Envelope(7, 1, commands)))
+        Stream<Envelope> withoutTime =
+                Stream.concat(Stream.of(all), all.stream().map(List::of))
+                        .map(commands -> new Envelope(7, 1, commands));
+        return Stream.concat(withoutTime, Stream.of(Samples.withTime()))
+                .map(EnvelopeCodec::encode)
                 .toList();
     }
 

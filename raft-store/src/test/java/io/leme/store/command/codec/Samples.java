@@ -4,11 +4,13 @@ import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.command.Alarm;
 import io.leme.store.command.AuthChange;
+import io.leme.store.command.Author;
 import io.leme.store.command.BeginTimeline;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
+import io.leme.store.command.Envelope;
 import io.leme.store.command.ExpireLease;
 import io.leme.store.command.GrantLease;
 import io.leme.store.command.Login;
@@ -70,6 +72,17 @@ public final class Samples {
         samples.put(
                 "revoke-permission", new AuthChange.RevokePermission("r", KeyInterval.EVERYTHING));
         return samples;
+    }
+
+    /// An envelope of version 2 with no author, a new one, the same one, and none again.
+    public static Envelope withTime() {
+        Author author = Author.of("s", "één", "c", "v", "a", "i");
+        return new Envelope(
+                -1,
+                0x0102_0304_0506_0708L,
+                1_800_000_000_000L,
+                List.of(new Compact(1), new Compact(2), new Compact(3), new Compact(4)),
+                List.of(Author.NONE, author, author, Author.NONE));
     }
 
     private static Transaction txn() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.ManualTicker;
 import io.leme.store.base.ManualTimers;
+import io.leme.store.command.Author;
 import io.leme.store.command.Command;
 import io.leme.store.command.Envelope;
 import io.leme.store.command.Put;
@@ -62,6 +63,35 @@ class GroupCommitTest {
 
         assertThat(log.size()).isEqualTo(1);
         assertThat(log.entry(0).commands()).containsExactly(put("a"));
+    }
+
+    @Test
+    void timeAndAuthorAreWrittenOnlyWhenTheStateHasStamps() {
+        Author author = Author.ofStoreUser("root");
+
+        var _ = proposals.propose(put("a"), author);
+        timeMillis = 1_000;
+        var _ = proposals.propose(put("b"), author);
+
+        assertThat(log.entries)
+                .containsExactly(
+                        new Envelope(SELF, 100, List.of(put("a"))),
+                        new Envelope(SELF, 101, 1_000, List.of(put("b")), List.of(author)));
+    }
+
+    @Test
+    void theLargestRequestIsTheSameWithTheLongestAuthor() {
+        String text = "x".repeat(1_000);
+        Author longest = Author.of(text, text, text, text, text, text);
+        int overhead = EnvelopeCodec.encodedSize(putOf(1 << 19)) - (1 << 19);
+        timeMillis = 1_000;
+
+        assertThat(proposals.propose(putOf((1 << 20) - overhead), longest)).isNotDone();
+        assertThat(proposals.propose(putOf((1 << 20) - overhead + 1))).isCompletedExceptionally();
+    }
+
+    private static Put putOf(int valueBytes) {
+        return new Put(Bytes.utf8("k"), Bytes.wrap(new byte[valueBytes]), 0, false, false, false);
     }
 
     @Test

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.util.JsonFormat;
 import io.leme.store.base.Bytes;
+import io.leme.store.command.Author;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
@@ -98,6 +99,32 @@ class EntryLinesTest {
                         "header":{"username":"a\\"\\n","auth_revision":"3"},\
                         "compaction":{"revision":"5"}}]}\
                         """);
+    }
+
+    @Test
+    void timeAndAuthorFollowTheCommand() throws IOException {
+        Author author = Author.of("gateway", "a\"\n", "kubectl", "patch", "17", "bob");
+        StoredEntry entry =
+                entry(
+                        new Envelope(
+                                1,
+                                1,
+                                86_400_000,
+                                List.of(new Compact(5), new Compact(6)),
+                                List.of(author, Author.NONE)));
+
+        assertThat(EntryLines.text(entry))
+                .containsExactly(
+                        "7\t2\t1\tcompaction { revision: 5 }"
+                                + " stamp { time: \"1970-01-02T00:00:00.000Z\""
+                                + " store_user: \"gateway\" user: \"a\\\"\\n\""
+                                + " impersonator: \"bob\" client: \"kubectl\""
+                                + " verb: \"patch\" audit_id: \"17\" }",
+                        "7\t2\t1\tcompaction { revision: 6 }"
+                                + " stamp { time: \"1970-01-02T00:00:00.000Z\" }");
+        JsonNode commands = JSON.readTree(EntryLines.json(entry)).get("commands");
+        assertThat(commands.at("/0/stamp/user").asText()).isEqualTo("a\"\n");
+        assertThat(commands.at("/1/stamp")).hasToString("{\"time\":\"1970-01-02T00:00:00.000Z\"}");
     }
 
     @Test
