@@ -29,6 +29,9 @@ final class ArchiveRounds {
     private final RandomGenerator random;
     private @Nullable TimelineWriter writer;
 
+    /// The writer, until it has had one attempt after the end of its term.
+    private @Nullable TimelineWriter undrained;
+
     /// A timeline that must not be continued, also if beginning the next one fails at first.
     private @Nullable Timeline abandoned;
 
@@ -51,6 +54,7 @@ final class ArchiveRounds {
         }
         OptionalLong term = source.leaderTerm();
         if (term.isEmpty()) {
+            drain();
             follow(last);
         } else if (source.hasStamps()) {
             archive.progress().attempt("writing", () -> lead(term.getAsLong(), last));
@@ -65,8 +69,10 @@ final class ArchiveRounds {
             if (writer == null || !writer.name().equals(name)) {
                 writer = new TimelineWriter(archive, name);
             }
+            undrained = writer;
             writer.archive(last);
         } catch (ForeignTimelineException foreign) {
+            undrained = null;
             abandoned = name.timeline();
             archive.progress().gap();
             LOG.warn(
@@ -89,6 +95,13 @@ final class ArchiveRounds {
         }
         LOG.info("archive: beginning the timeline {}", next);
         return next;
+    }
+
+    private void drain() {
+        if (undrained != null) {
+            archive.progress().attempt("writing", undrained::drain);
+            undrained = null;
+        }
     }
 
     private void follow(boolean last) {

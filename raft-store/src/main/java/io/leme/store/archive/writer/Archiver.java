@@ -76,9 +76,7 @@ public final class Archiver implements AutoCloseable {
         stopping.countDown();
         try {
             if (thread.isAlive() && !thread.join(LAST_ROUND)) {
-                LOG.warn(
-                        "archive: the last entries are left to the next leader, because"
-                                + " the bucket is slow");
+                LOG.warn("archive: stopping before the last round has ended");
                 thread.interrupt();
                 thread.join(INTERRUPTED);
             }

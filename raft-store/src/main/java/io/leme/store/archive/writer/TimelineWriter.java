@@ -77,24 +77,39 @@ final class TimelineWriter {
         }
         boolean basesChanged = collectHousekeeping();
         long now = archive.nowMillis();
-        boolean confirmed =
-                (last || basesChanged || isHeadDue(now)) && source.confirmLeadership(name.term());
-        long applied = source.appliedIndex();
-        while (restarted || end.index() < applied) {
-            if (restarted) {
-                writeHead();
-                restarted = false;
-            } else {
-                writeSegment(applied);
-            }
-        }
+        boolean headDue = last || basesChanged || isHeadDue(now);
+        // Before the confirmation, which takes seconds to fail when the quorum is lost.
+        writeApplied();
         archive.progress().caughtUp(now);
-        if (confirmed) {
+        if (headDue && source.confirmLeadership(name.term())) {
+            writeApplied();
             requireNoLaterWriter();
             completeMillis = now;
             Head head = writeHead();
             if (!last) {
                 startHousekeeping(head, now);
+            }
+        }
+    }
+
+    /// Writes the last entries of a member that no longer leads, and nothing else. If the quorum is
+    /// lost for good, no successor will.
+    void drain() throws IOException {
+        long applied = source.appliedIndex();
+        boolean goesOn = !restarted && !end.equals(LogPosition.NONE);
+        while (goesOn && end.index() < applied) {
+            goesOn = writeSegment(applied);
+        }
+    }
+
+    private void writeApplied() throws IOException {
+        long applied = source.appliedIndex();
+        while (restarted || end.index() < applied) {
+            if (restarted) {
+                writeHead();
+                restarted = false;
+            } else if (!writeSegment(applied)) {
+                restartFromBase();
             }
         }
     }
@@ -106,17 +121,18 @@ final class TimelineWriter {
                 || (source.appliedIndex() == end.index() && !written.end().equals(end));
     }
 
-    private void writeSegment(long applied) throws IOException {
+    /// Returns false if the log no longer has the next entry.
+    private boolean writeSegment(long applied) throws IOException {
         List<CommittedEntry> entries =
                 source.log().read(end.index() + 1, applied, archive.policy().segmentBytes());
         if (entries.isEmpty()) {
-            restartFromBase();
-            return;
+            return false;
         }
         var segment = new LogSegment(end, entries);
         archive.progress()
                 .wrote(archive.pieces().writeSegment(name.timeline(), name.term(), segment));
         advanceTo(segment.end());
+        return true;
     }
 
     /// No segment is written meanwhile, because none would be of use without the base.

@@ -91,6 +91,17 @@ final class ContinuityTest {
     }
 
     @Test
+    void aLeaderThatLosesItsQuorumWritesItsLastEntriesOnce() throws IOException {
+        cluster.write("last");
+        leader.stepDown().rounds(1);
+        cluster.write("of a successor");
+        leader.rounds(3);
+
+        assertThat(cluster.archivedAfter(first))
+                .containsExactly(cluster.logAfter(first).getFirst());
+    }
+
+    @Test
     void leadersThatDieAtRandomCallsLeaveNoHole() throws IOException {
         var random = new Random(47);
         cluster.bucket.inject((_, _) -> {

@@ -135,6 +135,12 @@ final class FakeCluster {
             return this;
         }
 
+        /// Leads no longer, and knows it.
+        Member stepDown() {
+            leading = OptionalLong.empty();
+            return this;
+        }
+
         /// Lets a second pass before each.
         Member rounds(int count) {
             for (int i = 0; i < count; i++) {
