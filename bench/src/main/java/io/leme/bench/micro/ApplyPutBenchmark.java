@@ -1,13 +1,19 @@
 package io.leme.bench.micro;
 
+import io.leme.store.command.Author;
+import io.leme.store.command.Envelope;
+import io.leme.store.command.RaiseFormat;
 import io.leme.store.command.codec.EnvelopeCodec;
+import io.leme.store.storage.StateFormat;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
+import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.TearDown;
 
@@ -20,16 +26,53 @@ public class ApplyPutBenchmark extends StoreBenchmark {
     private static final int ENTRIES = 512;
 
     private final List<byte[]> entries = new ArrayList<>();
+
+    /// What the revisions are stamped with.
+    public enum Stamping {
+        NOTHING,
+        TIME,
+        TIME_AND_AUTHOR
+    }
+
+    @Param private Stamping stamping = Stamping.TIME;
+
     private @Nullable StateMachineFixture state;
     private int next;
 
     @Setup
     public void open() throws IOException {
         state = new StateMachineFixture();
+        state.apply(new Envelope(1, 0, List.of(new RaiseFormat(StateFormat.STAMPS, List.of()))));
         Envelopes envelopes = new Envelopes(KEYS);
         for (int i = 0; i < ENTRIES; i++) {
-            entries.add(EnvelopeCodec.encode(envelopes.ofPuts(PUTS)));
+            entries.add(EnvelopeCodec.encode(stamped(envelopes.ofPuts(PUTS))));
         }
+    }
+
+    private Envelope stamped(Envelope plain) {
+        if (stamping == Stamping.NOTHING) {
+            return plain;
+        }
+        List<Author> authors =
+                plain.commands().stream()
+                        .map(_ -> stamping == Stamping.TIME ? Author.NONE : kubelet())
+                        .toList();
+        return new Envelope(
+                plain.origin(),
+                plain.sequence(),
+                System.currentTimeMillis(),
+                plain.commands(),
+                authors);
+    }
+
+    private static Author kubelet() {
+        return Author.of(
+                "gateway",
+                "system:node:node-17",
+                "kubelet/v1.37.0",
+                "patch",
+                UUID.randomUUID().toString(),
+                "");
     }
 
     @Benchmark

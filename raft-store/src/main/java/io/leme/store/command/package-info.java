@@ -3,7 +3,8 @@
 /// A [io.leme.store.command.Command] is one replicated request. Commands are proposed in an
 /// [io.leme.store.command.Envelope], and a Raft log entry holds one envelope or several. Everything
 /// that depends on clocks, randomness or configuration is decided before an envelope is encoded, so
-/// applying it is a pure function of state and envelope.
+/// applying it is a pure function of state and envelope. That includes its time, and the
+/// [io.leme.store.command.Author] of each command.
 ///
 /// Used by `rpc` and `service`, which create commands, by `consensus`, which proposes them, and by
 /// `apply`, which executes them.

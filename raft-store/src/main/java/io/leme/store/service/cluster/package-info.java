@@ -8,7 +8,8 @@
 /// Called by `rpc` for clients, and by periodic tasks of the member.
 ///
 /// [io.leme.store.service.cluster.FormatUpgrade] raises the format of the state when all members
-/// agree.
+/// agree. [io.leme.store.service.cluster.RevisionClock] gives envelopes their time, as far as
+/// [io.leme.store.service.cluster.ClockComparison] finds the other members' clocks to agree.
 @NullMarked
 package io.leme.store.service.cluster;
 
