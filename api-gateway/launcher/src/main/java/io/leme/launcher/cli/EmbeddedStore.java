@@ -109,6 +109,7 @@ public final class EmbeddedStore {
                 "--initial-advertise-peer-urls=" + peerUrl,
                 "--initial-cluster=leme=" + peerUrl,
                 "--initial-cluster-token=leme-up",
+                "--max-storage-format=" + settings.maxStorageFormat(),
                 "--cert-file=" + keys.server().certificate(),
                 "--key-file=" + keys.server().key(),
                 "--trusted-ca-file=" + keys.authority(),

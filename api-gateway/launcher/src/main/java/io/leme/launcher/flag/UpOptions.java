@@ -75,6 +75,14 @@ final class UpOptions {
                     "false",
                     "Make a key in the data directory, and encrypt secrets with it from now on.");
 
+    private static final Option MAX_STORAGE_FORMAT =
+            new Option(
+                    "--max-storage-format",
+                    "N",
+                    "0",
+                    "Highest format of the store's data, so that an earlier release can"
+                            + " still open it; 0 is the latest.");
+
     static final List<Option> ALL =
             Stream.of(
                             List.of(
@@ -82,6 +90,7 @@ final class UpOptions {
                                     GATEWAY_PORT,
                                     CLIENT_PORT,
                                     PEER_PORT,
+                                    MAX_STORAGE_FORMAT,
                                     IN_MEMORY,
                                     EXIT_ON_STDIN_CLOSE,
                                     SIMULATION_API,
@@ -149,6 +158,7 @@ final class UpOptions {
                 checks.port(CLIENT_PORT.name(), values.number(CLIENT_PORT)),
                 checks.port(PEER_PORT.name(), values.number(PEER_PORT)),
                 checks.port(GATEWAY_PORT.name(), values.number(GATEWAY_PORT)),
+                values.count(MAX_STORAGE_FORMAT),
                 ServingOptions.tokens(values, checks),
                 ServingOptions.controllers(values, checks),
                 inMemory,

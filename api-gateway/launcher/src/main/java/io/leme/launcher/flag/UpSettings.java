@@ -24,6 +24,7 @@ import java.util.Set;
 /// @param clientPort of the store, for clients; like the others, 0 means any free port
 /// @param peerPort of the store, for other members
 /// @param gatewayPort of the gateway
+/// @param maxStorageFormat highest format of the store's state; 0 is the latest
 /// @param tokens file of bearer tokens
 /// @param controllers built-in controllers that run in the gateway
 /// @param inMemory whether the data is in memory and ends with the process
@@ -41,6 +42,7 @@ public record UpSettings(
         int clientPort,
         int peerPort,
         int gatewayPort,
+        int maxStorageFormat,
         Optional<Path> tokens,
         Set<BuiltInController> controllers,
         boolean inMemory,
@@ -84,6 +86,7 @@ public record UpSettings(
                 clientPort,
                 peerPort,
                 gatewayPort,
+                maxStorageFormat,
                 Optional.of(tokenFile),
                 controllers,
                 inMemory,
