@@ -32,6 +32,9 @@
     <allow pkg="com.fasterxml.jackson"/>
     <allow pkg="picocli"/>
     <allow pkg="io.leme.gateway.history.diff"/>
+    <!-- `leme top` may ask the store itself. -->
+    <allow pkg="io.leme.client"/>
+    <allow pkg="io.leme.gateway.history.store"/>
     <allow class="io.leme.gateway.server.access.AccessFileException"/>
     <allow class="io\.leme\.gateway\.server\.access\.ClientKubeconfig.*" regex="true"/>
     <allow pkg="io.leme.launcher.terminal"/>

@@ -145,6 +145,11 @@
     <allow pkg="io.leme.gateway.registry"/>
     <disallow pkg="io.leme.gateway.storage.etcd"/>
     <allow pkg="io.leme.gateway.storage"/>
+
+    <subpackage name="store">
+      <allow class="io.leme.gateway.http.audit.SourceIps"/>
+      <allow pkg="io.leme.gateway.telemetry"/>
+    </subpackage>
   </subpackage>
 
   <!-- SubjectAccessReviews and the like, which answer a question instead of storing an object. -->

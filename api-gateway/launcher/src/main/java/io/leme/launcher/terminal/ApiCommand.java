@@ -26,7 +26,7 @@ abstract class ApiCommand {
     abstract void run(Terminal terminal, ClusterConnection api) throws InterruptedException;
 
     /// @param name of the command, such as `log`
-    final void connectAndRun(Terminal terminal, String name) throws InterruptedException {
+    void connectAndRun(Terminal terminal, String name) throws InterruptedException {
         try (ClusterConnection api = cluster.connect(terminal, "leme-" + name)) {
             run(terminal, api);
         }

@@ -67,6 +67,7 @@ public final class TerminalCommands {
                     case "get" -> new GetCommand();
                     case "diff" -> new DiffCommand();
                     case "undo" -> new UndoCommand();
+                    case "top" -> new TopCommand();
                     case "console" -> new ConsoleCommand();
                     default -> null;
                 });

@@ -22,6 +22,7 @@ import io.leme.gateway.server.serving.ServingCertificates;
 import io.leme.gateway.server.snapshot.ClusterSnapshots;
 import io.leme.gateway.server.snapshot.ResetParticipant;
 import io.leme.gateway.server.store.HistoryWiring;
+import io.leme.gateway.server.store.StoresWiring;
 import io.leme.gateway.telemetry.MemoryMetrics;
 import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.gateway.telemetry.StateMetrics;
@@ -250,7 +251,10 @@ public final class GatewayServer implements AutoCloseable {
                         catalog::enabled,
                         schemas);
         history.ifPresent(each -> catalog.addComputed(each.resources()));
-        return history.map(each -> each.before(routes, api.context().clock())).orElse(routes);
+        Handler past =
+                history.map(each -> each.before(routes, api.context().clock())).orElse(routes);
+        return StoresWiring.before(
+                past, settings, storage.stores(), catalog::enabled, catalog::addComputed);
     }
 
     private void sweep(CachedObjectStores caches) {

@@ -5,6 +5,9 @@ import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Histogram;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +18,9 @@ public final class StoreCallMetrics {
     private final Histogram durations;
     private final Counter calls;
     private final Counter failures;
+    private final Map<Calls, CallTimes> times = new ConcurrentHashMap<>();
+
+    private record Calls(GroupResource resource, boolean writes) {}
 
     /// At most one for each gateway.
     public StoreCallMetrics(RequestMetrics metrics) {
@@ -32,17 +38,32 @@ public final class StoreCallMetrics {
 
     /// Its series appear with the first call.
     public OfOperation of(String operation, GroupResource resource) {
-        return new OfOperation(operation, resource.group(), resource.resource());
+        var kind = new Calls(resource, !operation.equals("get") && !operation.equals("list"));
+        return new OfOperation(kind, operation, resource.group(), resource.resource());
     }
 
-    private record Series(CounterDataPoint count, DistributionDataPoint duration) {}
+    /// The sum of the reads or of the writes for some resources, since the start.
+    public CallTimes sum(Predicate<GroupResource> resources, boolean writes) {
+        var sum = new CallTimes();
+        times.forEach((kind, each) -> {
+            if (kind.writes() == writes && resources.test(kind.resource())) {
+                sum.add(each);
+            }
+        });
+        return sum;
+    }
+
+    private record Series(
+            CounterDataPoint count, DistributionDataPoint duration, CallTimes times) {}
 
     /// Counts and times one operation on one resource.
     public final class OfOperation {
+        private final Calls kind;
         private final String[] labels;
         private volatile @Nullable Series series;
 
-        private OfOperation(String... labels) {
+        private OfOperation(Calls kind, String... labels) {
+            this.kind = kind;
             this.labels = labels;
         }
 
@@ -52,16 +73,28 @@ public final class StoreCallMetrics {
                 return call.get();
             } catch (RuntimeException e) {
                 failures.labelValues(labels).inc();
+                series().times().recordFailure();
                 throw e;
             } finally {
-                Series known = series;
-                if (known == null) {
-                    known = new Series(calls.labelValues(labels), durations.labelValues(labels));
-                    series = known;
-                }
+                long nanos = System.nanoTime() - start;
+                Series known = series();
                 known.count().inc();
-                known.duration().observe(MetricFamilies.seconds(System.nanoTime() - start));
+                known.duration().observe(MetricFamilies.seconds(nanos));
+                known.times().record(nanos);
             }
+        }
+
+        private Series series() {
+            Series known = series;
+            if (known == null) {
+                known =
+                        new Series(
+                                calls.labelValues(labels),
+                                durations.labelValues(labels),
+                                times.computeIfAbsent(kind, _ -> new CallTimes()));
+                series = known;
+            }
+            return known;
         }
     }
 }

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /// The `sourceIPs` of an event: the addresses in `X-Forwarded-For`, that in `X-Real-Ip`, and that
 /// of the peer. Only the last is beyond the control of the caller.
-final class SourceIps {
+public final class SourceIps {
     private SourceIps() {}
 
     static List<String> of(Request request) {
@@ -29,7 +29,7 @@ final class SourceIps {
     }
 
     /// @param remote the text of a socket address, such as `/10.0.0.1:443` or `/[::1%1]:443`
-    private static Optional<String> peer(String remote) {
+    public static Optional<String> peer(String remote) {
         int from = remote.indexOf('/') + 1;
         int to = remote.lastIndexOf(':');
         if (from == 0 || to <= from) {

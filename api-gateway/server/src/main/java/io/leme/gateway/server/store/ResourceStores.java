@@ -47,6 +47,7 @@ public final class ResourceStores implements ObjectStores {
     private final ReadWindow window;
     private final StoreCallMetrics metrics;
     private final Map<List<String>, EtcdKeySpace> stores = new HashMap<>();
+    private final Map<List<String>, LemeClient> clients;
     private final EtcdKeySpace main;
     private final KeyRoutes routes;
     private final WorkGate gate = WorkGate.OF_CONTROLLERS.orElse(WorkGate.NONE);
@@ -60,12 +61,21 @@ public final class ResourceStores implements ObjectStores {
             ReadWindow window,
             StoreCallMetrics metrics) {
         this.window = window;
+        this.clients = Map.copyOf(clients);
         this.metrics = metrics;
         this.settings = settings;
         this.format = format;
         clients.forEach((endpoints, client) -> stores.put(endpoints, new EtcdKeySpace(client)));
         this.main = store(settings.store().endpoints());
         this.routes = new KeyRoutes(main);
+    }
+
+    Map<List<String>, LemeClient> clients() {
+        return clients;
+    }
+
+    StoreCallMetrics metrics() {
+        return metrics;
     }
 
     StorageFormat format() {

@@ -1,0 +1,173 @@
+package io.leme.gateway.history.store;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.client.error.ErrorCode;
+import io.leme.client.error.StoreException;
+import io.leme.common.time.HumanTime;
+import io.leme.gateway.history.Caller;
+import io.leme.gateway.history.HistoryGroup;
+import io.leme.gateway.http.Exchange;
+import io.leme.gateway.registry.Resource;
+import io.leme.gateway.registry.ResourceDefinition;
+import io.leme.gateway.registry.ResourceList;
+import io.leme.gateway.registry.TableColumn;
+import io.leme.gateway.registry.computed.ComputedResource;
+import io.leme.gateway.telemetry.CallTimes;
+import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.option.ListOptions;
+import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.status.StatusReason;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// The resource `stores`. Its subresource needs the request, which [StoresHandler] adds.
+public final class StoreResource implements Resource {
+    static final String PLURAL = "stores";
+    static final String TOP = "top";
+    private static final String KIND = "Store";
+
+    private final StoreSources sources;
+    private final Resource objects;
+    private final @Nullable Exchange exchange;
+
+    public StoreResource(StoreSources sources) {
+        this.sources = sources;
+        this.exchange = null;
+        String since = now();
+        this.objects = new ComputedResource(describe(), () -> objects(since));
+    }
+
+    private StoreResource(StoreResource unbound, Exchange exchange) {
+        this.sources = unbound.sources;
+        this.objects = unbound.objects;
+        this.exchange = exchange;
+    }
+
+    /// The same resource for one request.
+    StoreResource boundTo(Exchange request) {
+        return new StoreResource(this, request);
+    }
+
+    private static ResourceDefinition describe() {
+        return HistoryGroup.describe(PLURAL, KIND)
+                .verbs("get", "list")
+                .subresource(
+                        new ResourceDefinition.Subresource(
+                                TOP, HistoryGroup.VERSION.kind(TopDocument.KIND), List.of("get")))
+                .columns(
+                        TableColumn.NAME,
+                        TableColumn.number(
+                                "Members",
+                                "How many it has.",
+                                store -> store.path("members").size()),
+                        column("Leader", "The id of the member that leads.", "leader"),
+                        column("Revision", "Of its last write.", "revision"),
+                        column("Bytes", "The size of a member's state on disk.", "sizeBytes"))
+                .build();
+    }
+
+    private static TableColumn column(String name, String description, String field) {
+        return TableColumn.text(name, description, store -> store.path(field).asText("<unknown>"));
+    }
+
+    @Override
+    public ResourceDefinition definition() {
+        return objects.definition();
+    }
+
+    @Override
+    public ResourceList list(String namespace, ListOptions options) {
+        return objects.list(namespace, options);
+    }
+
+    @Override
+    public ApiObject get(NamespacedName name, String resourceVersion) {
+        return objects.get(name, resourceVersion);
+    }
+
+    @Override
+    public ApiObject get(NamespacedName name, String subresource, String resourceVersion) {
+        if (subresource.isEmpty()) {
+            return get(name, resourceVersion);
+        }
+        if (exchange == null) {
+            throw ApiErrors.of(StatusReason.FORBIDDEN, "stores/top is served only at the port");
+        }
+        ServedStore store =
+                sources.stores().stream()
+                        .filter(each -> each.name().equals(name.name()))
+                        .findFirst()
+                        .orElseThrow(() ->
+                                ApiErrors.notFound(
+                                        definition().resource().groupResource(), name.name()));
+        return ApiObject.own(top(store, exchange), 0);
+    }
+
+    private ObjectNode top(ServedStore store, Exchange request) {
+        var options = TopRequestOptions.parse(request.request().query(), sources.root());
+        String prefix = options.grouping().prefix();
+        var visible =
+                new VisiblePrefixes(
+                        TopRequestOptions.key(sources.root()),
+                        sources.catalog().get(),
+                        new Caller(request)::mayList);
+        var top = new TopDocument(store.name(), options);
+        try {
+            StoreLoad all = StoreLoad.read(store.client().top(), options);
+            top.addStore(
+                    new StoreLoad(
+                            visible.of(all.traffic(), prefix),
+                            all.space().map(usage -> visible.of(usage, prefix)),
+                            all.missingMembers()));
+        } catch (StoreException failure) {
+            top.warn(
+                    failure.code() == ErrorCode.UNIMPLEMENTED
+                            ? "the store does not count its load: it is etcd, or an older release"
+                            : "the store did not tell its load: " + failure.text());
+        }
+        top.addGateway(visible.of(store.meter().read(options.grouping()), prefix));
+        return top.json();
+    }
+
+    private List<ObjectNode> objects(String since) {
+        Map<ServedStore, StoreStatus> asked = new LinkedHashMap<>();
+        sources.stores().stream()
+                .sorted(Comparator.comparing(ServedStore::name))
+                .forEach(store -> asked.put(store, new StoreStatus(store.client().maintenance())));
+        List<ObjectNode> all = new ArrayList<>();
+        asked.forEach((store, status) -> {
+            ObjectNode json = HistoryGroup.object(KIND, store.name()).put("time", now());
+            ObjectNode calls = json.putObject("calls").put("since", since);
+            ArrayNode bounds = calls.putArray("bucketSeconds");
+            IntStream.range(0, CallTimes.BUCKETS)
+                    .mapToDouble(CallTimes::boundSeconds)
+                    .forEach(bounds::add);
+            write(sources.calls().sum(store.holds(), false), calls.putObject("reads"));
+            write(sources.calls().sum(store.holds(), true), calls.putObject("writes"));
+            status.writeTo(json);
+            all.add(json);
+        });
+        return all;
+    }
+
+    private static void write(CallTimes times, ObjectNode json) {
+        json.put("count", times.countUpTo(CallTimes.BUCKETS))
+                .put("failed", times.failed())
+                .put("seconds", times.seconds());
+        IntStream.range(0, CallTimes.BUCKETS)
+                .mapToLong(times::countUpTo)
+                .forEach(json.putArray("buckets")::add);
+    }
+
+    private String now() {
+        return HumanTime.format(sources.clock().instant(), ZoneOffset.UTC);
+    }
+}

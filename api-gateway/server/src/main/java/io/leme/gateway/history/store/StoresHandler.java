@@ -1,0 +1,114 @@
+package io.leme.gateway.history.store;
+
+import io.leme.common.top.ClientName;
+import io.leme.common.top.KeyGrouping;
+import io.leme.gateway.audit.RequestAudit;
+import io.leme.gateway.history.HistoryGroup;
+import io.leme.gateway.http.Exchange;
+import io.leme.gateway.http.Handler;
+import io.leme.gateway.http.Reply;
+import io.leme.gateway.http.Request;
+import io.leme.gateway.http.ResourceRoutes;
+import io.leme.gateway.http.audit.SourceIps;
+import io.leme.gateway.http.request.RequestInfo;
+import io.leme.gateway.registry.ObjectForm;
+import io.leme.gateway.registry.Resource;
+import io.leme.machinery.meta.GroupResource;
+import io.leme.machinery.meta.User;
+import java.net.HttpURLConnection;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/// Counts the gets, lists and watches of stored objects that succeed, and gives `stores/NAME/top`
+/// its request.
+///
+/// A read costs nothing more while nobody looks. A watch is always prepared, because somebody may
+/// look while it lasts.
+public final class StoresHandler implements Handler {
+    private final StoreSources sources;
+    private final StoreResource resource;
+    private final Handler routes;
+
+    /// @param routes the end of the handler chain
+    public StoresHandler(StoreSources sources, StoreResource resource, Handler routes) {
+        this.sources = sources;
+        this.resource = resource;
+        this.routes = routes;
+    }
+
+    @Override
+    public Reply handle(Exchange exchange) {
+        if (!(exchange.info() instanceof RequestInfo.OfResource info)) {
+            return routes.handle(exchange);
+        }
+        if (asksForTop(info)) {
+            // An audit log may have readers who may not list what the caller may.
+            exchange.audit().ifPresent(RequestAudit::omitResponse);
+            exchange.setResourceDecorator(_ -> resource.boundTo(exchange));
+        }
+        Reply reply = routes.handle(exchange);
+        if (!isCounted(info) || reply.code() != HttpURLConnection.HTTP_OK) {
+            return reply;
+        }
+        return ResourceRoutes.find(sources.catalog().get(), info)
+                .flatMap(found -> counter(exchange, info, found))
+                .map(counter -> counter.of(reply))
+                .orElse(reply);
+    }
+
+    private static boolean asksForTop(RequestInfo.OfResource info) {
+        return info.subresource().equals(StoreResource.TOP)
+                && info.resource().equals(StoreResource.PLURAL)
+                && info.group().equals(HistoryGroup.VERSION.group())
+                && info.version().equals(HistoryGroup.VERSION.version());
+    }
+
+    private boolean isCounted(RequestInfo.OfResource info) {
+        return switch (info.verb()) {
+            case "watch" -> true;
+            case "get", "list" -> info.subresource().isEmpty() && isAnybodyLooking();
+            default -> false;
+        };
+    }
+
+    private boolean isAnybodyLooking() {
+        for (ServedStore store : sources.stores()) {
+            if (store.meter().isCounting()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private Optional<CountedReplies> counter(
+            Exchange exchange, RequestInfo.OfResource info, Resource found) {
+        return found.form()
+                .flatMap(form -> {
+                    var stored = new GroupResource(form.storedKind().group(), info.resource());
+                    String key = key(info, form, found.definition().namespaced());
+                    return sources.stores().stream()
+                            .filter(store -> store.holds().test(stored))
+                            .findFirst()
+                            .map(store -> new CountedReplies(store.meter(), key, client(exchange)));
+                });
+    }
+
+    /// The name of a list comes from its field selector, and may be any text.
+    private String key(RequestInfo.OfResource info, ObjectForm form, boolean namespaced) {
+        String key = sources.root() + VisiblePrefixes.belowRoot(form);
+        if (!namespaced || !info.namespace().isEmpty()) {
+            key += namespaced ? info.namespace() + "/" : "";
+            key += info.name().contains("/") ? "" : info.name();
+        }
+        return KeyGrouping.key(key.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static ClientName client(Exchange exchange) {
+        Request request = exchange.request();
+        return new ClientName(
+                exchange.user().name(),
+                ClientName.program(request.header("user-agent")),
+                SourceIps.peer(request.remote()).orElse(""),
+                exchange.impersonator().map(User::name).orElse(""));
+    }
+}
