@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
             "",
             "Examples:",
             "  leme log deploy/web             the changes of one object",
-            "  leme log configmaps -n shop     those of a type",
+            "  leme log deploy --no-status     those of a type, without status and bookkeeping",
             "  leme log -A --since 10m         all that happened in the last ten minutes",
             "  leme log --since 14:00 --until 14:05 -o json"
         })
@@ -59,6 +59,12 @@ final class ChangeLogCommand extends ApiCommand {
 
     @Option(names = "--heartbeats", description = "List heartbeats instead of counting them.")
     private boolean withHeartbeats;
+
+    @Option(
+            names = "--no-status",
+            description =
+                    "Leave out the changes that have only status or a controller's bookkeeping.")
+    private boolean withoutStatus;
 
     @Option(
             names = {"-o", "--output"},
@@ -126,6 +132,7 @@ final class ChangeLogCommand extends ApiCommand {
                 };
         query.read(
                 history,
+                expected(),
                 change -> (!withHeartbeats && heartbeats.fold(change)) || list(change, print),
                 terminal.out()::flush);
         heartbeats.print(terminal.out());
@@ -139,20 +146,33 @@ final class ChangeLogCommand extends ApiCommand {
                         .put("kind", "ChangeList")
                         .putArray("items");
         (withHeartbeats ? query : query.with("heartbeat", "false"))
-                .read(history, change -> list(change, items::add), () -> {});
+                .read(history, expected(), change -> list(change, items::add), () -> {});
         Documents.json(list, terminal.out());
         return listed > 0;
     }
 
     /// @return false if the change is beyond the limit
     private boolean list(JsonNode change, Consumer<JsonNode> output) {
-        int most = Objects.requireNonNullElse(limit, since == null ? DEFAULT_LIMIT : 0);
-        hasMore = most > 0 && listed == most;
+        if (withoutStatus && ChangeSelection.isRoutine(change)) {
+            return true;
+        }
+        hasMore = most() > 0 && listed == most();
         if (!hasMore) {
             listed++;
             output.accept(change);
         }
         return !hasMore;
+    }
+
+    /// 0 for all.
+    private int most() {
+        return Objects.requireNonNullElse(limit, since == null ? DEFAULT_LIMIT : 0);
+    }
+
+    /// One more than is listed shows whether there are more. Smaller pages than the default would
+    /// be too many where most changes are heartbeats.
+    private int expected() {
+        return most() > 0 && most() <= DEFAULT_LIMIT ? DEFAULT_LIMIT + 1 : 0;
     }
 
     /// Whether changes that were asked for may be missing. At revision 1 none has been dropped.

@@ -23,6 +23,10 @@ import java.util.stream.Stream;
 final class ChangePrinter {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
+
+    /// The names of these users say all, and are long enough.
+    private static final String CONTROLLERS = "system:serviceaccount:kube-system:";
+
     private static final String INDENT = "    ";
     private static final int MAX_SHORT_DIFFERENCES = 6;
     private static final int MAX_SHORT_VALUE_CHARS = 80;
@@ -39,10 +43,10 @@ final class ChangePrinter {
 
     /// When, which change, what, and who.
     ///
-    /// @param withAuditId whether the id by which the audit log has the request is added
-    void heading(JsonNode change, boolean withAuditId) {
+    /// @param wide whether all of the author is shown, with the ID of the request in the audit log
+    void heading(JsonNode change, boolean wide) {
         JsonNode author = change.path("author");
-        String auditId = withAuditId ? author.path("auditID").asText("") : "";
+        String auditId = wide ? author.path("auditID").asText("") : "";
         out.line(
                 Stream.of(
                                 time(change),
@@ -50,7 +54,7 @@ final class ChangePrinter {
                                         Style.YELLOW,
                                         change.path("metadata").path("name").asText()),
                                 subject(change),
-                                Printable.of(author(author)),
+                                Printable.of(author(author, wide)),
                                 auditId.isEmpty()
                                         ? ""
                                         : out.styled(Style.DIM, "audit ID " + auditId))
@@ -170,8 +174,10 @@ final class ChangePrinter {
     }
 
     /// Such as `by alice (kubectl patch)`; empty if nothing is known.
-    private static String author(JsonNode author) {
-        String user = author.path("user").asText("");
+    private static String author(JsonNode author, boolean wide) {
+        String storeUser = author.path("storeUser").asText("");
+        String user =
+                author.path("user").asText(storeUser.isEmpty() ? "" : "store user " + storeUser);
         String impersonator = author.path("impersonator").asText("");
         String how =
                 (author.path("client").asText("").split("[/ ]", 2)[0]
@@ -183,7 +189,9 @@ final class ChangePrinter {
                                 : "by "
                                         + (impersonator.isEmpty() ? "" : impersonator + " as ")
                                         + user)
-                        + (how.isEmpty() ? "" : " (" + how + ")"))
+                        + (how.isEmpty() || (!wide && user.startsWith(CONTROLLERS))
+                                ? ""
+                                : " (" + how + ")"))
                 .strip();
     }
 }

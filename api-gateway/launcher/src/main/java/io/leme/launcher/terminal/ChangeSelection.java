@@ -1,9 +1,11 @@
 package io.leme.launcher.terminal;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.gateway.history.diff.Bookkeeping;
 import io.leme.launcher.terminal.api.ApiPath;
 import io.leme.launcher.terminal.api.ClusterConnection;
 import io.leme.launcher.terminal.api.HistoryClient;
+import io.leme.machinery.meta.GroupKind;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -30,13 +32,17 @@ record ChangeSelection(List<String> terms) {
 
     /// Reads changes for as long as there are more and `reader` returns true.
     ///
+    /// @param expected about how many the reader takes; 0 if that is not known
     /// @param afterPage runs before the next page is waited for
-    void read(HistoryClient history, Predicate<JsonNode> reader, Runnable afterPage) {
+    void read(HistoryClient history, int expected, Predicate<JsonNode> reader, Runnable afterPage) {
         ApiPath path =
                 HistoryClient.GROUP
                         .child("changes")
                         .with("fieldSelector", String.join(",", terms))
-                        .with("limit", Integer.toString(PAGE_SIZE));
+                        .with(
+                                "limit",
+                                Integer.toString(
+                                        expected > 0 ? Math.min(expected, PAGE_SIZE) : PAGE_SIZE));
         history.readPages(
                 path,
                 ClusterConnection.JSON,
@@ -49,6 +55,20 @@ record ChangeSelection(List<String> terms) {
                     afterPage.run();
                     return true;
                 });
+    }
+
+    /// Whether a change has only status and bookkeeping.
+    ///
+    /// The differences of the status come last, so others can't hide among the omitted ones. A
+    /// change that can't be read is not passed over, because it may be the one that is meant.
+    static boolean isRoutine(JsonNode change) {
+        JsonNode object = change.path("object");
+        var kind = new GroupKind(object.path("group").asText(""), object.path("kind").asText(""));
+        return change.path("type").asText().equals("Modified")
+                && !change.hasNonNull("unreadable")
+                && change.path("differences")
+                        .valueStream()
+                        .allMatch(each -> Bookkeeping.isRoutine(kind, each.path("path").asText()));
     }
 
     private static String term(String field, String value) {

@@ -7,6 +7,8 @@ import io.leme.launcher.terminal.api.ClusterConnection;
 import io.leme.launcher.terminal.api.HistoryClient;
 import io.leme.launcher.terminal.api.TerminalFailure;
 import io.leme.launcher.terminal.text.Documents;
+import io.leme.launcher.terminal.text.Output;
+import io.leme.launcher.terminal.text.Style;
 import io.leme.launcher.terminal.text.Terminal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -46,11 +48,6 @@ final class DiffCommand extends ApiCommand {
     private String to = "now";
 
     @Option(
-            names = "--heartbeats",
-            description = "Also list objects that have had only heartbeats.")
-    private boolean withHeartbeats;
-
-    @Option(
             names = {"-o", "--output"},
             paramLabel = "FORMAT",
             description = "json.")
@@ -71,27 +68,28 @@ final class DiffCommand extends ApiCommand {
         if (format == Format.JSON) {
             Documents.json(comparison, terminal.out());
         } else {
-            print(status.path("items"), terminal);
+            print(status, terminal);
         }
         if (status.path("truncated").asBoolean()) {
             throw new TerminalFailure(
                     "the comparison is incomplete, because there are too many changes",
                     "Name a type, a namespace or an object, or choose closer moments.");
         }
-        if (status.path("items").isEmpty()) {
+        if (status.path("items").isEmpty() && status.path("heartbeats").asInt() == 0) {
             terminal.note("No differences.");
         }
     }
 
-    private void print(JsonNode items, Terminal terminal) {
+    private void print(JsonNode status, Terminal terminal) {
         var printer = new ChangePrinter(terminal, targets.isAllNamespaces());
-        var heartbeats = new FoldedHeartbeats();
-        for (JsonNode item : items) {
-            if (withHeartbeats || !heartbeats.fold(item)) {
-                terminal.out().line(printer.subject(item));
-                printer.differences(item);
-            }
+        Output out = terminal.out();
+        for (JsonNode item : status.path("items")) {
+            out.line(printer.subject(item));
+            printer.differences(item);
         }
-        heartbeats.print(terminal.out());
+        int heartbeats = status.path("heartbeats").asInt();
+        if (heartbeats > 0) {
+            out.line(out.styled(Style.DIM, "Objects with heartbeats only: " + heartbeats));
+        }
     }
 }

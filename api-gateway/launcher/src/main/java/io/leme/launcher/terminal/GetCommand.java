@@ -89,11 +89,11 @@ final class GetCommand extends ApiCommand {
             throw usageError("a selector can't be combined with a name");
         }
         var history = new HistoryClient(api, terminal);
-        String revision = history.revision(moment);
+        String fixed = history.fixed(moment);
         Pages pages =
                 (target, accept, reader) ->
                         history.readPages(
-                                path(revision, target),
+                                path(fixed, target),
                                 accept,
                                 page -> {
                                     reader.accept(page);
@@ -110,8 +110,8 @@ final class GetCommand extends ApiCommand {
         }
     }
 
-    private ApiPath path(String revision, ObjectTarget target) {
-        ApiPath path = HistoryClient.at(revision, target.path());
+    private ApiPath path(String moment, ObjectTarget target) {
+        ApiPath path = HistoryClient.at(moment, target.path());
         return target.name().isEmpty()
                 ? path.with("labelSelector", labels)
                         .with("fieldSelector", fields)

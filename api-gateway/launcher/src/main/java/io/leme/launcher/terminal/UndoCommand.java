@@ -92,12 +92,19 @@ final class UndoCommand extends ApiCommand {
                 return;
             } catch (RefusedRequest refused) {
                 if (refused.code() != HttpURLConnection.HTTP_CONFLICT || attempt == MAX_ATTEMPTS) {
-                    throw new TerminalFailure(
-                            "the server refuses the undo: " + refused.getMessage(),
-                            refused.advice());
+                    throw failure(refused);
                 }
             }
         }
+    }
+
+    private static TerminalFailure failure(RefusedRequest refused) {
+        return refused.code() >= HttpURLConnection.HTTP_INTERNAL_ERROR
+                ? new TerminalFailure(
+                        "the server has failed: " + refused.getMessage(),
+                        "See with 'leme log' whether the undo took effect, before you repeat it.")
+                : new TerminalFailure(
+                        "the server refuses the undo: " + refused.getMessage(), refused.advice());
     }
 
     private UndoSubject subject(Terminal terminal, ClusterConnection api) {

@@ -3,16 +3,13 @@ package io.leme.launcher.terminal;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.history.diff.Bookkeeping;
 import io.leme.gateway.history.diff.UndoPlanner;
 import io.leme.launcher.terminal.api.ApiPath;
 import io.leme.launcher.terminal.api.ClusterConnection;
 import io.leme.launcher.terminal.api.HistoryClient;
 import io.leme.launcher.terminal.api.RefusedRequest;
 import io.leme.launcher.terminal.api.TerminalFailure;
-import io.leme.machinery.meta.GroupKind;
 import io.leme.machinery.meta.GroupVersionResource;
-import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 /// @param change empty for all since a moment
 /// @param planner returns an `Undo` for the object as it is at each call
 record UndoSubject(String name, Optional<JsonNode> change, Supplier<ObjectNode> planner) {
+    /// The change that is looked for is mostly among the last few.
+    private static final int PAGE_SIZE = 50;
+
     private static final ApiPath CHANGES = HistoryClient.GROUP.child("changes");
 
     /// The newest change of an object that is neither a heartbeat, status nor bookkeeping.
@@ -32,7 +32,11 @@ record UndoSubject(String name, Optional<JsonNode> change, Supplier<ObjectNode> 
         List<JsonNode> found = new ArrayList<>();
         ChangeSelection.of(target.fields())
                 .with("heartbeat", "false")
-                .read(history, change -> isRoutine(change) || !found.add(change), () -> {});
+                .read(
+                        history,
+                        PAGE_SIZE,
+                        change -> ChangeSelection.isRoutine(change) || !found.add(change),
+                        () -> {});
         if (found.isEmpty()) {
             throw new TerminalFailure(
                     "the history has no change of " + target + " to undo",
@@ -65,7 +69,7 @@ record UndoSubject(String name, Optional<JsonNode> change, Supplier<ObjectNode> 
     /// This plan is made here, because it needs no schema: nothing has changed after "now".
     static UndoSubject since(
             String moment, ObjectTarget target, HistoryClient history, ClusterConnection api) {
-        ApiPath past = HistoryClient.at(history.revision(moment), target.path());
+        ApiPath past = HistoryClient.at(history.fixed(moment), target.path());
         ObjectNode before = unlessAbsent(() -> history.get(past));
         GroupVersionResource resource = target.type().resource();
         var planner =
@@ -95,23 +99,11 @@ record UndoSubject(String name, Optional<JsonNode> change, Supplier<ObjectNode> 
                 () -> history.get(undo));
     }
 
-    /// The differences of the status come last, so others can't hide among the omitted ones. A
-    /// change that can't be read is not passed over, because it may be the one that is meant.
-    private static boolean isRoutine(JsonNode change) {
-        JsonNode object = change.path("object");
-        var kind = new GroupKind(object.path("group").asText(""), object.path("kind").asText(""));
-        return change.path("type").asText().equals("Modified")
-                && !change.hasNonNull("unreadable")
-                && change.path("differences")
-                        .valueStream()
-                        .allMatch(each -> Bookkeeping.isRoutine(kind, each.path("path").asText()));
-    }
-
     private static @Nullable ObjectNode unlessAbsent(Supplier<ObjectNode> get) {
         try {
             return get.get();
         } catch (RefusedRequest refused) {
-            if (refused.code() == HttpURLConnection.HTTP_NOT_FOUND) {
+            if (refused.isObjectAbsent()) {
                 return null;
             }
             throw refused;

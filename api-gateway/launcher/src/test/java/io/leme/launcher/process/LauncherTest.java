@@ -129,6 +129,17 @@ class LauncherTest {
                 .contains("'leme test' needs the source tree");
     }
 
+    @Test
+    void aLinkNamedKubectlLemeIsAPluginWithTheClientsAlone() throws Exception {
+        String link =
+                Files.createSymbolicLink(folder.resolve("kubectl-leme"), tree.resolve("leme"))
+                        .toString();
+
+        assertThat(run(folder, List.of(), link, "undo", "--help"))
+                .contains("Usage: kubectl leme undo", "  kubectl leme undo deploy/web");
+        assertThat(run(folder, List.of(), link, "up")).contains("'kubectl leme help' lists them");
+    }
+
     /// `ls` stands in for the JVM, because it refuses the options under the name of its process.
     @Test
     @EnabledOnOs(OS.LINUX)

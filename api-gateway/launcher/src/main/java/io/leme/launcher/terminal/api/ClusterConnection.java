@@ -203,6 +203,7 @@ public final class ClusterConnection implements AutoCloseable {
         }
         throw new RefusedRequest(
                 code,
+                body.map(status -> status.at("/details/name").textValue()).orElse(""),
                 body.map(status -> status.path("message").textValue())
                         .orElse(server() + " has answered with status " + code),
                 code == HttpURLConnection.HTTP_UNAUTHORIZED

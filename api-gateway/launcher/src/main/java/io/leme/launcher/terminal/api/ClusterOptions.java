@@ -16,25 +16,29 @@ import picocli.CommandLine.Option;
 
 /// The options of kubectl that say which server is asked, and as whom.
 public final class ClusterOptions {
+    /// The help lists a command's own options first.
+    private static final int LAST = 100;
+
     @Option(
             names = "--kubeconfig",
+            order = LAST,
             paramLabel = "FILE",
-            description =
-                    "Default: the files in KUBECONFIG, else ~/.kube/config, else"
-                            + " ./leme-data/kubeconfig.")
+            description = "Default: $KUBECONFIG, ~/.kube/config, or leme-data/kubeconfig.")
     private @Nullable Path kubeconfig;
 
     @Option(
             names = "--context",
+            order = LAST,
             paramLabel = "NAME",
             description = "The context of the kubeconfig.")
     private String context = "";
 
-    @Option(names = "--as", paramLabel = "USER", description = "Act as this user.")
+    @Option(names = "--as", order = LAST, paramLabel = "USER", description = "Act as this user.")
     private String user = "";
 
     @Option(
             names = "--as-group",
+            order = LAST,
             paramLabel = "GROUP",
             description = "Act as a member of this group; can be repeated.")
     private List<String> groups = new ArrayList<>();

@@ -22,8 +22,14 @@ public final class HistoryClient {
         this.terminal = terminal;
     }
 
-    /// The revision of a moment, which unlike `now` stays the same over several requests.
-    public String revision(String moment) {
+    /// A name of a moment that, unlike `now`, means the same in several requests. A time is kept
+    /// once a later revision exists, because the ages in a table count from it.
+    public String fixed(String moment) {
+        String revision = revision(moment);
+        return moment.contains(":") && !revision.equals(revision("now")) ? moment : revision;
+    }
+
+    private String revision(String moment) {
         return get(GROUP.child("moments").child(moment)).path("revision").asText();
     }
 
@@ -50,10 +56,10 @@ public final class HistoryClient {
                         : revision + ".");
     }
 
-    /// The path of an ordinary get or list at a revision.
-    public static ApiPath at(String revision, ApiPath ordinary) {
+    /// The path of an ordinary get or list at a moment.
+    public static ApiPath at(String moment, ApiPath ordinary) {
         return new ApiPath(
-                GROUP.child("moments").child(revision).child("objects").text() + ordinary.text());
+                GROUP.child("moments").child(moment).child("objects").text() + ordinary.text());
     }
 
     public ObjectNode get(ApiPath path) {
@@ -98,7 +104,7 @@ public final class HistoryClient {
                                     + " permission to read the objects themselves.";
                     default -> refused.advice();
                 };
-        return new RefusedRequest(refused.code(), String.valueOf(refused.getMessage()), advice);
+        return refused.withAdvice(advice);
     }
 
     private boolean isServed() {

@@ -7,18 +7,23 @@ import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.codec.yaml.Yaml;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /// Writes objects as JSON or YAML, with sorted fields as kubectl does.
 public final class Documents {
+    private static final Pattern EMPTY = Pattern.compile("([{\\[]) ([}\\]],?)$");
+
     private Documents() {}
 
     public static void json(ObjectNode document, Output out) {
         String text = new String(JsonText.pretty(sorted(document)), StandardCharsets.UTF_8);
-        // kubectl indents by four spaces.
-        Printable.json(text)
-                .lines()
-                .forEach(line ->
-                        out.line(" ".repeat(line.length() - line.stripLeading().length()) + line));
+        Printable.json(text).lines().map(Documents::asInKubectl).forEach(out::line);
+    }
+
+    /// kubectl indents by four spaces, and has none within an empty object or list.
+    private static String asInKubectl(String line) {
+        return " ".repeat(line.length() - line.stripLeading().length())
+                + EMPTY.matcher(line).replaceFirst("$1$2");
     }
 
     /// The encoder quotes and escapes the texts that have control characters.

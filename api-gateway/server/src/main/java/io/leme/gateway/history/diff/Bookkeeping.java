@@ -58,16 +58,20 @@ public final class Bookkeeping {
                     .toList();
 
     /// What is set once, when an object is bound to another.
-    private static final Map<GroupKind, String> BINDINGS =
+    private static final Map<GroupKind, List<String>> BINDINGS =
             Map.of(
-                    new GroupKind("", "Pod"), "spec.nodeName",
-                    new GroupKind("", "PersistentVolumeClaim"), "spec.volumeName");
+                    new GroupKind("", "Pod"),
+                            List.of(
+                                    "spec.nodeName",
+                                    "metadata.labels[topology.kubernetes.io/region]",
+                                    "metadata.labels[topology.kubernetes.io/zone]"),
+                    new GroupKind("", "PersistentVolumeClaim"), List.of("spec.volumeName"));
 
     private Bookkeeping() {}
 
     /// Whether the field at a path is the status, or is kept by the server or a controller.
     static boolean covers(GroupKind kind, String path) {
-        return path.equals(BINDINGS.get(kind))
+        return BINDINGS.getOrDefault(kind, List.of()).contains(path)
                 || PATHS.stream().anyMatch(each -> FieldPaths.isWithin(path, each));
     }
 
