@@ -15,7 +15,9 @@ import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 
 /// Reads the entries of a log from its files, one segment at a time. It takes no lock and changes
 /// nothing, so the member may run.
@@ -121,8 +123,11 @@ public final class LogReader {
     static StoredEntry parse(Segment segment, long index, ByteBuffer bytes)
             throws UnusableLogException {
         try {
-            return convert(LogEntryProto.parseFrom(bytes));
-        } catch (InvalidProtocolBufferException malformed) {
+            // The envelopes stay a view of `bytes`, which nobody changes.
+            CodedInputStream input = UnsafeByteOperations.unsafeWrap(bytes).newCodedInput();
+            input.enableAliasing(true);
+            return convert(LogEntryProto.parseFrom(input));
+        } catch (IOException malformed) {
             throw new UnusableLogException(
                     "entry %d in %s cannot be read: %s"
                             .formatted(index, segment.file(), malformed.getMessage()));
