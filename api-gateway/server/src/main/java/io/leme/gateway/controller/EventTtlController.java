@@ -27,6 +27,7 @@ import java.util.Optional;
 /// Threads. One thread sweeps once a minute. Several gateways may do so at once, because each
 /// delete has the uid and the resourceVersion of its event as a precondition.
 public final class EventTtlController {
+    private static final RequestContext CONTEXT = RequestContext.GATEWAY.by("event-ttl-controller");
 
     private static final Duration PERIOD = Duration.ofMinutes(1);
     private static final List<String> TIMES =
@@ -74,7 +75,7 @@ public final class EventTtlController {
                         Optional.empty(),
                         Optional.empty());
         try {
-            events.delete(RequestContext.GATEWAY, event.name(), same);
+            events.delete(CONTEXT, event.name(), same);
         } catch (ApiException failure) {
             failure.throwUnless(StatusReason.NOT_FOUND, StatusReason.CONFLICT);
         }

@@ -20,6 +20,7 @@ import org.slf4j.LoggerFactory;
 /// Threads. One follows the nodes and changes them. After a failure, the next report of the kubelet
 /// is the next chance.
 public final class ReadyNodeController implements ResourceInformer.Listener {
+    private static final RequestContext CONTEXT = RequestContext.GATEWAY.by("node-controller");
     private static final Logger LOG = LoggerFactory.getLogger(ReadyNodeController.class);
     private static final GroupVersionResource NODES = new GroupVersionResource("", "v1", "nodes");
 
@@ -53,7 +54,7 @@ public final class ReadyNodeController implements ResourceInformer.Listener {
     private void release(NamespacedName name) {
         try {
             nodes.patch(
-                    RequestContext.GATEWAY,
+                    CONTEXT,
                     name,
                     "",
                     current -> isReady(current) ? NewNodeTaint.without(current) : current,

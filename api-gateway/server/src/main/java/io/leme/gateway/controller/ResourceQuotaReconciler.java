@@ -35,6 +35,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// Used by one thread.
 final class ResourceQuotaReconciler {
+    private static final RequestContext CONTEXT =
+            RequestContext.GATEWAY.by("resourcequota-controller");
     private static final Logger LOG = LoggerFactory.getLogger(ResourceQuotaReconciler.class);
 
     private final Supplier<ResourceCatalog> catalogs;
@@ -99,7 +101,7 @@ final class ResourceQuotaReconciler {
         var complete = new AtomicBoolean();
         Resource.Written written =
                 quotas.patch(
-                        RequestContext.GATEWAY,
+                        CONTEXT,
                         name,
                         "status",
                         current -> {

@@ -22,6 +22,8 @@ import java.util.stream.Stream;
 /// Lets deleted volume claims, volumes and volume attributes classes go as soon as nothing uses
 /// them, by the rules of the controllers in kube-controller-manager.
 record StorageProtectionReconciler(ResourceCatalog catalog) {
+    private static final RequestContext CONTEXT =
+            RequestContext.GATEWAY.by("storage-protection-controller");
     private static final GroupVersionResource PODS = new GroupVersionResource("", "v1", "pods");
     private static final GroupVersionResource CLAIMS =
             new GroupVersionResource("", "v1", "persistentvolumeclaims");
@@ -57,7 +59,7 @@ record StorageProtectionReconciler(ResourceCatalog catalog) {
                 return false;
             }
             resource.patch(
-                    RequestContext.GATEWAY,
+                    CONTEXT,
                     name,
                     "",
                     current -> withoutFinalizer(type.groupResource(), current),

@@ -19,6 +19,7 @@ import org.slf4j.LoggerFactory;
 /// Lets another holder take a Lease just before its holder renews it. The other one never renews
 /// it, and releases it when the rule is deleted.
 record LeaseTakeover(Resource leases, NamespacedName name, Fault fault) {
+    private static final RequestContext CONTEXT = RequestContext.GATEWAY.by("fault-injection");
     private static final GroupResource LEASES = new GroupResource("coordination.k8s.io", "leases");
     private static final Logger LOG = LoggerFactory.getLogger(LeaseTakeover.class);
 
@@ -83,7 +84,7 @@ record LeaseTakeover(Resource leases, NamespacedName name, Fault fault) {
                     edit.accept(lease);
                     return lease;
                 };
-        var _ = leases.patch(RequestContext.GATEWAY, name, "", patch, WriteOptions.DEFAULT);
+        var _ = leases.patch(CONTEXT, name, "", patch, WriteOptions.DEFAULT);
     }
 
     private static String holder(ObjectNode lease) {

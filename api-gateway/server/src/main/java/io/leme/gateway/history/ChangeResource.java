@@ -74,7 +74,7 @@ final class ChangeResource implements Resource {
         }
         var selector = ChangeSelector.parse(options.fieldSelector());
         ObjectPage page =
-                new ChangeScan(sources, selector, options.limit(), Caller.current())
+                new ChangeListReader(sources, selector, options.limit(), Caller.current())
                         .read(options.continueToken());
         return new ResourceList(
                 HistoryGroup.VERSION,
@@ -109,7 +109,7 @@ final class ChangeResource implements Resource {
     /// object.
     private Visible find(String name) {
         var rights = new ReadRights(Caller.current(), sources);
-        var layout = new KeyLayout(sources);
+        var layout = new RegistryKeys(sources);
         return position(name)
                 .flatMap(position -> changeAt(position, layout))
                 .flatMap(change ->
@@ -131,11 +131,11 @@ final class ChangeResource implements Resource {
                 : Optional.empty();
     }
 
-    private Optional<Change> changeAt(Position position, KeyLayout layout) {
+    private Optional<Change> changeAt(Position position, RegistryKeys layout) {
         if (position.revision() > store.locate(Locator.newest()).newest().revision()) {
             return Optional.empty();
         }
-        RequestMemory.requireWorkspace(ChangeScan.WORKSPACE_BYTES);
+        RequestMemory.requireWorkspace(ChangeListReader.WORKSPACE_BYTES);
         ChangesQuery query =
                 ChangesQuery.of(KeyRange.prefix(ByteSequence.utf8(layout.root())))
                         .between(position.revision(), position.revision())

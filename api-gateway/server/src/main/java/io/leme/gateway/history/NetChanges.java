@@ -69,7 +69,7 @@ final class NetChanges {
 
     /// Sets the fields `items`, `heartbeats` and `truncated`.
     void writeTo(ObjectNode status) {
-        RequestMemory.requireWorkspace(ChangeScan.WORKSPACE_BYTES);
+        RequestMemory.requireWorkspace(ChangeListReader.WORKSPACE_BYTES);
         for (KeyRange each : keys.ranges()) {
             scan(each);
         }

@@ -80,7 +80,7 @@ record ObjectVersions(
             byte[] json =
                     sources.format().pastJson(key.resource(), key.key(), value.value().array());
             RequestMemory.requireWorkspace(
-                    ChangeScan.WORKSPACE_BYTES
+                    ChangeListReader.WORKSPACE_BYTES
                             + TreeCost.ofText(json.length)
                             + TreeCost.atMostOfJson(json));
             ObjectNode object = JsonText.parseStored(json);

@@ -25,15 +25,15 @@ final class VisibleKeys {
     private static final int MAX_RANGES = 1024;
 
     private final HistorySources sources;
-    private final KeyLayout layout;
+    private final RegistryKeys layout;
     private final ObjectSelection selection;
     private final ReadRights rights;
-    private final List<KeyLayout.Prefix> selected;
+    private final List<RegistryKeys.Prefix> selected;
     private final Set<GroupResource> selectedResources;
 
     VisibleKeys(HistorySources sources, ObjectSelection selection, Caller caller) {
         this.sources = sources;
-        this.layout = new KeyLayout(sources);
+        this.layout = new RegistryKeys(sources);
         this.selection = selection;
         this.rights = new ReadRights(caller, sources);
         this.selected =
@@ -42,7 +42,7 @@ final class VisibleKeys {
                                 selection.matches(each.resource().resource(), each.groups()))
                         .toList();
         this.selectedResources =
-                selected.stream().map(KeyLayout.Prefix::resource).collect(Collectors.toSet());
+                selected.stream().map(RegistryKeys.Prefix::resource).collect(Collectors.toSet());
     }
 
     /// Empty if the key is not that of a selected object.
@@ -77,7 +77,7 @@ final class VisibleKeys {
     List<KeyRange> ranges() {
         boolean namesServed = !selection.resource().isEmpty() && !selected.isEmpty();
         List<KeyRange> ranges = new ArrayList<>();
-        for (KeyLayout.Prefix each : selected) {
+        for (RegistryKeys.Prefix each : selected) {
             if (sources.inMainStore().test(each.resource())) {
                 range(each).ifPresent(ranges::add);
             } else if (!namesServed || selected.size() > 1) {
@@ -98,7 +98,7 @@ final class VisibleKeys {
                 : merged;
     }
 
-    private Optional<KeyRange> range(KeyLayout.Prefix prefix) {
+    private Optional<KeyRange> range(RegistryKeys.Prefix prefix) {
         if (prefix.namespaced() && selection.namespace().isEmpty()) {
             return Optional.of(KeyRange.prefix(ByteSequence.utf8(prefix.key())));
         }
@@ -115,11 +115,11 @@ final class VisibleKeys {
                 selection.name().isEmpty() ? KeyRange.prefix(key) : KeyRange.single(key));
     }
 
-    private boolean isInScope(KeyLayout.Prefix prefix) {
+    private boolean isInScope(RegistryKeys.Prefix prefix) {
         return selection.namespace().orElse("").isEmpty() != prefix.namespaced();
     }
 
-    private void explainAbsence(KeyLayout.Prefix prefix) {
+    private void explainAbsence(RegistryKeys.Prefix prefix) {
         sources.requireInMainStore(prefix.resource());
         String namespace = selection.namespace().orElse("");
         Action read =
@@ -136,20 +136,20 @@ final class VisibleKeys {
     private List<KeyRange> ofGoneKinds() {
         Optional<String> group = selection.group();
         if (!selection.resource().isEmpty()
-                && !group.map(KeyLayout::isCustomGroup).orElse(false)
+                && !group.map(RegistryKeys::isCustomGroup).orElse(false)
                 && !selection.excluded().contains(selection.resource())) {
             throw ApiErrors.badRequest(
                     ("%s is not the plural of a stored resource; for a custom kind that"
                                     + " is gone, name its group too")
                             .formatted(GoText.quoted(selection.resource())));
         }
-        if (!group.map(KeyLayout::isCustomGroup).orElse(true)) {
+        if (!group.map(RegistryKeys::isCustomGroup).orElse(true)) {
             return List.of();
         }
         KeyRange all = KeyRange.prefix(ByteSequence.utf8(layout.root()));
         List<KeyRange> gaps = new ArrayList<>();
         ByteSequence start = all.start();
-        for (KeyLayout.Prefix each : layout.prefixes()) {
+        for (RegistryKeys.Prefix each : layout.prefixes()) {
             KeyRange served = KeyRange.prefix(ByteSequence.utf8(each.key()));
             gaps.add(KeyRange.between(start, served.start()));
             start = served.end();

@@ -9,7 +9,6 @@ import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.ResourceList;
 import io.leme.gateway.registry.generic.WriteAudit;
-import io.leme.gateway.storage.WriteAuthor;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.patch.ObjectPatch;
 import io.leme.machinery.meta.NamespacedName;
@@ -20,7 +19,7 @@ import io.leme.machinery.meta.option.WriteOptions;
 /// Records the writes that the gateway's controllers make by calling a resource directly. They are
 /// not authorized, so their events have no decision.
 public final class AuditedWrites implements Resource {
-    private static final String USER_AGENT = WriteAuthor.GATEWAY_CLIENT;
+    private static final String USER_AGENT = "leme";
 
     private final Resource resource;
     private final AuditTrail trail;

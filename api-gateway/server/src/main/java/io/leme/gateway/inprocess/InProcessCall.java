@@ -41,7 +41,7 @@ record InProcessCall(
     /// @param work may add the body of the request
     <T> T record(AuditTrail trail, Function<RequestAudit, T> work) {
         RequestAudit audit = receive(trail);
-        var author = new WriteAuthor(user.name(), "", userAgent, verb, audit.id());
+        WriteAuthor author = WriteAuthor.current().withAuditId(audit.id());
         T result = author.around(() -> within(audit, () -> work.apply(audit)));
         if (audit.records(AuditLevel.METADATA)) {
             respond(audit, result);

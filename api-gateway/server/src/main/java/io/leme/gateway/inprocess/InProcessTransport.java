@@ -58,11 +58,13 @@ final class InProcessTransport implements ApiTransport {
 
     @Override
     public ObjectNode send(ApiRequest request) {
+        return WriteAuthor.of(user, options.fieldManager(), verb(request))
+                .around(() -> audited(request));
+    }
+
+    private ObjectNode audited(ApiRequest request) {
         if (!api.audit().isEnabled()) {
-            return request instanceof ApiRequest.Get
-                    ? dispatch(request)
-                    : WriteAuthor.of(user, options.fieldManager(), verb(request))
-                            .around(() -> dispatch(request));
+            return dispatch(request);
         }
         return call(request)
                 .record(

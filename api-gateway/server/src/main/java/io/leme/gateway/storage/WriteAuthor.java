@@ -34,6 +34,11 @@ public record WriteAuthor(
         return userAgent.substring(0, Math.min(end, MAX_CLIENT_CHARS));
     }
 
+    /// The same author in an audited request.
+    public WriteAuthor withAuditId(String id) {
+        return new WriteAuthor(user, impersonator, client, verb, id);
+    }
+
     /// Does work whose writes have this author.
     public <T> T around(Supplier<T> work) {
         return ScopedValue.where(CURRENT, this).call(work::get);

@@ -37,6 +37,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// Threads: its own thread runs until everything is created. Several gateways may do this at once.
 public final class BootstrapRoles implements AutoCloseable {
+    private static final RequestContext CONTEXT = RequestContext.GATEWAY.by("rbac-bootstrap");
     private static final Logger LOG = LoggerFactory.getLogger(BootstrapRoles.class);
     private static final Backoff BACKOFF =
             new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
@@ -166,7 +167,7 @@ public final class BootstrapRoles implements AutoCloseable {
         } else if (!reconciliation.completed().equals(existing.tree())) {
             var _ =
                     resource.patch(
-                            RequestContext.GATEWAY,
+                            CONTEXT,
                             name,
                             "",
                             current -> new RoleReconciliation(current, expected).completed(),
@@ -179,7 +180,7 @@ public final class BootstrapRoles implements AutoCloseable {
     private static void replace(Resource bindings, ApiObject existing, ObjectNode expected) {
         var _ =
                 bindings.delete(
-                        RequestContext.GATEWAY,
+                        CONTEXT,
                         existing.name(),
                         ApiDeleteOptions.DEFAULT.at(existing.resourceVersion()));
         create(bindings, existing.name().namespace(), expected);
@@ -190,9 +191,7 @@ public final class BootstrapRoles implements AutoCloseable {
 
     private static void create(Resource resource, String namespace, ObjectNode expected) {
         try {
-            var _ =
-                    resource.create(
-                            RequestContext.GATEWAY, namespace, expected, WriteOptions.DEFAULT);
+            var _ = resource.create(CONTEXT, namespace, expected, WriteOptions.DEFAULT);
         } catch (ApiException failure) {
             if (ReadErrors.isCauseOf(failure)) {
                 // It grants nothing, and must not keep the other roles from being made.

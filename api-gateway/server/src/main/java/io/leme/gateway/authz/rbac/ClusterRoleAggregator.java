@@ -36,6 +36,8 @@ import org.slf4j.LoggerFactory;
 /// writes. Several gateways, or a controller manager, compute the same rules, so they don't
 /// conflict.
 public final class ClusterRoleAggregator implements AutoCloseable {
+    private static final RequestContext CONTEXT =
+            RequestContext.GATEWAY.by("clusterrole-aggregation-controller");
     private static final Logger LOG = LoggerFactory.getLogger(ClusterRoleAggregator.class);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
 
@@ -166,7 +168,7 @@ public final class ClusterRoleAggregator implements AutoCloseable {
                             FieldValidation.WARN,
                             true);
             try {
-                var _ = roles.apply(RequestContext.GATEWAY, name, "", role, options);
+                var _ = roles.apply(CONTEXT, name, "", role, options);
             } catch (ApiException failure) {
                 failure.throwUnless(StatusReason.CONFLICT);
             }

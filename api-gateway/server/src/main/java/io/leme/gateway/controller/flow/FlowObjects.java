@@ -22,6 +22,8 @@ import java.util.stream.Collectors;
 /// The writes to flow schemas and priority levels. They are idempotent, so several gateways may
 /// make them at once.
 record FlowObjects(Resource schemas, Resource levels, InstantSource clock) {
+    private static final RequestContext CONTEXT =
+            RequestContext.GATEWAY.by("api-priority-and-fairness");
     private static final String DANGLING = "Dangling";
     private static final WriteOptions PRODUCER =
             WriteOptions.DEFAULT.managedBy("api-priority-and-fairness-config-producer-v1");
@@ -61,7 +63,7 @@ record FlowObjects(Resource schemas, Resource levels, InstantSource clock) {
         Condition.set(applied.putObject("status"), dangling, clock.instant());
         ignoring(
                 StatusReason.NOT_FOUND,
-                () -> schemas.apply(RequestContext.GATEWAY, name, "status", applied, CONSUMER));
+                () -> schemas.apply(CONTEXT, name, "status", applied, CONSUMER));
     }
 
     private static void ensure(Resource resource, List<ObjectNode> standard) {
@@ -72,10 +74,10 @@ record FlowObjects(Resource schemas, Resource levels, InstantSource clock) {
             if (present == null) {
                 ignoring(
                         StatusReason.ALREADY_EXISTS,
-                        () -> resource.create(RequestContext.GATEWAY, "", wanted, PRODUCER));
+                        () -> resource.create(CONTEXT, "", wanted, PRODUCER));
             } else if (!StandardFlows.updated(present, wanted).equals(present)) {
                 resource.patch(
-                        RequestContext.GATEWAY,
+                        CONTEXT,
                         name,
                         "",
                         current -> StandardFlows.updated(current, wanted),

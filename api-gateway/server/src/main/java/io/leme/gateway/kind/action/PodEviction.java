@@ -29,6 +29,7 @@ import java.util.function.Supplier;
 ///
 /// @param budgets `poddisruptionbudgets`
 record PodEviction(Supplier<Resource> pods, Supplier<Resource> budgets, InstantSource clock) {
+    private static final RequestContext CONTEXT = RequestContext.GATEWAY.by("eviction");
     private static final String DISRUPTION_TARGET = "DisruptionTarget";
     private static final int MAX_ATTEMPTS = 20;
 
@@ -76,7 +77,7 @@ record PodEviction(Supplier<Resource> pods, Supplier<Resource> budgets, InstantS
         }
         budgets.get()
                 .patch(
-                        RequestContext.GATEWAY,
+                        CONTEXT,
                         NamespacedName.of(ObjectMeta.of(budget.tree())),
                         "status",
                         newest ->
@@ -101,9 +102,7 @@ record PodEviction(Supplier<Resource> pods, Supplier<Resource> budgets, InstantS
                     return met.get() ? withDisruptionTarget(pod.deepCopy()) : pod.deepCopy();
                 };
         ApiObject marked =
-                pods.get()
-                        .patch(RequestContext.GATEWAY, name, "status", mark, WriteOptions.DEFAULT)
-                        .object();
+                pods.get().patch(CONTEXT, name, "status", mark, WriteOptions.DEFAULT).object();
         boolean movedOn = met.get() && required.resourceVersion().isPresent();
         pods.get().delete(context, name, movedOn ? asked.at(marked.resourceVersion()) : asked);
     }

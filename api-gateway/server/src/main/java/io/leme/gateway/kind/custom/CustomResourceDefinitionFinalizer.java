@@ -34,6 +34,8 @@ import java.util.function.Function;
 ///
 /// Threads: one for each terminating definition.
 public final class CustomResourceDefinitionFinalizer implements AutoCloseable {
+    private static final RequestContext CONTEXT = RequestContext.GATEWAY.by("crd-finalizer");
+
     /// The finalizer of definitions.
     public static final String NAME = "customresourcecleanup.apiextensions.k8s.io";
 
@@ -151,7 +153,7 @@ public final class CustomResourceDefinitionFinalizer implements AutoCloseable {
             return Optional.of(
                     definitions
                             .patch(
-                                    RequestContext.GATEWAY,
+                                    CONTEXT,
                                     definition.name(),
                                     "status",
                                     current -> changed(definition, current, condition, completed),

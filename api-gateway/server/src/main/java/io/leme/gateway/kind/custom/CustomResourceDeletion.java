@@ -34,6 +34,8 @@ import java.util.function.BooleanSupplier;
 /// @param objects of the definition
 /// @param present whether the definition is still there, by the newest state of the store
 record CustomResourceDeletion(Resource objects, BooleanSupplier present) {
+    private static final RequestContext CONTEXT = RequestContext.GATEWAY.by("crd-finalizer");
+
     /// Objects that wait for their finalizers are listed and deleted again at this interval.
     private static final long REPEAT_SECONDS = 60;
 
@@ -105,7 +107,7 @@ record CustomResourceDeletion(Resource objects, BooleanSupplier present) {
     /// @return whether it waits for finalizers
     private boolean remains(ApiObject object) {
         try {
-            return objects.delete(RequestContext.GATEWAY, object.name(), only(object))
+            return objects.delete(CONTEXT, object.name(), only(object))
                     instanceof DeleteResult.LastState;
         } catch (ApiException failure) {
             failure.throwUnless(StatusReason.NOT_FOUND);

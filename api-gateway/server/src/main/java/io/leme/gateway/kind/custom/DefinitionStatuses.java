@@ -12,6 +12,9 @@ import java.util.List;
 
 /// The stored definitions at one moment, and the same with the status that they should have.
 record DefinitionStatuses(List<ApiObject> stored, List<ApiObject> decided) {
+    private static final RequestContext CONTEXT =
+            RequestContext.GATEWAY.by("crd-status-controller");
+
     static DefinitionStatuses read(Resource definitions, Instant now) {
         List<ApiObject> stored = definitions.listReadable("", ListOptions.ALL).items();
         return new DefinitionStatuses(stored, DefinitionNames.decide(stored, now));
@@ -30,7 +33,7 @@ record DefinitionStatuses(List<ApiObject> stored, List<ApiObject> decided) {
             }
             try {
                 definitions.update(
-                        RequestContext.GATEWAY,
+                        CONTEXT,
                         definition.name(),
                         "status",
                         definition.copy(),

@@ -16,11 +16,8 @@ import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.OnUnreadable;
 import io.leme.gateway.storage.WriteAuthor;
 import io.leme.machinery.codec.ApiObject;
-import io.leme.machinery.codec.DecodedObject;
 import io.leme.machinery.codec.ObjectDecoder;
-import io.leme.machinery.codec.ObjectMismatchException;
 import io.leme.machinery.codec.patch.ObjectPatch;
-import io.leme.machinery.codec.patch.PatchConflictException;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
@@ -252,12 +249,11 @@ public final class StoredResource implements Resource {
                     "patch",
                     to -> to.patch(context.audited(), name, subresource, patch, options));
         }
+        var patching = new RequestPatch(resource, decoder, patch, kindOf(subresource), options);
         UpdateOperation.DesiredState patched =
                 current ->
-                        patched(
-                                new Patching(patch, kindOf(subresource), options),
-                                context,
-                                current.orElseThrow(() -> resource.notFound(name)));
+                        patching.applyTo(
+                                current.orElseThrow(() -> resource.notFound(name)), context);
 
         boolean acts = actions.containsKey(subresource);
         return write(
@@ -323,39 +319,6 @@ public final class StoredResource implements Resource {
                 .orElse(resource.definition().kind());
     }
 
-    /// The patch of a request.
-    private record Patching(ObjectPatch patch, GroupVersionKind kind, WriteOptions options) {}
-
-    /// The patched tree, validated like a request body.
-    private ObjectNode patched(Patching patching, RequestContext context, ApiObject current) {
-        ObjectNode patched = applied(patching, current);
-        try {
-            DecodedObject checked =
-                    decoder.checkChanged(
-                            patched,
-                            current.tree(),
-                            patching.kind(),
-                            patching.options().fieldValidation());
-            checked.warnings().forEach(context.warnings());
-            return checked.object();
-        } catch (ObjectMismatchException mismatch) {
-            // The decoder has changed the object that the error shows.
-            String shown = patching.patch().shown(applied(patching, current));
-            throw ApiErrors.invalidPatch(shown, mismatch.reason());
-        }
-    }
-
-    private ObjectNode applied(Patching patching, ApiObject current) {
-        try {
-            return PatchBase.apply(
-                    patching.patch(),
-                    current.tree(),
-                    resource.dependencies().schemas().find(patching.kind()));
-        } catch (PatchConflictException unfit) {
-            throw ApiErrors.notApplicable();
-        }
-    }
-
     @Override
     public ObjectNode act(
             RequestContext context,
@@ -418,7 +381,7 @@ public final class StoredResource implements Resource {
 
     /// Audits a write of the gateway itself, and names its author.
     private <T> T direct(RequestContext context, String verb, Function<Resource, T> write) {
-        return WriteAuthor.of(context.requester(), WriteAuthor.GATEWAY_CLIENT, verb)
+        return WriteAuthor.of(context.requester(), context.client(), verb)
                 .around(() -> write.apply(resource.dependencies().audit().around(this)));
     }
 }

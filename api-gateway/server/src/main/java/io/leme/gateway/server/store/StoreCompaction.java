@@ -12,12 +12,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Starts the compaction of the gateway's stores. Only the main store keeps a history.
 public final class StoreCompaction {
-    private static final Logger LOG = LoggerFactory.getLogger(StoreCompaction.class);
 
     /// For a gateway that serves the history, and leaves the compaction to others.
     private static final Duration WINDOW_REFRESH = Duration.ofMinutes(1);
@@ -39,7 +36,7 @@ public final class StoreCompaction {
         Duration interval = settings.storage().compactionInterval();
         if (!settings.api().activity().maintains() || !interval.isPositive()) {
             if (retention.isOn()) {
-                LOG.debug("This gateway does not compact, so it does not limit the history.");
+
                 closer.add(
                         PeriodicTask.start(
                                 "read-window", WINDOW_REFRESH, () -> window.refresh(main.kv())));

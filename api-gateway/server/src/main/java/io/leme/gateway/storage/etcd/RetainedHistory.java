@@ -8,21 +8,21 @@ import io.leme.client.history.Locator;
 import io.leme.client.history.Moment;
 import io.leme.client.maintenance.MemberStatus;
 import io.leme.gateway.config.HistoryRetention;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Decides how far a store with a retention is compacted, and logs why its history is shorter than
 /// the retention, once for each cause.
 ///
 /// Threads: one.
 final class RetainedHistory {
-    private static final Logger LOG = LoggerFactory.getLogger(RetainedHistory.class);
 
     /// The history may take the quota of the store divided by this.
     private static final int QUOTA_SHARE = 4;
@@ -30,12 +30,11 @@ final class RetainedHistory {
     /// From this part of its quota on, a store loses half of its history in each round.
     private static final double NEARLY_FULL = 0.75;
 
-    private static final String SHORT = "--history-retention is not met: ";
-
     private final History store;
     private final Supplier<List<MemberStatus.Size>> members;
     private final HistoryRetention retention;
     private final InstantSource clock;
+    private final Consumer<String> log;
     private final Set<String> logged = new HashSet<>();
 
     /// The oldest revision of the store in the last round.
@@ -45,7 +44,9 @@ final class RetainedHistory {
             History store,
             Supplier<List<MemberStatus.Size>> members,
             HistoryRetention retention,
-            InstantSource clock) {
+            InstantSource clock,
+            Consumer<String> log) {
+        this.log = log;
         this.store = store;
         this.members = members;
         this.retention = retention;
@@ -70,14 +71,17 @@ final class RetainedHistory {
             return withoutTimes(
                     window, "revisions get times when all members of the store are upgraded");
         }
-        long released = Math.max(byTime(), bySize(first, bounds.newest()));
+        long held = bounds.newest().historyBytes() - first.historyBytes();
+        long allowed = allowedBytes(held);
         long oldest = bounds.oldest().revision();
-        if (oldest > Math.max(knownOldest, released)) {
+        if (oldest > knownOldest && held < allowed / 2 && isRecent(first)) {
             warn(
                     "another process compacts the store. Give all gateways the same"
-                            + " flag, and turn off the compaction of kube-apiservers and of the"
-                            + " store itself");
+                            + " flag, and turn off the store's own compaction");
         }
+        // While the history fits, the revisions from before the first stamp stay too.
+        long bySize = held <= allowed ? 0 : revisionOf(Locator.historyBytes(allowed));
+        long released = Math.max(byTime(), bySize);
         long revision = Math.min(window, released);
         knownOldest = Math.max(oldest, revision);
         return revision > oldest ? OptionalLong.of(revision) : OptionalLong.empty();
@@ -96,31 +100,39 @@ final class RetainedHistory {
                 .orElse(0L);
     }
 
-    /// 0 while the history fits, so that the revisions from before the first stamp stay.
-    private long bySize(Moment first, Moment newest) {
-        long held = newest.historyBytes() - first.historyBytes();
+    /// Whether a revision is in the younger half of the retention. A gateway with the same flag
+    /// never compacts that far, even if its clock differs a little.
+    private boolean isRecent(Moment moment) {
+        Instant written = Objects.requireNonNull(moment.time());
+        return retention
+                .time()
+                .map(time -> written.isAfter(clock.instant().minus(time.dividedBy(2))))
+                .orElse(true);
+    }
+
+    /// @param held the bytes of history that the store has
+    private long allowedBytes(long held) {
         long configured = retention.bytes().orElse(Long.MAX_VALUE);
-        long allowed = configured;
-        for (MemberStatus.Size each : members.get()) {
-            if (each.quotaBytes() > 0) {
-                boolean nearlyFull = each.usedBytes() > each.quotaBytes() * NEARLY_FULL;
-                allowed =
-                        Math.min(
-                                allowed,
-                                Math.min(
-                                        each.quotaBytes() / QUOTA_SHARE,
-                                        nearlyFull ? held / 2 : Long.MAX_VALUE));
-            }
-        }
-        if (held <= allowed) {
-            return 0;
-        }
-        if (allowed < configured) {
+        long allowed =
+                members.get().stream()
+                        .mapToLong(each -> roomIn(each, held))
+                        .reduce(configured, Math::min);
+        if (allowed < Math.min(held, configured)) {
             warn(
-                    "the history is cut to a quarter of the store's quota, and further"
-                            + " while the store is nearly full");
+                    "the history is cut to a quarter of the store's quota, and"
+                            + " further while the store is nearly full");
         }
-        return revisionOf(Locator.historyBytes(allowed));
+        return allowed;
+    }
+
+    private static long roomIn(MemberStatus.Size member, long held) {
+        if (member.quotaBytes() <= 0) {
+            return Long.MAX_VALUE;
+        }
+        long share = member.quotaBytes() / QUOTA_SHARE;
+        return member.usedBytes() > member.quotaBytes() * NEARLY_FULL
+                ? Math.min(share, held / 2)
+                : share;
     }
 
     private long revisionOf(Locator locator) {
@@ -130,7 +142,7 @@ final class RetainedHistory {
 
     private void warn(String cause) {
         if (logged.add(cause)) {
-            LOG.warn("{}{}.", SHORT, cause);
+            log.accept("--history-retention is not met: " + cause + ".");
         }
     }
 }

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Takes the place of [Compactor] in a store that keeps a history. It moves the [ReadWindow] as
 /// that would, but compacts only what the retention has let go.
@@ -24,6 +26,7 @@ import java.util.stream.Stream;
 ///
 /// Threads: its own thread runs the rounds. A failed round is made up for by the next one.
 public final class RetainingCompactor {
+    private static final Logger LOG = LoggerFactory.getLogger(RetainingCompactor.class);
     private static final int ROUNDS_PER_INTERVAL = 2;
 
     private final Kv kv;
@@ -52,7 +55,11 @@ public final class RetainingCompactor {
             Runnable afterRecording) {
         var history =
                 new RetainedHistory(
-                        client.history(), () -> space(client), retention, InstantSource.system());
+                        client.history(),
+                        () -> space(client),
+                        retention,
+                        InstantSource.system(),
+                        LOG::warn);
         Duration pause = Duration.ofMillis(Math.max(1, interval.toMillis() / ROUNDS_PER_INTERVAL));
         return PeriodicTask.start(
                 "compaction",

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// request has done its share of work.
 ///
 /// Threads: that of the request.
-final class ChangeScan {
-    private static final int STORE_PAGE_BYTES = 2 << 20;
+final class ChangeListReader {
+    private static final int STORE_PAGE_BYTES = 1 << 20;
 
     /// A response of the store, as it is received and as it is decoded.
     static final int WORKSPACE_BYTES = 2 * STORE_PAGE_BYTES;
@@ -45,7 +45,7 @@ final class ChangeScan {
     private long responseBytes;
 
     /// @param limit 0 for the default
-    ChangeScan(HistorySources sources, ChangeSelector selector, long limit, Caller caller) {
+    ChangeListReader(HistorySources sources, ChangeSelector selector, long limit, Caller caller) {
         this.sources = sources;
         this.store = new StoreHistory(sources.client());
         this.selector = selector;

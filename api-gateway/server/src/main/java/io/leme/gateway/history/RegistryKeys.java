@@ -17,7 +17,7 @@ import java.util.TreeMap;
 ///
 /// Those are the keys of the served resources, and those of the form
 /// `GROUP/PLURAL/[NAMESPACE/]NAME` that a deleted CustomResourceDefinition has left in the history.
-final class KeyLayout {
+final class RegistryKeys {
     private static final String STANDARD_ROOT = "/registry";
 
     /// Built-in groups whose keys look like those of custom kinds.
@@ -35,7 +35,7 @@ final class KeyLayout {
     /// @param groups all in which it is served; events have two
     record Prefix(String key, GroupResource resource, boolean namespaced, Set<String> groups) {}
 
-    KeyLayout(HistorySources sources) {
+    RegistryKeys(HistorySources sources) {
         this.sources = sources;
         this.root = sources.root() + "/";
         for (Resource each : sources.catalog().get().all()) {
