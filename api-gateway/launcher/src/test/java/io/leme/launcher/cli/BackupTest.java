@@ -39,6 +39,15 @@ class BackupTest {
 {"spec": {"resourceAttributes": {"verb": "delete", "resource": "pods"}}}
 """;
 
+    private static final String HISTORY = "/apis/history.leme.io/v1alpha1";
+    private static final String ORPHAN_LOG =
+            HISTORY + "/changes?fieldSelector=object.name%3Dorphan";
+    private static final String SINCE_OLDEST =
+            """
+            {"apiVersion": "history.leme.io/v1alpha1", "kind": "Comparison",
+              "spec": {"from": "oldest"}}
+            """;
+
     @TempDir static Path folder;
     private static Path backup;
     private static long revision;
@@ -146,6 +155,10 @@ class BackupTest {
                 assertThat(send(client, "GET", LOG, "").body()).contains("connects to no server");
                 assertThat(send(client, "POST", REVIEWS, MAY_DELETE).body())
                         .contains("\"allowed\":true");
+                assertThat(send(client, "GET", ORPHAN_LOG, "").body())
+                        .contains("\"user\":\"leme-admin\"");
+                assertThat(send(client, "POST", HISTORY + "/comparisons", SINCE_OLDEST).body())
+                        .contains("\"orphan\"");
             }
 
             RawClient client = up(closer, data);

@@ -7,7 +7,9 @@ import io.leme.client.kv.KeyRange;
 import io.leme.client.kv.RangeOptions;
 import io.leme.common.lifecycle.Closer;
 import io.leme.fixtures.Eventually;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -41,6 +43,7 @@ class SeveralStoresTest {
                                 folder.resolve("gateway"),
                                 main.endpoint(),
                                 "--etcd-servers-overrides=" + overrides,
+                                "--history-retention=1h",
                                 "--event-ttl=10m"));
     }
 
@@ -93,6 +96,24 @@ class SeveralStoresTest {
 
         assertThat(count(second, "/registry/example.com/widgets/")).isOne();
         assertThat(count(main, "/registry/example.com/")).isZero();
+    }
+
+    @Test
+    void onlyTheMainStoreHasAHistory() throws Exception {
+        String group = "/apis/history.leme.io/v1alpha1";
+        HttpResponse<String> all = gateway.get(group + "/changes?limit=1000");
+
+        assertThat(all.body()).contains("namespaces").doesNotContain("clusterroles");
+        assertThat(all.headers().allValues("warning"))
+                .singleElement()
+                .asString()
+                .contains("--etcd-servers-overrides");
+        for (String path :
+                List.of(
+                        "/changes?fieldSelector=object.resource%3Devents",
+                        "/moments/now/objects/apis/events.k8s.io/v1/events")) {
+            assertThat(gateway.get(group + path).body()).contains("events have no history", "400");
+        }
     }
 
     /// @return its lease

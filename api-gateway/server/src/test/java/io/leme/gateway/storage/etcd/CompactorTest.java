@@ -10,8 +10,15 @@ import io.leme.client.kv.KeyRange;
 import io.leme.client.kv.Kv;
 import io.leme.client.kv.RangeOptions;
 import io.leme.fixtures.EtcdProcess;
+import io.leme.gateway.config.HistoryRetention;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -94,6 +101,33 @@ class CompactorTest {
         compactor.run();
 
         assertThat(isKept(old)).isFalse();
+    }
+
+    @Test
+    void aRetainingCompactorKeepsTheTurnAndFallsBackOnAnEtcd() {
+        List<String> log = new ArrayList<>();
+        var retention = new HistoryRetention(Optional.of(Duration.ofDays(1)), OptionalLong.empty());
+        var history =
+                new RetainedHistory(
+                        client.history(), List::of, retention, InstantSource.system(), log::add);
+        var retaining = new RetainingCompactor(kv, new ReadWindow(), history, () -> {});
+        var othersWindow = new ReadWindow();
+        var other = new Compactor(kv, othersWindow, () -> {});
+        long old = change();
+        long first = change();
+        for (int i = 0; i < 2; i++) {
+            retaining.run();
+            other.run();
+        }
+        assertThat(isKept(old)).as("after rounds of another process").isTrue();
+
+        retaining.run();
+        other.run();
+
+        assertThat(isKept(old)).isFalse();
+        assertThat(isKept(first)).isTrue();
+        assertThat(othersWindow.oldest()).isEqualTo(first);
+        assertThat(log).singleElement().asString().contains("etcd");
     }
 
     private Compactor compactor() {
