@@ -24,6 +24,7 @@ import picocli.CommandLine.Spec;
             SoakCommand.class,
             VerifyCommand.class,
             WorkloadsCommand.class,
+            HistoryCommand.class,
             CertificatesCommand.class,
             TrainCommand.class,
             TrainGatewayCommand.class,

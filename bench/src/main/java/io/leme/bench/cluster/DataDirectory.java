@@ -22,7 +22,7 @@ public final class DataDirectory {
     }
 
     /// The size of all files in the directory. Files that are deleted meanwhile may be counted.
-    static long bytes(Path directory) throws IOException {
+    public static long bytes(Path directory) throws IOException {
         var files = new FileSizeSum();
         Files.walkFileTree(directory, files);
         return files.bytes;

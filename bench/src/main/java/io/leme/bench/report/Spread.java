@@ -18,7 +18,7 @@ public record Spread(double median, double least, double greatest) {
     }
 
     /// Formats a number with about three significant digits.
-    static String format(double value) {
+    public static String format(double value) {
         if (!Double.isFinite(value)) {
             return "-";
         }

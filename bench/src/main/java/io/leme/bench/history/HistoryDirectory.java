@@ -1,0 +1,126 @@
+package io.leme.bench.history;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.leme.bench.cluster.LocalGateway;
+import io.leme.bench.gateway.BenchNamespace;
+import io.leme.bench.gateway.http.HttpConnections;
+import io.leme.bench.gateway.http.HttpConnector;
+import io.leme.bench.gateway.http.HttpProtocol;
+import io.leme.bench.gateway.http.KubeconfigFile;
+import io.leme.client.LemeClient;
+import io.leme.store.StoreServer;
+import io.leme.store.config.StoreSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
+
+/// A directory with the data of a `leme up` whose store has a long history.
+///
+/// @param javaOptions of `leme up`
+public record HistoryDirectory(Path root, List<String> javaOptions) {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final int PODS_PER_DEPLOYMENT = 50;
+    private static final int DEPLOYMENTS_PER_NAMESPACE = 10;
+
+    /// Writes the history, unless the directory has it from an earlier run.
+    public WrittenHistory prepare(HistoryPlan plan, Consumer<String> progress)
+            throws IOException, InterruptedException {
+        Path description = root.resolve("history.json");
+        if (Files.exists(description)) {
+            WrittenHistory kept = JSON.readValue(description.toFile(), WrittenHistory.class);
+            if (!kept.plan().equals(plan)) {
+                throw new IOException(root + " has another history: " + kept.plan());
+            }
+            return kept;
+        }
+        if (Files.exists(root.resolve("up"))) {
+            throw new IOException(root + " has a history that was not finished; delete it");
+        }
+        Files.createDirectories(root);
+        WrittenHistory written = write(plan, templates(plan), progress);
+        JSON.writeValue(description.toFile(), written);
+        return written;
+    }
+
+    /// The controllers are off, because they would delete pods whose nodes don't exist.
+    LocalGateway start() throws IOException, InterruptedException {
+        // Its appearance tells that the server is ready.
+        Files.deleteIfExists(root.resolve("up/kubeconfig"));
+        return LocalGateway.startWithStore(
+                root, javaOptions, "--history-retention=3650d", "--controllers=");
+    }
+
+    static HttpConnections connect(LocalGateway server) throws IOException, InterruptedException {
+        return new HttpConnector(KubeconfigFile.read(server.kubeconfig()), HttpProtocol.HTTP_2)
+                .open(1, 1);
+    }
+
+    Path store() {
+        return root.resolve("up/store");
+    }
+
+    private List<PodTemplate> templates(HistoryPlan plan) throws IOException, InterruptedException {
+        List<PodTemplate> templates = new ArrayList<>();
+        int deployments = Math.ceilDiv(plan.pods(), PODS_PER_DEPLOYMENT);
+        try (LocalGateway server = start();
+                HttpConnections api = connect(server)) {
+            while (templates.size() < deployments) {
+                BenchNamespace namespace = BenchNamespace.create(api);
+                for (int i = 0;
+                        i < DEPLOYMENTS_PER_NAMESPACE && templates.size() < deployments;
+                        i++) {
+                    templates.add(PodTemplate.create(api, namespace, templates.size()));
+                }
+            }
+        }
+        return templates;
+    }
+
+    /// Runs the store in this process, without the gateway, the network and syncs of the log.
+    private WrittenHistory write(
+            HistoryPlan plan, List<PodTemplate> templates, Consumer<String> progress)
+            throws IOException, InterruptedException {
+        try (StoreServer store =
+                StoreServer.start(
+                        storeSettings(),
+                        (reason, cause) ->
+                                progress.accept("the store halts: " + reason + ": " + cause))) {
+            store.ready().get();
+            try (LemeClient client =
+                    LemeClient.builder()
+                            .endpoints(store.openInProcess("leme-gateway"))
+                            .executor(Runnable::run)
+                            .requestTimeout(Duration.ofMinutes(1))
+                            .build()) {
+                return new HistoryWriter(client, plan, templates).write(progress);
+            }
+        } catch (ExecutionException e) {
+            throw new IOException("the store did not get ready: " + e.getCause(), e);
+        }
+    }
+
+    private StoreSettings storeSettings() {
+        String client = "http://127.0.0.1:0";
+        String peer = "http://localhost:0";
+        List<String> flags =
+                List.of(
+                        "--name=leme",
+                        "--data-dir=" + store(),
+                        "--listen-client-urls=" + client,
+                        "--advertise-client-urls=" + client,
+                        "--listen-peer-urls=" + peer,
+                        "--initial-advertise-peer-urls=" + peer,
+                        "--initial-cluster=leme=" + peer,
+                        "--initial-cluster-token=leme-up",
+                        "--warning-unary-request-duration=1m",
+                        "--snapshot-catchup-entries=0",
+                        "--unsafe-no-fsync");
+        return ((StoreSettings.Request.Start) StoreSettings.parse(flags, Map.of())).settings();
+    }
+}
