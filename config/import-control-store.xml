@@ -286,6 +286,8 @@
     <allow pkg="io.leme.wire"/>
     <allow pkg="io.leme.store.command"/>
     <allow pkg="io.leme.store.mvcc"/>
+    <!-- The client's side of a restore into a running store. -->
+    <allow class="io.leme.store.offline.prefix.TargetStore"/>
     <!-- Members are shown as they are recorded. -->
     <allow class="io.leme.store.apply.MemberRecord"/>
     <allow pkg="io.leme.store.lease"/>

@@ -6,6 +6,7 @@ import io.leme.store.offline.DataDirectoryBuilder;
 import io.leme.store.ratis.RatisNode;
 import io.leme.store.server.RatisSettingsFactory;
 import io.leme.store.storage.rocksdb.RocksBackend;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,12 @@ public final class DataDirectoryOptions {
     @Option(names = "--initial-advertise-peer-urls", description = "The member's peer URLs.")
     private @Nullable String peerUrls;
 
+    @Option(
+            names = "--up-data-dir",
+            paramLabel = "DIR",
+            description = "Make the store of `leme up --data-dir DIR`, in place of these five.")
+    private @Nullable Path upDirectory;
+
     /// Returns a builder of the data directory.
     public DataDirectoryBuilder directory() {
         StoreSettings settings = settings();
@@ -40,7 +47,9 @@ public final class DataDirectoryOptions {
     }
 
     private StoreSettings settings() {
-        List<String> flags = new ArrayList<>(List.of("--name=" + name));
+        List<String> flags =
+                new ArrayList<>(
+                        upDirectory == null ? List.of("--name=" + name) : flagsOfUp(upDirectory));
         add(flags, "data-dir", dataDirectory);
         add(flags, "initial-cluster", initialCluster);
         add(flags, "initial-cluster-token", token);
@@ -50,6 +59,16 @@ public final class DataDirectoryOptions {
             case Request.Print print ->
                     throw new IllegalStateException("nothing asked for: " + print);
         };
+    }
+
+    /// As `leme up` starts its store with its default address.
+    private static List<String> flagsOfUp(Path directory) {
+        return List.of(
+                "--name=leme",
+                "--data-dir=" + directory.resolve("store"),
+                "--initial-cluster=leme=https://localhost:2380",
+                "--initial-cluster-token=leme-up",
+                "--initial-advertise-peer-urls=https://localhost:2380");
     }
 
     private static void add(List<String> flags, String name, @Nullable String value) {

@@ -4,6 +4,8 @@ import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.storage.StorageException;
 import io.leme.store.storage.UnknownFormatException;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
 import picocli.CommandLine;
 
 /// Runs commands that work on files. Expected errors become one line of output and an exit code.
@@ -30,9 +32,18 @@ public final class OfflineCommandRunner {
                         default -> throw failure;
                     };
             String name = failed.getCommandSpec().qualifiedName();
-            System.err.println(name + ": " + failure.getMessage());
+            System.err.println(name + ": " + describe(failure));
             return status;
         });
         return line.execute(arguments);
+    }
+
+    private static String describe(Exception failure) {
+        return switch (failure) {
+            case InvalidSettingsException invalid -> String.join("\n", invalid.problems());
+            case NoSuchFileException missing -> missing.getFile() + " does not exist";
+            case AccessDeniedException denied -> "no permission for " + denied.getFile();
+            default -> String.valueOf(failure.getMessage());
+        };
     }
 }

@@ -11,7 +11,6 @@ import io.leme.store.storage.BackendFactory;
 import io.leme.store.storage.Cursor;
 import io.leme.store.storage.StateFormat;
 import io.leme.store.storage.Table;
-import io.leme.store.storage.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,20 +30,27 @@ public record SnapshotStatus(int hash, long revision, long totalKeys, long total
     public static SnapshotStatus of(
             SnapshotFile file, DataDirectoryBuilder.Source content, BackendFactory backends)
             throws IOException {
-        Path temporary = Files.createTempDirectory("leme-snapshot-");
-        try {
-            content.fill(temporary);
-            try (Backend state = backends.open(temporary)) {
-                StateFormat.check(state);
-                StateHash hash = hash(state);
-                return new SnapshotStatus(
-                        (int) (hash.hash() >>> Integer.SIZE),
-                        hash.revision(),
-                        countKeys(state),
-                        Files.size(file.path()));
-            }
-        } finally {
-            DurableFiles.deleteTree(temporary);
+        try (var work = new WorkDirectory(Path.of(System.getProperty("java.io.tmpdir")))) {
+            return of(file, content, backends, work.path());
+        }
+    }
+
+    /// The same, from `temporary`, an empty directory that the caller deletes.
+    public static SnapshotStatus of(
+            SnapshotFile file,
+            DataDirectoryBuilder.Source content,
+            BackendFactory backends,
+            Path temporary)
+            throws IOException {
+        content.fill(temporary);
+        try (Backend state = backends.open(temporary)) {
+            StateFormat.check(state);
+            StateHash hash = hash(state);
+            return new SnapshotStatus(
+                    (int) (hash.hash() >>> Integer.SIZE),
+                    hash.revision(),
+                    countKeys(state),
+                    Files.size(file.path()));
         }
     }
 

@@ -3,10 +3,13 @@ package io.leme.store.archive.bucket;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.leme.store.archive.format.ArchiveKeys;
+import io.leme.store.archive.restore.SampleArchive;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -71,6 +74,20 @@ final class S3BucketTest {
             bucket.delete(List.of("x/1/1", "x/2/4", "x/absent"));
             assertThat(names(bucket, "x/", "")).containsExactly("x/1/3", "x/3/5");
             assertThat(names(other, "x/", "")).containsExactly("x/1/1");
+        }
+    }
+
+    @Test
+    void anEncryptedArchiveIsReplayedFromIt(@TempDir Path scratch) throws IOException {
+        ArchiveKeys keys =
+                ArchiveKeys.read(Files.writeString(scratch.resolve("keys"), "A".repeat(43)));
+        try (Bucket bucket = server.open("sample")) {
+            var _ = new SampleArchive(bucket, keys, scratch, 1);
+
+            var report = SampleArchive.verify(bucket, keys, scratch).getFirst();
+
+            assertThat(report.problems()).isEmpty();
+            assertThat(report.comparedBases()).isEqualTo(2);
         }
     }
 

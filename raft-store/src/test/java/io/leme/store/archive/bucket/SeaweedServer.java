@@ -30,6 +30,7 @@ public final class SeaweedServer implements AutoCloseable {
     private static final List<String> SERVICES = List.of("s3", "master", "volume", "filer");
 
     private final Process process;
+    private final List<Integer> ports;
     private final int port;
     private final Path log;
 
@@ -37,7 +38,7 @@ public final class SeaweedServer implements AutoCloseable {
     public SeaweedServer(Path directory) throws IOException {
         Programs.require("weed");
         System.setProperty("aws.disableEc2Metadata", "true");
-        List<Integer> ports = FreePorts.take(2 * SERVICES.size());
+        ports = FreePorts.take(2 * SERVICES.size());
         port = ports.getFirst();
         log = directory.resolve("weed.log");
         var builder =
@@ -123,5 +124,11 @@ public final class SeaweedServer implements AutoCloseable {
     @Override
     public void close() {
         process.destroyForcibly().onExit().join();
+        for (int i = 0; i < SERVICES.size(); i++) {
+            // No flag moves these sockets.
+            String socket =
+                    "seaweedfs-%s-grpc-%d.sock".formatted(SERVICES.get(i), ports.get(2 * i + 1));
+            var _ = Path.of("/tmp", socket).toFile().delete();
+        }
     }
 }

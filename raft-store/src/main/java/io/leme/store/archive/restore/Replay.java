@@ -1,0 +1,153 @@
+package io.leme.store.archive.restore;
+
+import io.leme.store.archive.format.BadPieceException;
+import io.leme.store.archive.format.SegmentName;
+import io.leme.store.base.MalformedBytesException;
+import io.leme.store.consensus.CommittedEntry;
+import io.leme.store.mvcc.revision.StatePosition;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Applies the segments of a timeline to a state until it is that of a moment.
+final class Replay {
+    /// Segments overlap only around a change of the leader. So one that covers a hole is near it.
+    private static final int MAX_SEGMENTS_AFTER_HOLE = 256;
+
+    private final TimelineContents timeline;
+    private final ReplayedState state;
+    private final RestorePoint point;
+    private final RestoreLog log;
+    private final StatePosition base;
+
+    /// Those since the last entry that was applied.
+    private final List<SegmentName> unusable = new ArrayList<>();
+
+    private Optional<String> damage = Optional.empty();
+    private boolean sawLaterTime;
+
+    Replay(TimelineContents timeline, ReplayedState state, RestorePoint point, RestoreLog log) {
+        this.timeline = timeline;
+        this.state = state;
+        this.point = point;
+        this.log = log;
+        this.base = state.position();
+    }
+
+    /// @throws IOException when the moment can't be reached
+    void run(ArchiveReader archive) throws IOException {
+        if (!hasArrived()) {
+            archive.segmentsAfter(timeline.timeline(), base.appliedIndex(), this::take);
+        }
+        StatePosition reached = state.position();
+        if (point instanceof RestorePoint.AtTime
+                && !reached.hasTime()
+                && reached.revision() > base.revision()) {
+            throw refusal(
+                    "revisions %d to %d have no time; use --at-revision"
+                            .formatted(base.revision() + 1, reached.revision()));
+        }
+        if (!hasArrived() && !isWithinEnd()) {
+            throw refusal(
+                    "%s. The last state before that is %s"
+                            .formatted(
+                                    obstacle().orElse("the archive ends earlier"),
+                                    log.moment(reached.revision(), state.revisionMillis())));
+        }
+    }
+
+    private boolean take(ArchiveReader.PendingSegment segment) throws IOException {
+        SegmentName name = segment.name();
+        long applied = state.applied().index();
+        if (name.last() <= applied) {
+            return true;
+        }
+        if (name.first() <= applied + 1) {
+            try {
+                apply(name, state.next(name, segment.await()));
+                return !hasArrived();
+            } catch (BadPieceException bad) {
+                damage.ifPresent(this::warn);
+                damage = Optional.ofNullable(bad.getMessage());
+            }
+        }
+        unusable.add(name);
+        return unusable.size() < MAX_SEGMENTS_AFTER_HOLE;
+    }
+
+    private void apply(SegmentName name, List<CommittedEntry> entries) throws BadPieceException {
+        try {
+            for (int i = 0; i < entries.size() && !hasArrived(); i++) {
+                apply(entries.get(i));
+            }
+        } catch (MalformedBytesException unknown) {
+            throw new BadPieceException(
+                    name.toString(), "cannot be applied: " + unknown.getMessage());
+        }
+        damage.ifPresent(this::warn);
+        damage = Optional.empty();
+        unusable.clear();
+        log.progress(state.position());
+    }
+
+    private void apply(CommittedEntry entry) {
+        switch (point) {
+            case RestorePoint.End _ -> state.apply(entry);
+            case RestorePoint.AtRevision(long revision) -> state.applyUpTo(entry, revision);
+            case RestorePoint.AtTime(long millis) -> {
+                sawLaterTime = state.timeOf(entry) > millis;
+                if (!sawLaterTime) {
+                    state.apply(entry);
+                }
+            }
+        }
+    }
+
+    private void warn(String problem) {
+        log.line("warning: " + problem);
+    }
+
+    private boolean hasArrived() {
+        return sawLaterTime
+                || (point instanceof RestorePoint.AtRevision(long revision)
+                        && state.position().revision() == revision);
+    }
+
+    /// Whether the state is that of the moment, although no later entry has shown it.
+    private boolean isWithinEnd() {
+        return switch (point) {
+            case RestorePoint.End _ -> obstacle().isEmpty();
+            case RestorePoint.AtRevision _ -> false;
+            case RestorePoint.AtTime(long millis) ->
+                    millis <= timeline.unchangedUntil(state.applied().index())
+                            || (obstacle().isEmpty()
+                                    && millis
+                                            <= Math.max(
+                                                    timeline.endMillis(),
+                                                    state.position().timeMillis()));
+        };
+    }
+
+    /// Why no further entry could be applied; empty at the end of the timeline.
+    private Optional<String> obstacle() {
+        long applied = state.applied().index();
+        long lastMissing =
+                unusable.stream()
+                        .mapToLong(name -> name.first() - 1)
+                        .min()
+                        .orElse(timeline.endIndex());
+        return damage.or(() -> timeline.gapAfter(applied).map(gap -> "there is " + log.gap(gap)))
+                .or(() ->
+                        lastMissing > applied
+                                ? Optional.of(
+                                        MissingEntries.text(
+                                                timeline.timeline(), applied + 1, lastMissing))
+                                : Optional.empty());
+    }
+
+    private IOException refusal(String reason) {
+        return TimelineChoice.refusal(
+                "cannot reach " + log.point(point) + ": " + reason, List.of(timeline), log);
+    }
+}

@@ -1,0 +1,58 @@
+package io.leme.store.archive.restore;
+
+import io.leme.common.time.HumanTime;
+import io.leme.store.archive.format.Head;
+import io.leme.store.command.Envelope;
+import io.leme.store.mvcc.revision.StatePosition;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.function.Consumer;
+
+/// Tells the operator what is being read. Used by one thread.
+public final class RestoreLog {
+    private static final long PROGRESS_NANOS = Duration.ofSeconds(2).toNanos();
+
+    private final ZoneId zone;
+    private final Consumer<String> lines;
+    private long lastNanos = System.nanoTime();
+
+    /// @param zone in which times are written
+    public RestoreLog(ZoneId zone, Consumer<String> lines) {
+        this.zone = zone;
+        this.lines = lines;
+    }
+
+    void line(String text) {
+        lastNanos = System.nanoTime();
+        lines.accept(text);
+    }
+
+    /// Writes a line unless there was one lately.
+    void progress(StatePosition reached) {
+        if (System.nanoTime() - lastNanos >= PROGRESS_NANOS) {
+            line("replayed to " + moment(reached.revision(), reached.timeMillis()));
+        }
+    }
+
+    String time(long millis) {
+        return HumanTime.format(Instant.ofEpochMilli(millis), zone);
+    }
+
+    String moment(long revision, long millis) {
+        return "revision " + revision + (millis == Envelope.NO_TIME ? "" : " at " + time(millis));
+    }
+
+    String point(RestorePoint point) {
+        return switch (point) {
+            case RestorePoint.End _ -> "the end of the archive";
+            case RestorePoint.AtTime(long millis) -> time(millis);
+            case RestorePoint.AtRevision(long revision) -> "revision " + revision;
+        };
+    }
+
+    String gap(Head.Gap gap) {
+        return "a gap from %s to %s, whose log entries %d to %d were never archived"
+                .formatted(time(gap.fromMillis()), time(gap.toMillis()), gap.first(), gap.last());
+    }
+}

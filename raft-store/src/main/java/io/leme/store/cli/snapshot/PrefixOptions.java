@@ -1,0 +1,144 @@
+package io.leme.store.cli.snapshot;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.leme.store.base.Bytes;
+import io.leme.store.offline.DataDirectoryBuilder;
+import io.leme.store.offline.prefix.KeyAction;
+import io.leme.store.offline.prefix.PrefixRestore;
+import io.leme.store.offline.prefix.TargetStore;
+import io.leme.store.rpc.RemoteTargetStore;
+import io.leme.store.storage.StateFormat;
+import io.leme.store.storage.rocksdb.RocksBackend;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// The options of `restore --prefix`, and its dialogue with the operator.
+final class PrefixOptions {
+    @Option(
+            names = "--prefix",
+            description = "Write the keys with this prefix into a store that runs.")
+    private @Nullable String prefix;
+
+    @Option(
+            names = {"--endpoint", "--endpoints"},
+            paramLabel = "URL",
+            description = "A member of that store.")
+    private @Nullable URI endpoint;
+
+    @Option(names = "--delete-newer", description = "Also delete the keys that the backup lacks.")
+    private boolean deleteNewer;
+
+    @Option(
+            names = "--regrant-leases",
+            description = "Grant leases again that have ended, to restore their keys.")
+    private boolean regrantLeases;
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Write without asking.")
+    private boolean confirmed;
+
+    @Mixin private ClientOptions client = new ClientOptions();
+
+    boolean isGiven() {
+        return prefix != null;
+    }
+
+    /// Returns whether all that the plan had was written.
+    ///
+    /// @param work an empty directory
+    boolean restore(DataDirectoryBuilder.Source source, Path work) throws IOException {
+        var request =
+                new PrefixRestore.Request(
+                        Bytes.utf8(Objects.requireNonNull(prefix)), deleteNewer, regrantLeases);
+        try (var target = new RemoteTargetStore(client.member(Objects.requireNonNull(endpoint)))) {
+            Path files = Files.createDirectory(work.resolve("state"));
+            source.fill(files);
+            try (RocksBackend state = RocksBackend.open(files)) {
+                StateFormat.check(state);
+                var restore = new PrefixRestore(state, target, request, work.resolve("plan"));
+                showPlan(restore);
+                if (restore.plannedWrites() == 0) {
+                    System.out.println("nothing to write");
+                    return true;
+                }
+                return isConfirmed() && carryOut(restore);
+            }
+        }
+    }
+
+    private static void showPlan(PrefixRestore restore) throws IOException {
+        Map<KeyAction, Long> counts = new EnumMap<>(KeyAction.class);
+        restore.plan((key, action) -> {
+            counts.merge(action, 1L, Long::sum);
+            if (action != KeyAction.UNCHANGED) {
+                System.out.println(action.label() + " " + key);
+            }
+        });
+        System.out.println(
+                "plan: "
+                        + (counts.isEmpty()
+                                ? "no key has this prefix"
+                                : counts.entrySet().stream()
+                                        .map(count ->
+                                                count.getValue() + " " + count.getKey().label())
+                                        .collect(Collectors.joining(", "))));
+        if (counts.containsKey(KeyAction.KEEP_NEWER)) {
+            System.out.println("--delete-newer would delete the keys that were created later");
+        }
+        if (counts.containsKey(KeyAction.SKIP_EXPIRED)) {
+            System.out.println("--regrant-leases would restore the keys whose lease has ended");
+        }
+    }
+
+    private boolean isConfirmed() throws IOException {
+        if (confirmed) {
+            return true;
+        }
+        System.out.print("Make these changes to " + endpoint + "? [y/N] ");
+        System.out.flush();
+        String answer = new BufferedReader(new InputStreamReader(System.in, UTF_8)).readLine();
+        if (answer != null && answer.strip().matches("(?i)y|yes")) {
+            return true;
+        }
+        System.out.println(
+                answer == null
+                        ? "\nnothing was written; --yes writes without asking"
+                        : "nothing was written");
+        return false;
+    }
+
+    private static boolean carryOut(PrefixRestore restore) throws IOException {
+        try {
+            restore.carryOut((key, outcome) ->
+                    System.out.println(
+                            "left out (%s since the plan) %s"
+                                    .formatted(
+                                            outcome == TargetStore.Outcome.LEASE_GONE
+                                                    ? "its lease has ended"
+                                                    : "changed",
+                                            key)));
+        } catch (IOException failure) {
+            throw new IOException(
+                    failure.getMessage()
+                            + "\nAt least %d of %d changes were made; a new run plans the rest."
+                                    .formatted(restore.written(), restore.plannedWrites()),
+                    failure);
+        }
+        System.out.println(
+                "made %d of %d changes".formatted(restore.written(), restore.plannedWrites()));
+        return restore.written() == restore.plannedWrites();
+    }
+}

@@ -1,0 +1,72 @@
+package io.leme.store.cli.snapshot;
+
+import io.leme.store.archive.restore.ArchiveReader;
+import io.leme.store.archive.restore.ArchiveVerifier;
+import io.leme.store.offline.SnapshotFile;
+import io.leme.store.offline.SnapshotStatus;
+import io.leme.store.offline.WorkDirectory;
+import io.leme.store.storage.rocksdb.RocksBackend;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/// `leme snapshot verify`.
+@Command(
+        name = "verify",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Reads all of a snapshot or an archive, and prints what can be restored from it.",
+            "Names each piece that is damaged or missing, and then exits with 1."
+        })
+public final class VerifyCommand implements Callable<Integer> {
+    @Spec private CommandSpec spec = CommandSpec.create();
+    @Mixin private BackupOptions backup = new BackupOptions();
+
+    @Override
+    public Integer call() throws IOException {
+        new OptionRules(spec).need("--archive", "--archive-key-file", "--timeline");
+        Optional<SnapshotFile> snapshot = backup.snapshot();
+        try (WorkDirectory work = backup.workDirectory()) {
+            return snapshot.isPresent()
+                    ? verify(snapshot.get(), work.path())
+                    : verifyArchive(work.path());
+        }
+    }
+
+    private static int verify(SnapshotFile file, Path work) throws IOException {
+        var status =
+                SnapshotStatus.of(file, SnapshotContent.of(file, false), RocksBackend::open, work);
+        System.out.println(
+                "%s is whole: revision %d, %d keys"
+                        .formatted(file.path(), status.revision(), status.totalKeys()));
+        return 0;
+    }
+
+    private int verifyArchive(Path work) throws IOException {
+        int problems = 0;
+        try (ArchiveReader archive = backup.openArchive()) {
+            for (var report :
+                    new ArchiveVerifier(archive, RocksBackend::open, BackupOptions.log())
+                            .verify(work)) {
+                System.out.println("timeline " + report.timeline());
+                System.out.println(
+                        "  bases: %d, of which %d equal a replay; segments: %d"
+                                .formatted(
+                                        report.bases(), report.comparedBases(), report.segments()));
+                report.restorable().forEach(span -> System.out.println("  restorable " + span));
+                report.problems().forEach(problem -> System.out.println("  problem: " + problem));
+                problems += report.problems().size();
+            }
+        }
+        System.out.println(
+                problems == 0
+                        ? "the archive is whole"
+                        : "the archive is not whole; problems: " + problems);
+        return problems == 0 ? 0 : 1;
+    }
+}

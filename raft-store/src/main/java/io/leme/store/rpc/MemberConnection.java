@@ -1,0 +1,104 @@
+package io.leme.store.rpc;
+
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.StatusRuntimeException;
+import io.grpc.netty.GrpcSslContexts;
+import io.grpc.netty.NettyChannelBuilder;
+import io.leme.store.config.SocketUrl;
+import io.leme.store.rpc.call.CallerCredentials;
+import io.leme.store.tls.RestrictedTrustManager;
+import io.leme.wire.rpc.AuthGrpc;
+import io.leme.wire.rpc.AuthenticateRequest;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioDomainSocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.ssl.SslContextBuilder;
+import java.io.IOException;
+import java.net.UnixDomainSocketAddress;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+/// The connection of a command to one member.
+final class MemberConnection implements AutoCloseable {
+    private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(10);
+
+    private final SnapshotDownload.Member member;
+    private final EventLoopGroup loop =
+            new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+    private final ManagedChannel channel;
+
+    /// Connects with the first call.
+    MemberConnection(SnapshotDownload.Member member) throws IOException {
+        this.member = member;
+        try {
+            this.channel = open();
+        } catch (IOException | RuntimeException failure) {
+            var _ = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+            throw failure;
+        }
+    }
+
+    ManagedChannel channel() {
+        return channel;
+    }
+
+    IOException failure(StatusRuntimeException refused) {
+        return new IOException(member.endpoint() + ": " + refused.getMessage(), refused);
+    }
+
+    /// Returns the headers for calls: a new token, if there is an account.
+    Metadata logIn() {
+        Metadata metadata = new Metadata();
+        member.account()
+                .ifPresent(account ->
+                        metadata.put(
+                                CallerCredentials.TOKEN,
+                                AuthGrpc.newBlockingStub(channel)
+                                        .withDeadlineAfter(
+                                                LOGIN_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                                        .authenticate(
+                                                AuthenticateRequest.newBuilder()
+                                                        .setName(account.user())
+                                                        .setPassword(account.password())
+                                                        .build())
+                                        .getToken()));
+        return metadata;
+    }
+
+    private ManagedChannel open() throws IOException {
+        var socket = new SocketUrl(member.endpoint());
+        NettyChannelBuilder builder =
+                NettyChannelBuilder.forAddress(ListenSocket.address(member.endpoint()))
+                        .eventLoopGroup(loop);
+        if (socket.unixPath().isPresent()) {
+            builder.channelType(NioDomainSocketChannel.class, UnixDomainSocketAddress.class)
+                    .withOption(ChannelOption.SO_KEEPALIVE, null)
+                    .overrideAuthority("localhost");
+        } else {
+            builder.channelType(NioSocketChannel.class);
+        }
+        if (!socket.isSecure()) {
+            return builder.usePlaintext().build();
+        }
+        try {
+            SslContextBuilder tls = GrpcSslContexts.forClient();
+            tls.trustManager(RestrictedTrustManager.ofServers(member.authority()));
+            if (member.certificate().isPresent()) {
+                tls.keyManager(member.certificate().get().keyManager());
+            }
+            return builder.sslContext(tls.build()).build();
+        } catch (IllegalArgumentException unusable) {
+            throw new IOException("cannot use the certificates: " + unusable.getMessage());
+        }
+    }
+
+    @Override
+    public void close() {
+        channel.shutdownNow();
+        var _ = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    }
+}

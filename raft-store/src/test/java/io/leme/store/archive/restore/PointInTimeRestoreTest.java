@@ -1,0 +1,166 @@
+package io.leme.store.archive.restore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.leme.store.apply.Applier;
+import io.leme.store.apply.ApplyObserver;
+import io.leme.store.archive.bucket.FolderBucket;
+import io.leme.store.archive.format.Head;
+import io.leme.store.archive.format.PieceCipher;
+import io.leme.store.archive.format.Timeline;
+import io.leme.store.archive.restore.RestorePoint.AtRevision;
+import io.leme.store.archive.restore.RestorePoint.AtTime;
+import io.leme.store.archive.restore.RestorePoint.End;
+import io.leme.store.mvcc.hash.StateHash;
+import io.leme.store.storage.HeapBackend;
+import io.leme.store.storage.files.StateDirectory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+final class PointInTimeRestoreTest {
+    private final List<String> lines = new ArrayList<>();
+    private Optional<Timeline> chosen = Optional.empty();
+
+    @TempDir private Path scratch;
+    @TempDir private Path folder;
+    private SampleArchive sample;
+
+    @BeforeEach
+    void write() throws IOException {
+        sample = new SampleArchive(new FolderBucket(folder), PieceCipher.NONE, scratch, 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"500, 0", "2999, 2", "3000, 3", "5499, 5", "5500, 5", "9800, 9", "15000, 12"})
+    void aTimeGivesTheStateAfterTheLastEntryThatIsNotLater(long millis, int entry)
+            throws IOException {
+        assertThat(restore(new AtTime(millis))).isEqualTo(sample.hashes.get(entry));
+    }
+
+    @Test
+    void aRevisionMayBeWithinAnEntry() throws IOException {
+        assertThat(restore(new AtRevision(13))).isEqualTo(sample.hashes.get(6));
+
+        StateHash within = restore(new AtRevision(12));
+
+        assertThat(within.revision()).isEqualTo(12);
+        assertThat(within.compactRevision()).isEqualTo(10);
+        assertThat(lines)
+                .endsWith(
+                        "reading " + sample.base(1),
+                        "reached revision 12 at 1970-01-01T00:00:06.000Z");
+    }
+
+    @Test
+    void aMomentOutsideIsRefusedWithWhatThereIs() {
+        String contents = "from revision 1 at 1970-01-01T00:00:00.500Z to 1970-01-01T00:00:15.000Z";
+
+        assertRefused(new AtTime(499), "is before the archive", contents);
+        assertRefused(new AtTime(15_001), "the archive ends earlier", contents);
+        assertRefused(new AtRevision(26), "is revision 25 at", contents);
+    }
+
+    @Test
+    void theMomentsAroundAGapCanBeRestored() throws IOException {
+        Files.delete(folder.resolve(sample.segment(7)));
+        sample.writeHead(3, new Head.Gap(7, 8, 6200, 8500));
+
+        assertThat(restore(new AtTime(6200))).isEqualTo(sample.hashes.get(6));
+        assertRefused(new AtTime(6201), "there is a gap from 1970-01-01T00:00:06.200Z to");
+        assertRefused(new AtRevision(15), "there is a gap");
+        assertThat(restore(new AtTime(8500))).isEqualTo(sample.hashes.get(8));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aBadBaseIsNamedAndAnOlderOneUsed(Damage damage) throws IOException {
+        damage.strike(folder.resolve(sample.base(2)), folder.resolve(sample.base(1)));
+
+        assertThat(restore(new End())).isEqualTo(sample.hashes.getLast());
+        assertThat(lines.get(1)).startsWith("warning: " + sample.base(2)).contains(damage.words);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aBadSegmentNeverGivesAnEarlierState(Damage damage) throws IOException {
+        for (int first : List.of(3, 11)) {
+            damage.strike(folder.resolve(sample.segment(first)), folder.resolve(sample.segment(1)));
+        }
+        boolean removed = damage == Damage.REMOVED;
+
+        assertRefused(
+                new AtTime(2500),
+                removed ? "entries 3 to 4" : sample.segment(3),
+                "is revision 5 at");
+        assertRefused(new End(), removed ? "entries 11 to 12" : sample.segment(11));
+        assertRefused(new AtTime(14_000), "is revision 21 at");
+        assertThat(restore(new AtTime(9000))).isEqualTo(sample.hashes.get(9));
+    }
+
+    @Test
+    void anOverlappingSegmentStandsInForADamagedOne() throws IOException {
+        Files.write(folder.resolve(sample.segment(9)), new byte[100]);
+        sample.writeSegment(8, 12, 3);
+        Files.delete(folder.resolve(sample.head()));
+
+        assertThat(restore(new End())).isEqualTo(sample.hashes.getLast());
+        assertThat(String.join("\n", lines))
+                .contains("has no head", sample.segment(9) + " is damaged");
+    }
+
+    @Test
+    void oneOfSeveralTimelinesHasToBeChosen() throws IOException {
+        var other = new SampleArchive(new FolderBucket(folder), PieceCipher.NONE, scratch, 2);
+
+        for (RestorePoint point : List.of(new End(), new AtTime(3000), new AtRevision(7))) {
+            assertRefused(
+                    point, "--timeline", sample.timeline.toString(), other.timeline.toString());
+        }
+        chosen = Optional.of(other.timeline);
+        assertThat(restore(new AtTime(3000))).isEqualTo(other.hashes.get(3));
+    }
+
+    private void assertRefused(RestorePoint point, String... words) {
+        assertThatThrownBy(() -> restore(point))
+                .isInstanceOf(IOException.class)
+                .hasMessageContainingAll(words);
+    }
+
+    private StateHash restore(RestorePoint point) throws IOException {
+        Path root = Files.createTempDirectory(scratch, "restored");
+        Path files = Files.createDirectory(new StateDirectory(root).current());
+        try (var archive = new ArchiveReader(new FolderBucket(folder), PieceCipher.NONE, chosen)) {
+            new PointInTimeRestore(
+                            archive,
+                            point,
+                            HeapBackend::open,
+                            new RestoreLog(ZoneOffset.UTC, this::note))
+                    .fill(files);
+        } catch (IOException refused) {
+            assertThat(files).isEmptyDirectory();
+            throw refused;
+        }
+        try (var state = new Applier(root, HeapBackend::open, ApplyObserver.NONE)) {
+            return state.stateHash();
+        }
+    }
+
+    private void note(String line) {
+        // Progress shows only on a slow machine.
+        if (!line.startsWith("replayed")) {
+            lines.add(line);
+        }
+    }
+}

@@ -1,0 +1,158 @@
+package io.leme.store.conformance.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.leme.fixtures.Eventually;
+import io.leme.fixtures.LongTests;
+import io.leme.store.apply.Applier;
+import io.leme.store.apply.ApplyObserver;
+import io.leme.store.base.KeyInterval;
+import io.leme.store.cli.snapshot.CommandRun;
+import io.leme.store.command.Range;
+import io.leme.store.conformance.process.Answer;
+import io.leme.store.conformance.process.Cluster;
+import io.leme.store.conformance.process.ClusterPlan;
+import io.leme.store.conformance.process.Member;
+import io.leme.store.conformance.process.Program;
+import io.leme.store.mvcc.ReadView;
+import io.leme.store.storage.files.DurableFiles;
+import io.leme.store.storage.rocksdb.RocksBackend;
+import io.leme.wire.history.HistoryGrpc;
+import io.leme.wire.history.LocateRequest;
+import io.leme.wire.history.LocateResponse;
+import io.leme.wire.rpc.CompactionRequest;
+import io.leme.wire.rpc.KVGrpc;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Under load and with killed leaders, a restore gives what the cluster had at that moment.
+@Tag("process")
+final class PointInTimeTest {
+    private static final int MOMENTS = 20;
+    private static final Set<Integer> KILLS = Set.of(6, 13);
+
+    private final long seed = Long.getLong("leme.seed", 1);
+    private final Random random = new Random(seed);
+    private final WatchedHistory history = new WatchedHistory();
+
+    /// The revision that the running cluster has named for each time.
+    private final NavigableMap<Long, Long> moments = new TreeMap<>();
+
+    @TempDir private Path directory;
+
+    @Test
+    void restoresToRandomMomentsGiveTheKeysOfEach() throws IOException {
+        LongTests.require();
+        Files.writeString(directory.resolve("keys"), "A".repeat(43));
+        var plan =
+                ClusterPlan.of(Program.LEME, 3)
+                        .withFlags(
+                                "--archive-url=" + directory.resolve("archive"),
+                                keys(),
+                                "--archive-base-interval=2s",
+                                "--heartbeat-interval=100",
+                                "--election-timeout=1000");
+        try (var cluster = Cluster.start(plan, "point-in-time")) {
+            Eventually.eventually(() -> verify().exitCode() == 0);
+            try (var load = new MixedLoad(cluster.members(), random)) {
+                recordMoments(cluster, load);
+            }
+            long last = locate(cluster, 0).getNewest().getRevision();
+            Eventually.eventually(() ->
+                    restore("--at-revision=" + last, directory.resolve("last")).exitCode() == 0);
+        }
+
+        assertThat(verify().outputWith(0))
+                .containsOnlyOnce("timeline ")
+                .containsOnlyOnce("restorable")
+                .doesNotContain("of which 0");
+        assertThat(moments).hasSize(MOMENTS);
+        moments.forEach((millis, revision) ->
+                assertRestores("--at=" + Instant.ofEpochMilli(millis), revision));
+        random.longs(5, 2, moments.lastEntry().getValue())
+                .forEach(revision -> assertRestores("--at-revision=" + revision, revision));
+    }
+
+    /// Each moment is a random time since the one before, so some are those without a leader.
+    private void recordMoments(Cluster cluster, MixedLoad load) {
+        load.awaitAnswers(50);
+        long previous = locate(cluster, 0).getNewest().getStamp().getTimeMillis();
+        for (int round = 0; round < MOMENTS; round++) {
+            if (KILLS.contains(round)) {
+                Member leader = cluster.awaitLeader();
+                leader.kill();
+                cluster.awaitLeader();
+                leader.start();
+            }
+            load.awaitAnswers(50 + random.nextInt(100));
+            long millis =
+                    random.nextLong(
+                            previous + 1, Math.max(previous + 2, System.currentTimeMillis()));
+            long revision = locate(cluster, millis).getFound().getRevision();
+            moments.put(millis, revision);
+            previous = millis;
+            history.catchUp(cluster.awaitLeader(), revision);
+            if (round % 3 == 2) {
+                var compaction = CompactionRequest.newBuilder().setRevision(revision - 20).build();
+                cluster.awaitLeader().client().call(KVGrpc.getCompactMethod(), compaction);
+            }
+        }
+    }
+
+    /// Waits for a later revision, because until then a write of that time may still come.
+    private static LocateResponse locate(Cluster cluster, long millis) {
+        var request = LocateRequest.newBuilder().setTimeMillis(millis).build();
+        return Eventually.poll(
+                Duration.ofMinutes(2),
+                () -> "a revision after " + millis,
+                () ->
+                        cluster.awaitLeader().client().call(HistoryGrpc.getLocateMethod(), request)
+                                                instanceof
+                                                Answer.Given<LocateResponse>(LocateResponse found)
+                                        && found.getNewest().getStamp().getTimeMillis() > millis
+                                ? Optional.of(found)
+                                : Optional.empty());
+    }
+
+    private void assertRestores(String moment, long revision) {
+        Path target = directory.resolve("restored");
+        restore(moment, target).outputWith(0);
+        try (var state =
+                        new Applier(
+                                target.resolve("state"), RocksBackend::open, ApplyObserver.NONE);
+                ReadView view = state.open()) {
+            assertThat(view.revision()).as("%s with seed %d", moment, seed).isEqualTo(revision);
+            assertThat(view.range(Range.of(KeyInterval.EVERYTHING)).kvs())
+                    .as("%s with seed %d", moment, seed)
+                    .isEqualTo(history.keysAt(revision));
+        }
+        DurableFiles.deleteTree(target);
+    }
+
+    private CommandRun restore(String moment, Path target) {
+        return CommandRun.restore(archive(), keys(), moment, "--data-dir=" + target);
+    }
+
+    private CommandRun verify() {
+        return CommandRun.verify(archive(), keys());
+    }
+
+    private String archive() {
+        return "--archive=" + directory.resolve("archive");
+    }
+
+    private String keys() {
+        return "--archive-key-file=" + directory.resolve("keys");
+    }
+}
