@@ -2,6 +2,10 @@ package io.leme.store.server;
 
 import io.leme.store.apply.AlarmTable;
 import io.leme.store.apply.StateRestore;
+import io.leme.store.archive.restore.ArchiveReader;
+import io.leme.store.archive.restore.PointInTimeRestore;
+import io.leme.store.archive.restore.RestoreLog;
+import io.leme.store.archive.restore.RestorePoint;
 import io.leme.store.auth.AuthState;
 import io.leme.store.auth.AuthTable;
 import io.leme.store.command.SwitchAlarm;
@@ -17,11 +21,14 @@ import io.leme.store.storage.rocksdb.RocksBackend;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.Optional;
 
-/// Makes a data directory in which to look at a backup: a snapshot of an etcd or of this store, or
-/// the database of a stopped etcd. Users and roles of the store are left out, because whoever has
-/// the file can read all of it, and so are its alarms, which would refuse requests. The file is
-/// only read.
+/// Makes a data directory in which to look at a backup: a snapshot of an etcd or of this store, the
+/// database of a stopped etcd, or an archive. Users and roles of the store are left out, because
+/// whoever has the file can read all of it, and so are its alarms, which would refuse requests. The
+/// file is only read.
 public final class BackupImport {
     /// A database consists of whole pages; a snapshot has a checksum after them.
     private static final int PAGE_BYTES = 4096;
@@ -37,6 +44,41 @@ public final class BackupImport {
                 snapshot.isDatabase()
                         ? new EtcdSnapshot(snapshot, hasChecksum, RocksBackend::open)
                         : snapshot::unpack;
+        build(settings, content);
+    }
+
+    /// The same for a moment of an archive.
+    ///
+    /// @param time empty for the end of the archive
+    /// @throws IOException if the archive can't be read, or does not hold the moment
+    public static void runOnArchive(
+            StoreSettings settings,
+            String url,
+            Optional<Instant> time,
+            Optional<Path> keyFile,
+            Optional<String> timeline)
+            throws IOException {
+        RestorePoint point =
+                time.isPresent()
+                        ? new RestorePoint.AtTime(time.get().toEpochMilli())
+                        : new RestorePoint.End();
+        var log = new RestoreLog(ZoneId.systemDefault(), System.err::println);
+        try (ArchiveReader archive = open(url, keyFile, timeline)) {
+            build(settings, new PointInTimeRestore(archive, point, RocksBackend::open, log));
+        }
+    }
+
+    private static ArchiveReader open(String url, Optional<Path> keyFile, Optional<String> timeline)
+            throws IOException {
+        try {
+            return ArchiveReader.open(url, keyFile, timeline);
+        } catch (IllegalArgumentException malformed) {
+            throw new IOException(malformed.getMessage(), malformed);
+        }
+    }
+
+    private static void build(StoreSettings settings, DataDirectoryBuilder.Source content)
+            throws IOException {
         new DataDirectoryBuilder(
                         settings,
                         RocksBackend::open,

@@ -6,13 +6,13 @@ import io.leme.gateway.server.AdvertisedAddress;
 import io.leme.gateway.server.StartupException;
 import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.flag.UpSettings;
+import io.leme.launcher.flag.backup.UpBackup;
 import io.leme.store.StoreServer;
 import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.server.BackupImport;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +67,7 @@ public final class EmbeddedStore {
     }
 
     /// The marker comes first, so that no later start takes the copy for a cluster of its own.
-    private static void importBackup(Path file, UpDataDirectory data, StoreSettings store)
+    private static void importBackup(UpBackup backup, UpDataDirectory data, StoreSettings store)
             throws IOException {
         if (Files.exists(data.store())) {
             throw new StartupException(
@@ -75,9 +75,18 @@ public final class EmbeddedStore {
                                     + " --from to open that store")
                             .formatted(data.root()));
         }
-        Files.writeString(data.backupMarker(), file + "\n");
+        Files.writeString(data.backupMarker(), backup.location() + "\n");
         try {
-            BackupImport.run(store, file);
+            switch (backup) {
+                case UpBackup.OfSnapshot snapshot -> BackupImport.run(store, snapshot.file());
+                case UpBackup.OfArchive archive ->
+                        BackupImport.runOnArchive(
+                                store,
+                                archive.url(),
+                                archive.time(),
+                                archive.keyFile(),
+                                archive.timeline());
+            }
         } catch (IOException e) {
             Files.delete(data.backupMarker());
             throw new StartupException("--from: " + e.getMessage(), e);

@@ -4,6 +4,8 @@ import io.leme.gateway.config.Activity;
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.EncryptionSettings;
 import io.leme.gateway.config.serving.BrowserSettings;
+import io.leme.launcher.flag.backup.FromOptions;
+import io.leme.launcher.flag.backup.UpBackup;
 import io.leme.launcher.flag.option.FlagChecks;
 import io.leme.launcher.flag.option.Option;
 import io.leme.launcher.flag.option.OptionHelpText;
@@ -55,13 +57,6 @@ final class UpOptions {
                     "true",
                     "Serve the console for browsers, and print a link that signs in"
                             + " once as the administrator.");
-    private static final Option FROM =
-            new Option(
-                    "--from",
-                    "FILE",
-                    "Serve a copy of a cluster's backup, a snapshot of etcd or Leme. No"
-                            + " controller runs unless --controllers or --nodes is given. The"
-                            + " copy is in memory unless --data-dir is given.");
     private static final Option CALL_SERVERS =
             Option.ofSwitch(
                     "--call-servers",
@@ -95,11 +90,11 @@ final class UpOptions {
                                     EXIT_ON_STDIN_CLOSE,
                                     SIMULATION_API,
                                     CONSOLE,
-                                    FROM,
                                     CALL_SERVERS,
                                     StoreOptions.PREFIX,
                                     HistoryOptions.OF_UP,
                                     ENCRYPT),
+                            FromOptions.ALL,
                             ArchiveOptions.ALL,
                             SimulationOptions.ALL,
                             ServingOptions.ALL,
@@ -131,7 +126,7 @@ final class UpOptions {
             checks.problems()
                     .add(IN_MEMORY.name() + " and " + DATA_DIR.name() + " exclude each other");
         }
-        Optional<Path> from = checks.file(FROM.name(), values.path(FROM));
+        Optional<UpBackup> from = FromOptions.backup(values, checks);
         inMemory |= from.isPresent() && directory.isEmpty();
         UpDataDirectory data = UpDataDirectory.at(directory);
         boolean backup = from.isPresent() || (!inMemory && Files.exists(data.backupMarker()));

@@ -6,6 +6,7 @@ import io.leme.gateway.config.BuiltInController;
 import io.leme.gateway.config.EncryptionSettings;
 import io.leme.gateway.config.HistoryRetention;
 import io.leme.gateway.config.serving.BrowserSettings;
+import io.leme.launcher.flag.backup.UpBackup;
 import io.leme.launcher.flag.option.FlagChecks;
 import io.leme.launcher.flag.option.OptionValues;
 import io.leme.simulation.config.SimulationSettings;
@@ -49,7 +50,7 @@ public record UpSettings(
         boolean exitsWithInput,
         Optional<SimulationSettings> cluster,
         boolean simulationApi,
-        Optional<Path> from,
+        Optional<UpBackup> from,
         List<String> storeFlags,
         Gateway gateway,
         List<String> notices) {

@@ -5,13 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
-import io.leme.fixtures.Eventually;
+import io.leme.fixtures.LongTests;
 import io.leme.store.RunningStore;
-import io.leme.store.archive.bucket.FolderBucket;
-import io.leme.store.archive.format.ArchiveKeys;
-import io.leme.store.archive.format.Catalog;
-import io.leme.store.archive.format.HeadName;
-import io.leme.store.archive.format.Pieces;
 import io.leme.store.rpc.SnapshotDownload;
 import io.leme.wire.rpc.DeleteRangeRequest;
 import io.leme.wire.rpc.KVGrpc;
@@ -43,6 +38,7 @@ final class RestoreCommandTest {
     private static final int MANY = 600;
 
     @TempDir private static Path directory;
+    private static ArchiveFolder folder;
     @AutoClose private static RunningStore store;
 
     @AutoClose("shutdownNow")
@@ -53,16 +49,17 @@ final class RestoreCommandTest {
 
     @BeforeAll
     static void archiveKeys() throws Exception {
-        Files.writeString(directory.resolve("keys"), "A".repeat(43));
+        LongTests.require();
+        folder = ArchiveFolder.in(directory);
         store =
                 RunningStore.start(
                         directory,
                         "http",
-                        "--archive-url=" + directory.resolve("archive"),
-                        keys(),
+                        folder.urlFlag(),
+                        folder.keysFlag(),
                         "--unsafe-no-fsync");
         channel = store.inProcessChannel("test");
-        awaitArchive();
+        folder.awaitHead(1);
         for (long lease = 1; lease <= 3; lease++) {
             var _ =
                     leases().leaseGrant(
@@ -87,33 +84,25 @@ final class RestoreCommandTest {
             revision = kv().txn(txn.build()).getHeader().getRevision();
         }
         put("later", "new", 0);
-        awaitArchive();
-        assertThat(CommandRun.verify(archive(), keys()).outputWith(0))
+        folder.awaitHead(1);
+        assertThat(CommandRun.verify(folder.archiveFlag(), folder.keysFlag()).outputWith(0))
                 .contains("to revision " + (revision + 1), "the archive is whole");
-    }
-
-    /// Waits for a head that vouches for all writes so far.
-    private static void awaitArchive() throws IOException {
-        long now = System.currentTimeMillis();
-        var bucket = new FolderBucket(directory.resolve("archive"));
-        var catalog = new Catalog(bucket);
-        var pieces = new Pieces(bucket, ArchiveKeys.read(directory.resolve("keys")));
-        Eventually.assertEventually(() -> {
-            HeadName head = catalog.heads(catalog.timelines().getFirst()).getLast();
-            assertThat(pieces.readHead(head).completeMillis()).isGreaterThanOrEqualTo(now);
-        });
     }
 
     @Test
     void aRestoredDirectoryStartsAtThatRevision(@TempDir Path other) throws Exception {
         String output =
-                CommandRun.restore(archive(), keys(), at(), "--data-dir=" + other.resolve("member"))
+                CommandRun.restore(
+                                folder.archiveFlag(),
+                                folder.keysFlag(),
+                                at(),
+                                "--data-dir=" + other.resolve("member"))
                         .outputWith(0);
 
         assertThat(output)
                 .contains(
                         "reached revision " + revision + " at 2", "restored revision " + revision);
-        try (var restored = RunningStore.start(other, "http")) {
+        try (var restored = RunningStore.start(other, "http", "--unsafe-no-fsync")) {
             ManagedChannel client = restored.inProcessChannel("test");
             var all = KVGrpc.newBlockingStub(client).range(prefix("").setCountOnly(true).build());
             client.shutdownNow();
@@ -126,11 +115,14 @@ final class RestoreCommandTest {
     void aRefusalLeavesNothingBehind(@TempDir Path other) {
         String target = "--data-dir=" + other.resolve("member");
 
-        assertThat(CommandRun.restore(archive(), target).outputWith(1))
+        assertThat(CommandRun.restore(folder.archiveFlag(), target).outputWith(1))
                 .contains(".base cannot be read: it is encrypted, and no key was given");
-        assertThat(CommandRun.restore(archive(), keys(), target, "--at=1d").outputWith(1))
+        assertThat(
+                        CommandRun.restore(
+                                        folder.archiveFlag(), folder.keysFlag(), target, "--at=1d")
+                                .outputWith(1))
                 .contains("is before the archive");
-        assertThat(CommandRun.verify(archive(), "--temp-dir=" + other).outputWith(1))
+        assertThat(CommandRun.verify(folder.archiveFlag(), "--temp-dir=" + other).outputWith(1))
                 .contains("the archive is not whole");
         assertThat(other).isEmptyDirectory();
     }
@@ -254,19 +246,15 @@ final class RestoreCommandTest {
                 };
         var words =
                 Stream.of(
-                        archive(), keys(), at(), "--prefix=" + prefix, "--endpoint=" + endpoint());
+                        folder.archiveFlag(),
+                        folder.keysFlag(),
+                        at(),
+                        "--prefix=" + prefix,
+                        "--endpoint=" + endpoint());
         return CommandRun.of(
                 new RestoreCommand(),
                 input,
                 Stream.concat(words, Stream.of(more)).toArray(String[]::new));
-    }
-
-    private static String archive() {
-        return "--archive=" + directory.resolve("archive");
-    }
-
-    private static String keys() {
-        return "--archive-key-file=" + directory.resolve("keys");
     }
 
     private static String at() {

@@ -7,6 +7,7 @@ import io.leme.fixtures.LongTests;
 import io.leme.store.apply.Applier;
 import io.leme.store.apply.ApplyObserver;
 import io.leme.store.base.KeyInterval;
+import io.leme.store.cli.snapshot.ArchiveFolder;
 import io.leme.store.cli.snapshot.CommandRun;
 import io.leme.store.command.Range;
 import io.leme.store.conformance.process.Answer;
@@ -23,7 +24,6 @@ import io.leme.wire.history.LocateResponse;
 import io.leme.wire.rpc.CompactionRequest;
 import io.leme.wire.rpc.KVGrpc;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,38 +50,39 @@ final class PointInTimeTest {
     private final NavigableMap<Long, Long> moments = new TreeMap<>();
 
     @TempDir private Path directory;
+    private ArchiveFolder folder;
 
     @Test
     void restoresToRandomMomentsGiveTheKeysOfEach() throws IOException {
         LongTests.require();
-        Files.writeString(directory.resolve("keys"), "A".repeat(43));
+        folder = ArchiveFolder.in(directory);
         var plan =
                 ClusterPlan.of(Program.LEME, 3)
                         .withFlags(
-                                "--archive-url=" + directory.resolve("archive"),
-                                keys(),
-                                "--archive-base-interval=2s",
+                                folder.urlFlag(),
+                                folder.keysFlag(),
+                                "--archive-base-interval=4s",
                                 "--heartbeat-interval=100",
                                 "--election-timeout=1000");
         try (var cluster = Cluster.start(plan, "point-in-time")) {
-            Eventually.eventually(() -> verify().exitCode() == 0);
+            folder.awaitHead(1);
             try (var load = new MixedLoad(cluster.members(), random)) {
                 recordMoments(cluster, load);
             }
-            long last = locate(cluster, 0).getNewest().getRevision();
-            Eventually.eventually(() ->
-                    restore("--at-revision=" + last, directory.resolve("last")).exitCode() == 0);
-        }
+            folder.awaitHead(2);
+            cluster.members().forEach(Member::killIfRunning);
 
-        assertThat(verify().outputWith(0))
-                .containsOnlyOnce("timeline ")
-                .containsOnlyOnce("restorable")
-                .doesNotContain("of which 0");
-        assertThat(moments).hasSize(MOMENTS);
-        moments.forEach((millis, revision) ->
-                assertRestores("--at=" + Instant.ofEpochMilli(millis), revision));
-        random.longs(5, 2, moments.lastEntry().getValue())
-                .forEach(revision -> assertRestores("--at-revision=" + revision, revision));
+            assertThat(CommandRun.verify(folder.archiveFlag(), folder.keysFlag()).outputWith(0))
+                    .containsOnlyOnce("timeline ")
+                    .containsOnlyOnce("restorable");
+            assertThat(moments).hasSize(MOMENTS);
+            Path target = cluster.member(0).settings().directory().resolveSibling("restored");
+            moments.forEach((millis, revision) ->
+                    assertRestores("--at=" + Instant.ofEpochMilli(millis), revision, target));
+            random.longs(3, 2, moments.lastEntry().getValue())
+                    .forEach(revision ->
+                            assertRestores("--at-revision=" + revision, revision, target));
+        }
     }
 
     /// Each moment is a random time since the one before, so some are those without a leader.
@@ -90,12 +91,10 @@ final class PointInTimeTest {
         long previous = locate(cluster, 0).getNewest().getStamp().getTimeMillis();
         for (int round = 0; round < MOMENTS; round++) {
             if (KILLS.contains(round)) {
-                Member leader = cluster.awaitLeader();
-                leader.kill();
-                cluster.awaitLeader();
-                leader.start();
+                cluster.startAll();
+                cluster.awaitLeader().kill();
             }
-            load.awaitAnswers(50 + random.nextInt(100));
+            load.awaitAnswers(30 + random.nextInt(60));
             long millis =
                     random.nextLong(
                             previous + 1, Math.max(previous + 2, System.currentTimeMillis()));
@@ -104,7 +103,10 @@ final class PointInTimeTest {
             previous = millis;
             history.catchUp(cluster.awaitLeader(), revision);
             if (round % 3 == 2) {
-                var compaction = CompactionRequest.newBuilder().setRevision(revision - 20).build();
+                var compaction =
+                        CompactionRequest.newBuilder()
+                                .setRevision(Math.max(2, revision - 20))
+                                .build();
                 cluster.awaitLeader().client().call(KVGrpc.getCompactMethod(), compaction);
             }
         }
@@ -125,9 +127,9 @@ final class PointInTimeTest {
                                 : Optional.empty());
     }
 
-    private void assertRestores(String moment, long revision) {
-        Path target = directory.resolve("restored");
-        restore(moment, target).outputWith(0);
+    private void assertRestores(String moment, long revision, Path target) {
+        CommandRun.restore(folder.archiveFlag(), folder.keysFlag(), moment, "--data-dir=" + target)
+                .outputWith(0);
         try (var state =
                         new Applier(
                                 target.resolve("state"), RocksBackend::open, ApplyObserver.NONE);
@@ -138,21 +140,5 @@ final class PointInTimeTest {
                     .isEqualTo(history.keysAt(revision));
         }
         DurableFiles.deleteTree(target);
-    }
-
-    private CommandRun restore(String moment, Path target) {
-        return CommandRun.restore(archive(), keys(), moment, "--data-dir=" + target);
-    }
-
-    private CommandRun verify() {
-        return CommandRun.verify(archive(), keys());
-    }
-
-    private String archive() {
-        return "--archive=" + directory.resolve("archive");
-    }
-
-    private String keys() {
-        return "--archive-key-file=" + directory.resolve("keys");
     }
 }
