@@ -17,7 +17,7 @@ import io.leme.launcher.terminal.top.TopFrame;
 import io.leme.launcher.terminal.top.TopScreen;
 import io.leme.launcher.terminal.top.TopSource;
 import java.time.Duration;
-import java.time.LocalTime;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -92,7 +92,7 @@ final class TopCommand extends ApiCommand {
 
     @Option(
             names = "--once",
-            description = "Count for one interval, print and end. So it is without a terminal.")
+            description = "Count for one interval, print and end. The default in a pipe.")
     private boolean once;
 
     @Option(
@@ -213,7 +213,7 @@ final class TopCommand extends ApiCommand {
     private TopFrame frame(TopSource source, ObjectNode top, Terminal terminal) {
         return new TopFrame(
                 source.title(),
-                LocalTime.now(terminal.clock()),
+                ZonedDateTime.now(terminal.clock()),
                 top,
                 source.store(),
                 shown(terminal),

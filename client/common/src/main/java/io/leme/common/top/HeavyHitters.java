@@ -1,9 +1,10 @@
 package io.leme.common.top;
 
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
 
 /// Keeps the heaviest items of a stream, by the Space-Saving algorithm: when all counters are
 /// taken, a new item gets the one with the least weight, and inherits that weight.
@@ -21,7 +22,11 @@ public final class HeavyHitters<K> {
 
     private final int capacity;
     private final Map<K, Counter<K>> byItem = new HashMap<>();
-    private final List<Counter<K>> counters = new ArrayList<>();
+
+    /// Ordered by the weights that they had when they were queued, which are never too high.
+    private final Queue<Counter<K>> counters =
+            new PriorityQueue<>(Comparator.comparingLong(counter -> counter.queuedWeight));
+
     private long totalCount;
     private long totalBytes;
     private long evictedWeight;
@@ -29,6 +34,7 @@ public final class HeavyHitters<K> {
     private static final class Counter<K> {
         K item;
         long weight;
+        long queuedWeight;
         long count;
         long bytes;
 
@@ -65,11 +71,12 @@ public final class HeavyHitters<K> {
     }
 
     private Counter<K> evictFor(K item) {
-        Counter<K> lightest = counters.get(0);
-        for (Counter<K> counter : counters) {
-            if (counter.weight < lightest.weight) {
-                lightest = counter;
-            }
+        Counter<K> lightest = counters.element();
+        while (lightest.queuedWeight < lightest.weight) {
+            counters.remove();
+            lightest.queuedWeight = lightest.weight;
+            counters.add(lightest);
+            lightest = counters.element();
         }
         byItem.remove(lightest.item);
         evictedWeight = lightest.weight;

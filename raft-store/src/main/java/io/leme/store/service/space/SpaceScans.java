@@ -20,13 +20,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Keeps the last result of a scan for a few groupings, and scans again when somebody reads one
-/// that is old. The scans take turns. After each step they rest for nine times its duration, so
-/// together they take at most a tenth of one processor.
+/// that is old. The scans take turns. They rest after each step, so that they take a tenth of one
+/// thread's time, or a third for the first scan of a grouping, for which somebody waits.
 ///
 /// Threads: any. One step runs at a time, without the lock.
 public final class SpaceScans {
     private static final Logger LOG = LoggerFactory.getLogger(SpaceScans.class);
     private static final int REST_PER_WORK = 9;
+    private static final int FIRST_REST_PER_WORK = 2;
 
     /// A result is kept for this time, plus twice the time that its scan took.
     private static final long FRESH_NANOS = Duration.ofSeconds(10).toNanos();
@@ -77,6 +78,7 @@ public final class SpaceScans {
     /// Returns at once: the last result, or what the first scan has found so far.
     public synchronized Optional<SpaceUsage> read(KeyGrouping grouping) {
         long now = ticker.nanos();
+        dropUnread(now);
         Slot slot = slots.computeIfAbsent(grouping, _ -> new Slot(grouping, now));
         slots.putLast(grouping, slot);
         if (slots.size() > TrafficMeter.MAX_GROUPINGS) {
@@ -111,6 +113,7 @@ public final class SpaceScans {
         if (slot == null) {
             return;
         }
+        int restPerWork = slot.hasFinished ? REST_PER_WORK : FIRST_REST_PER_WORK;
         try (ReadView view = views.open()) {
             SpaceScan scan =
                     Objects.requireNonNullElseGet(
@@ -120,18 +123,22 @@ public final class SpaceScans {
             scan.step(view.rows());
             stepped(slot, scan);
         }
-        schedule(Duration.ofNanos(REST_PER_WORK * (ticker.nanos() - began)));
+        schedule(Duration.ofNanos(restPerWork * (ticker.nanos() - began)));
     }
 
     /// The scan that has waited longest; null if none is wanted any more.
     private synchronized @Nullable Slot next(long now) {
-        slots.values().removeIf(slot -> now - slot.readNanos > TrafficMeter.INTEREST.toNanos());
+        dropUnread(now);
         Optional<Slot> next =
                 slots.values().stream()
                         .filter(slot -> slot.scanning)
                         .min(Comparator.comparingLong(slot -> slot.steppedNanos - now));
         stepping = next.isPresent();
         return next.orElse(null);
+    }
+
+    private void dropUnread(long now) {
+        slots.values().removeIf(slot -> now - slot.readNanos > TrafficMeter.INTEREST.toNanos());
     }
 
     private synchronized void stepped(Slot slot, SpaceScan scan) {

@@ -103,7 +103,7 @@ class SpaceScanTest {
         state.apply(put("/a/1", "1"));
         assertThat(scans.read(ALL)).isEmpty();
         runSteps();
-        assertThat(rests).last().isEqualTo(Duration.ofMillis(9));
+        assertThat(rests).last().isEqualTo(Duration.ofMillis(2));
 
         state.apply(put("/b/1", "1"));
         assertThat(scans.read(ALL).orElseThrow().prefixes()).containsOnlyKeys("/a/");
@@ -113,6 +113,10 @@ class SpaceScanTest {
         assertThat(scans.read(ALL).orElseThrow().prefixes()).containsOnlyKeys("/a/");
         runSteps();
         assertThat(scans.read(ALL).orElseThrow().prefixes()).containsOnlyKeys("/a/", "/b/");
+        assertThat(rests).last().isEqualTo(Duration.ofMillis(9));
+
+        nanos += Duration.ofMinutes(3).toNanos();
+        assertThat(scans.read(ALL)).as("what nobody has read is forgotten").isEmpty();
     }
 
     @Test

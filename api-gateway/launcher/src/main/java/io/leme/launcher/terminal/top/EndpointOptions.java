@@ -7,6 +7,7 @@ import io.leme.client.config.TlsMaterial;
 import io.leme.launcher.terminal.api.TerminalFailure;
 import io.leme.launcher.terminal.text.Terminal;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -14,6 +15,9 @@ import picocli.CommandLine.Option;
 /// The options of etcdctl that say which store is asked, and as whom. As there, each has a variable
 /// `ETCDCTL_NAME`. An option overrides its variable.
 public final class EndpointOptions {
+    /// As etcdctl's `--command-timeout`.
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
+
     @Option(
             names = "--endpoints",
             paramLabel = "URLS",
@@ -46,7 +50,10 @@ public final class EndpointOptions {
     public LemeClient connect(Terminal terminal) {
         // Each member scans its own space, so one of them is asked each time.
         LemeClientBuilder builder =
-                LemeClient.builder().policy(EndpointPolicy.STICKY).userAgent("leme-top");
+                LemeClient.builder()
+                        .policy(EndpointPolicy.STICKY)
+                        .requestTimeout(REQUEST_TIMEOUT)
+                        .userAgent("leme-top");
         try {
             builder.endpoints(value(endpoints, "ENDPOINTS", terminal).orElseThrow().split(",", -1));
         } catch (IllegalArgumentException invalid) {

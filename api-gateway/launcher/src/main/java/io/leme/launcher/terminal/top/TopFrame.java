@@ -6,7 +6,8 @@ import io.leme.common.top.RowLimit;
 import io.leme.launcher.terminal.text.Output;
 import io.leme.launcher.terminal.text.Printable;
 import io.leme.launcher.terminal.text.Style;
-import java.time.LocalTime;
+import java.time.Instant;
+import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,11 +22,12 @@ import java.util.stream.Stream;
 /// @param notes are shown like the warnings of `top`
 public record TopFrame(
         String title,
-        LocalTime time,
+        ZonedDateTime time,
         ObjectNode top,
         Optional<ObjectNode> store,
         RowLimit limit,
         List<String> notes) {
+    private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss");
     private static final String RATES = "WRITE/s  B/s  READ/s  B/s EVENT/s  B/s ";
     private static final String SIZES = "        KEYS        BYTES      HISTORY ";
 
@@ -71,8 +73,7 @@ public record TopFrame(
                 seconds == 0
                         ? "counting begins"
                         : String.format(Locale.ROOT, "rates over %.1f s", seconds);
-        return "%s, %s, %s"
-                .formatted(time.format(DateTimeFormatter.ofPattern("HH:mm:ss")), period, title);
+        return "%s, %s, %s".formatted(time.format(CLOCK), period, title);
     }
 
     private static String members(ObjectNode store) {
@@ -113,6 +114,12 @@ public record TopFrame(
                     "too many prefixes or clients: a row may lack up to %s/s"
                             .formatted(TopCells.figure(error, false)));
         }
+        double bytes = top.path("space").path("errorBytes").asDouble();
+        if (bytes > 0) {
+            remarks.add(
+                    "too many prefixes: a size may lack up to %sB"
+                            .formatted(TopCells.figure(bytes, true)));
+        }
         return remarks;
     }
 
@@ -126,16 +133,18 @@ public record TopFrame(
         }
         JsonNode space = top.path("space");
         if (space.isObject()) {
-            String remark = space.path("sampled").asBoolean() ? " (history sampled)" : "";
-            sections.add(
-                    TopSection.space(
-                            "SPACE"
-                                    + (space.path("complete").asBoolean()
-                                            ? remark
-                                            : " (scan not complete)"),
-                            space));
+            sections.add(TopSection.space(spaceTitle(space), space));
         }
         return sections;
+    }
+
+    private String spaceTitle(JsonNode space) {
+        if (!space.path("complete").asBoolean()) {
+            return "SPACE (scan not complete)";
+        }
+        return "SPACE at "
+                + Instant.parse(space.path("time").asText()).atZone(time.getZone()).format(CLOCK)
+                + (space.path("sampled").asBoolean() ? " (history sampled)" : "");
     }
 
     private void addTraffic(String server, JsonNode rankings, List<TopSection> sections) {

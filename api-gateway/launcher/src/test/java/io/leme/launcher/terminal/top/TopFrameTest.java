@@ -9,7 +9,7 @@ import io.leme.common.top.RowLimit;
 import io.leme.launcher.terminal.text.Output;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.time.LocalTime;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,7 @@ class TopFrameTest {
                "prefixes": [{"prefix": "/a/", "perSecond": 1200, "bytesPerSecond": 999600}],
                "clients": [{"client": "etcdctl", "address": "10.0.0.7",
                             "perSecond": 1200, "bytesPerSecond": 999600}]},
-             "space": {"complete": true,
+             "space": {"complete": true, "time": "2026-03-02T13:04:52.000Z",
                "prefixes": [{"prefix": "/a/", "keys": 5000, "bytes": 18350080, "historyBytes": 7}]}}
             """;
 
@@ -47,7 +47,7 @@ class TopFrameTest {
                       -    -    1.2k 1.0M       -    -  etcdctl 10.0.0.7
                      42 151k       -    -       -    -  system:serviceaccou..ployment-controller
                         KEYS        BYTES      HISTORY
-                                                        SPACE
+                                                        SPACE at 14:04:52
                         5.0k          18M            7  /a/
                 """;
 
@@ -80,7 +80,7 @@ class TopFrameTest {
     private static List<String> lines(ObjectNode top, int columns, int height) {
         return new TopFrame(
                         "here",
-                        LocalTime.of(14, 5),
+                        ZonedDateTime.parse("2026-03-02T14:05+01:00"),
                         top,
                         Optional.empty(),
                         new RowLimit(256, false),
