@@ -1,0 +1,96 @@
+package io.leme.launcher.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.leme.fixtures.Eventually;
+import io.leme.fixtures.LongTests;
+import io.leme.launcher.process.RawClient;
+import io.leme.store.archive.bucket.FolderBucket;
+import io.leme.store.archive.format.Catalog;
+import io.leme.store.archive.format.PieceCipher;
+import io.leme.store.archive.format.Pieces;
+import io.leme.store.cli.OfflineCommandRunner;
+import io.leme.store.cli.snapshot.RestoreCommand;
+import io.leme.store.storage.files.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The archive of `leme up` is looked into, and restored into its data directory.
+@Tag("server")
+final class UpFromArchiveTest {
+    private static final String MAPS = "/api/v1/namespaces/default/configmaps";
+
+    @TempDir private Path folder;
+
+    @Test
+    void bothShowTheClusterOfThatMoment() throws Exception {
+        LongTests.require();
+        Path data = folder.resolve("data");
+        Path archive = folder.resolve("archive");
+        String at = "--at=" + archiveTwoObjects(data, archive);
+
+        try (var copy = new InProcessCluster(folder.resolve("copy"), "--from=" + archive, at)) {
+            assertThat(list(copy.client())).contains("earlier").doesNotContain("later");
+        }
+
+        DurableFiles.deleteTree(data.resolve("store"));
+        String[] words = {"--archive=" + archive, at, "--up-data-dir=" + data};
+        assertThat(OfflineCommandRunner.run(new RestoreCommand(), words)).isZero();
+        try (var restored = new InProcessCluster(data)) {
+            create(restored.client(), "afterwards");
+            assertThat(list(restored.client()))
+                    .contains("earlier", "afterwards")
+                    .doesNotContain("later");
+        }
+    }
+
+    @Test
+    void whatIsNoArchiveLeavesNoStore() {
+        Path data = folder.resolve("data");
+
+        assertThatThrownBy(() -> new InProcessCluster(data, "--from=" + folder))
+                .hasMessage("--from: " + folder + " holds no archive");
+        assertThat(data).isDirectoryNotContaining("regex:.*/(store|from-backup).*");
+        assertThatThrownBy(() -> new InProcessCluster(data, "--at=10m"))
+                .hasMessageContaining("--at needs an archive in --from");
+    }
+
+    /// Returns a time between the two.
+    private static Instant archiveTwoObjects(Path data, Path archive) throws Exception {
+        try (var cluster = new InProcessCluster(data, "--archive-url=" + archive)) {
+            Eventually.assertEventually(
+                    () -> assertThat(archive).isDirectoryRecursivelyContaining("glob:**.head"));
+            create(cluster.client(), "earlier");
+            Instant between = Instant.now();
+            Eventually.eventually(() -> System.currentTimeMillis() > between.toEpochMilli());
+            create(cluster.client(), "later");
+            // A stop waits only two seconds for the archive.
+            long written = System.currentTimeMillis();
+            Eventually.assertEventually(
+                    () -> assertThat(completeMillis(archive)).isGreaterThan(written));
+            return between;
+        }
+    }
+
+    private static long completeMillis(Path archive) throws IOException {
+        var bucket = new FolderBucket(archive);
+        var catalog = new Catalog(bucket);
+        var head = catalog.heads(catalog.timelines().getLast()).getLast();
+        return new Pieces(bucket, PieceCipher.NONE).readHead(head).completeMillis();
+    }
+
+    private static void create(RawClient client, String name) throws Exception {
+        String body = "{\"metadata\": {\"name\": \"%s\"}}".formatted(name);
+        assertThat(client.send("POST", MAPS, body, "Content-Type", "application/json").statusCode())
+                .isEqualTo(201);
+    }
+
+    private static String list(RawClient client) throws Exception {
+        return client.send("GET", MAPS, "", "Accept", "application/json").body();
+    }
+}
