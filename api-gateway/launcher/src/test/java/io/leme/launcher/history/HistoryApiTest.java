@@ -1,5 +1,6 @@
 package io.leme.launcher.history;
 
+import java.util.stream.IntStream;
 import static io.leme.launcher.history.HistoryGateway.GROUP;
 import static io.leme.launcher.history.HistoryGateway.changesOf;
 import static io.leme.launcher.history.HistoryGateway.comparison;
@@ -13,6 +14,7 @@ import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.Operation;
 import io.leme.client.kv.Txn;
 import io.leme.fixtures.Eventually;
+import io.leme.fixtures.LongTests;
 import io.leme.gateway.registry.HumanDuration;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -24,14 +26,20 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The group `history.leme.io` of a gateway, as its administrator sees it.
 @Tag("server")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class HistoryApiTest extends HistoryAccessContract {
     private static final String DEFINITIONS =
             "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
+
+    private static final String PARTS = "/registry/many.example.com/parts/";
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
@@ -290,6 +298,49 @@ class HistoryApiTest extends HistoryAccessContract {
                 .doesNotContain("watch");
         assertThat(gateway.get("", "/apis/apiregistration.k8s.io/v1/apiservices").toString())
                 .doesNotContain("history");
+    }
+
+    /// It is the last, because the other tests would have to read its changes too.
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void aLongHistoryIsReadInBoundedPagesAndManyKeysAreComparedInChunks() throws Exception {
+        LongTests.require();
+        long from = putParts(0, 17_000, "old");
+        putParts(4_998, 5_002, "new");
+        putParts(16_999, 17_001, "new");
+        long to = gateway.store().kv().delete(ByteSequence.utf8(PARTS + "10000")).revision();
+        String parts = "object.group=many.example.com,until=" + to;
+
+        JsonNode page = gateway.get("", changesOf(parts + ",object.name=00000"));
+        JsonNode few = gateway.compare("", "{'from': '%d', 'group': 'many.example.com'}".formatted(from));
+        JsonNode all = gateway.compare("", "{'from': 'oldest', 'group': 'many.example.com'}");
+
+        assertThat(page.path("items")).isEmpty();
+        assertThat(page.at("/metadata/continue").asText()).isNotEmpty();
+        assertThat(gateway.log("", parts + ",object.name=00000")).containsExactly("Added parts/00000");
+        assertThat(few.path("items")).map(each -> each.path("type").asText().charAt(0) + each.at("/object/name").asText())
+                .containsExactly("M04998", "M04999", "M05000", "M05001", "D10000", "M16999", "A17000");
+        assertThat(few.path("truncated").asBoolean()).isFalse();
+        assertThat(all.path("truncated").asBoolean()).isTrue();
+    }
+
+    /// Stores objects of a kind that has no definition, so that no cache follows them.
+    ///
+    /// @return the last revision
+    private static long putParts(int first, int end, String value) {
+        String part =
+                """
+                {"apiVersion": "many.example.com/v1", "kind": "Part",
+                  "metadata": {"name": "%05d"}, "value": "%s"}
+                """;
+        long revision = 0;
+        for (int from = first; from < end; from += 100) {
+            List<Operation> puts = IntStream.range(from, Math.min(end, from + 100))
+                    .<Operation>mapToObj(i -> Operation.put(ByteSequence.utf8(PARTS + "%05d".formatted(i)), ByteSequence.utf8(part.formatted(i, value))))
+                    .toList();
+            revision = gateway.store().kv().txn(new Txn(List.of(), puts, List.of())).revision();
+        }
+        return revision;
     }
 
     private static ByteSequence damaged(String name) {

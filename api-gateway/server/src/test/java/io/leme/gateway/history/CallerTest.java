@@ -1,0 +1,64 @@
+package io.leme.gateway.history;
+
+import java.util.List;
+import java.util.Optional;
+import io.leme.machinery.meta.User;
+import org.junit.jupiter.api.Test;
+import io.leme.machinery.meta.status.ApiException;
+import io.leme.gateway.http.Exchange;
+import io.leme.machinery.meta.GroupResource;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import io.leme.gateway.authz.Action;
+import io.leme.gateway.authz.Decision;
+import io.leme.gateway.authz.Authorizer;
+import io.leme.gateway.authz.Rule;
+import io.leme.gateway.http.Request;
+import io.leme.gateway.http.request.Query;
+import io.leme.gateway.authn.Credentials;
+
+class CallerTest {
+    private static final GroupResource SECRETS = new GroupResource("", "secrets");
+
+    private final Exchange exchange = new Exchange(new Request("GET", "/", Query.EMPTY, _ -> List.of(), new Credentials(List.of(), Optional.empty()), "", () -> new byte[0]));
+    private Decision decision = new Decision.Allowed("");
+
+    @Test
+    void aDecisionLastsForOneRequest() {
+        Caller first = caller();
+        assertThat(first.mayList(SECRETS, "a")).isTrue();
+
+        decision = new Decision.Denied("");
+
+        assertThat(first.mayList(SECRETS, "a")).isTrue();
+        assertThat(first.mayList(SECRETS, "b")).isFalse();
+        assertThat(caller().mayList(SECRETS, "a")).isFalse();
+    }
+
+    @Test
+    void aFailureOfTheAuthorizerFailsTheRequestAndNamesNoObject() {
+        decision = new Decision.Failed("no answer about the namespace hidden", false);
+
+        assertThatThrownBy(() -> caller().mayList(SECRETS, "hidden")).isInstanceOf(ApiException.class).hasMessageNotContaining("hidden");
+    }
+
+    @Test
+    void aCallFromWithinTheProcessHasNoCaller() {
+        assertThatThrownBy(Caller::current).hasMessageContaining("only at the port");
+    }
+
+    private Caller caller() {
+        exchange.setAuthorizer(new Authorizer() {
+            @Override
+            public Decision decide(User user, Action action) {
+                return decision;
+            }
+
+            @Override
+            public List<Rule> rules(User user, String namespace) {
+                return List.of();
+            }
+        });
+        return new Caller(exchange);
+    }
+}
