@@ -1,6 +1,5 @@
 package io.leme.launcher.history;
 
-import java.util.stream.IntStream;
 import static io.leme.launcher.history.HistoryGateway.GROUP;
 import static io.leme.launcher.history.HistoryGateway.changesOf;
 import static io.leme.launcher.history.HistoryGateway.comparison;
@@ -23,13 +22,14 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The group `history.leme.io` of a gateway, as its administrator sees it.
@@ -312,14 +312,19 @@ class HistoryApiTest extends HistoryAccessContract {
         String parts = "object.group=many.example.com,until=" + to;
 
         JsonNode page = gateway.get("", changesOf(parts + ",object.name=00000"));
-        JsonNode few = gateway.compare("", "{'from': '%d', 'group': 'many.example.com'}".formatted(from));
+        JsonNode few =
+                gateway.compare("", "{'from': '%d', 'group': 'many.example.com'}".formatted(from));
         JsonNode all = gateway.compare("", "{'from': 'oldest', 'group': 'many.example.com'}");
 
         assertThat(page.path("items")).isEmpty();
         assertThat(page.at("/metadata/continue").asText()).isNotEmpty();
-        assertThat(gateway.log("", parts + ",object.name=00000")).containsExactly("Added parts/00000");
-        assertThat(few.path("items")).map(each -> each.path("type").asText().charAt(0) + each.at("/object/name").asText())
-                .containsExactly("M04998", "M04999", "M05000", "M05001", "D10000", "M16999", "A17000");
+        assertThat(gateway.log("", parts + ",object.name=00000"))
+                .containsExactly("Added parts/00000");
+        assertThat(few.path("items"))
+                .map(each ->
+                        each.path("type").asText().charAt(0) + each.at("/object/name").asText())
+                .containsExactly(
+                        "M04998", "M04999", "M05000", "M05001", "D10000", "M16999", "A17000");
         assertThat(few.path("truncated").asBoolean()).isFalse();
         assertThat(all.path("truncated").asBoolean()).isTrue();
     }
@@ -328,19 +333,27 @@ class HistoryApiTest extends HistoryAccessContract {
     ///
     /// @return the last revision
     private static long putParts(int first, int end, String value) {
-        String part =
-                """
-                {"apiVersion": "many.example.com/v1", "kind": "Part",
-                  "metadata": {"name": "%05d"}, "value": "%s"}
-                """;
         long revision = 0;
         for (int from = first; from < end; from += 100) {
-            List<Operation> puts = IntStream.range(from, Math.min(end, from + 100))
-                    .<Operation>mapToObj(i -> Operation.put(ByteSequence.utf8(PARTS + "%05d".formatted(i)), ByteSequence.utf8(part.formatted(i, value))))
-                    .toList();
+            List<Operation> puts =
+                    IntStream.range(from, Math.min(end, from + 100))
+                            .<Operation>mapToObj(i ->
+                                    Operation.put(
+                                            ByteSequence.utf8(PARTS + "%05d".formatted(i)),
+                                            part(i, value)))
+                            .toList();
             revision = gateway.store().kv().txn(new Txn(List.of(), puts, List.of())).revision();
         }
         return revision;
+    }
+
+    private static ByteSequence part(int number, String value) {
+        return ByteSequence.utf8(
+                """
+                {"apiVersion": "many.example.com/v1", "kind": "Part",
+                  "metadata": {"name": "%05d"}, "value": "%s"}
+                """
+                        .formatted(number, value));
     }
 
     private static ByteSequence damaged(String name) {

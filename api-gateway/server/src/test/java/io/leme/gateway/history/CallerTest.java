@@ -1,26 +1,36 @@
 package io.leme.gateway.history;
 
-import java.util.List;
-import java.util.Optional;
-import io.leme.machinery.meta.User;
-import org.junit.jupiter.api.Test;
-import io.leme.machinery.meta.status.ApiException;
-import io.leme.gateway.http.Exchange;
-import io.leme.machinery.meta.GroupResource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.leme.gateway.authn.Credentials;
 import io.leme.gateway.authz.Action;
-import io.leme.gateway.authz.Decision;
 import io.leme.gateway.authz.Authorizer;
+import io.leme.gateway.authz.Decision;
 import io.leme.gateway.authz.Rule;
+import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Request;
 import io.leme.gateway.http.request.Query;
-import io.leme.gateway.authn.Credentials;
+import io.leme.machinery.meta.GroupResource;
+import io.leme.machinery.meta.User;
+import io.leme.machinery.meta.status.ApiException;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
 
 class CallerTest {
     private static final GroupResource SECRETS = new GroupResource("", "secrets");
 
-    private final Exchange exchange = new Exchange(new Request("GET", "/", Query.EMPTY, _ -> List.of(), new Credentials(List.of(), Optional.empty()), "", () -> new byte[0]));
+    private final Exchange exchange =
+            new Exchange(
+                    new Request(
+                            "GET",
+                            "/",
+                            Query.EMPTY,
+                            _ -> List.of(),
+                            new Credentials(List.of(), Optional.empty()),
+                            "",
+                            () -> new byte[0]));
     private Decision decision = new Decision.Allowed("");
 
     @Test
@@ -39,7 +49,9 @@ class CallerTest {
     void aFailureOfTheAuthorizerFailsTheRequestAndNamesNoObject() {
         decision = new Decision.Failed("no answer about the namespace hidden", false);
 
-        assertThatThrownBy(() -> caller().mayList(SECRETS, "hidden")).isInstanceOf(ApiException.class).hasMessageNotContaining("hidden");
+        assertThatThrownBy(() -> caller().mayList(SECRETS, "hidden"))
+                .isInstanceOf(ApiException.class)
+                .hasMessageNotContaining("hidden");
     }
 
     @Test
@@ -48,17 +60,18 @@ class CallerTest {
     }
 
     private Caller caller() {
-        exchange.setAuthorizer(new Authorizer() {
-            @Override
-            public Decision decide(User user, Action action) {
-                return decision;
-            }
+        exchange.setAuthorizer(
+                new Authorizer() {
+                    @Override
+                    public Decision decide(User user, Action action) {
+                        return decision;
+                    }
 
-            @Override
-            public List<Rule> rules(User user, String namespace) {
-                return List.of();
-            }
-        });
+                    @Override
+                    public List<Rule> rules(User user, String namespace) {
+                        return List.of();
+                    }
+                });
         return new Caller(exchange);
     }
 }
