@@ -109,7 +109,8 @@ final class TopCommand extends ApiCommand {
 
     @Mixin private EndpointOptions endpoints = new EndpointOptions();
 
-    /// An option for a gateway prevails over `ETCDCTL_ENDPOINTS`.
+    /// Options prevail over variables, and `KUBECONFIG` over `ETCDCTL_ENDPOINTS`: `leme env` sets
+    /// both.
     @Override
     void connectAndRun(Terminal terminal, String name) throws InterruptedException {
         Optional<String> ofGateway = firstGiven(OF_GATEWAY);
@@ -119,7 +120,9 @@ final class TopCommand extends ApiCommand {
         }
         TopRequestOptions options = options(terminal);
         Duration pause = pause();
-        if (ofGateway.isEmpty() && endpoints.namesStore(terminal)) {
+        boolean hasKubeconfig = !terminal.environment().getOrDefault("KUBECONFIG", "").isEmpty();
+        boolean namesGateway = ofGateway.isPresent() || (hasKubeconfig && ofStore.isEmpty());
+        if (!namesGateway && endpoints.namesStore(terminal)) {
             try (LemeClient client = endpoints.connect(terminal)) {
                 show(new EndpointSource(client, options), terminal, pause);
             }

@@ -189,7 +189,15 @@ class TopCommandTest {
     }
 
     @Test
-    void theCommandAsksTheStoreThatTheEnvironmentNames() {
+    void theCommandAsksTheStoreThatTheEnvironmentNamesUnlessItNamesAKubeconfig() {
+        var both =
+                Map.of(
+                        "ETCDCTL_ENDPOINTS",
+                        store.endpoint(),
+                        "KUBECONFIG",
+                        gateway.kubeconfig().toString());
+        assertThat(run(both).out).contains("GATEWAY");
+
         var environment = Map.of("ETCDCTL_ENDPOINTS", store.endpoint());
 
         assertEventually(() ->
