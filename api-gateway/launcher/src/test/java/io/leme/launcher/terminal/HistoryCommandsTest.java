@@ -82,6 +82,23 @@ class HistoryCommandsTest {
     }
 
     @Test
+    void theLinkToTheConsoleSignsIn() throws Exception {
+        String[] link = terminal.output("console").strip().split("#token=");
+
+        assertThat(link[0]).isEqualTo(cluster.client().url() + "/console/");
+        assertThat(
+                        cluster.client()
+                                .send(
+                                        "POST",
+                                        "/console/sessions",
+                                        "",
+                                        "Authorization",
+                                        "Bearer " + link[1])
+                                .body())
+                .contains("\"user\":\"leme-admin\"");
+    }
+
+    @Test
     void thePastIsShownInTheFormsOfKubectl() {
         write(
                 "PATCH",
