@@ -19,7 +19,9 @@
   <properties>
     <leme.module>io.leme.console</leme.module>
     <!-- The versions in package.json, against which the sources are checked. -->
-    <preact.version>10.28.0</preact.version>
+    <!-- Not the newest WebJar. From 10.26.5 to 10.28.0, JSON with a null "constructor" passes as an element,
+         and 10.28.0 leaves out rows that are appended to a keyed list. -->
+    <preact.version>10.26.4</preact.version>
     <uplot.version>1.6.30</uplot.version>
   </properties>
 

@@ -1,6 +1,6 @@
-import { Fragment, h } from "preact";
-import { useEffect } from "preact/hooks";
-import { connected, session } from "./api/client";
+import { type ComponentChildren, Fragment, h } from "preact";
+import { useEffect, useErrorBoundary } from "preact/hooks";
+import { ApiError, connected, session } from "./api/client";
 import { discover } from "./api/kinds";
 import { signOut } from "./api/session";
 import { ClusterPage } from "./cluster/cluster-page";
@@ -10,7 +10,7 @@ import { StorePage } from "./store/store-page";
 import { TimelinePage } from "./timeline/timeline-page";
 import { useLoaded, useObservable } from "./ui/hooks";
 import { route } from "./ui/navigation";
-import { Pending } from "./ui/notices";
+import { Notice, Pending } from "./ui/notices";
 import { closePanel } from "./ui/panel";
 import { switchTheme, theme } from "./ui/theme";
 
@@ -45,13 +45,23 @@ function Console({ user }: { user: string }) {
       <main>
         <h1 class="unseen">{TITLES[current.page]}</h1>
         {discovery.value ? (
-          <Page route={current} discovery={discovery.value} />
+          <Guarded route={current}>
+            <Page route={current} discovery={discovery.value} />
+          </Guarded>
         ) : (
           <Pending error={discovery.error} />
         )}
       </main>
     </>
   );
+}
+
+/** An exception while a page is drawn would otherwise freeze the whole console. */
+function Guarded(props: { route: Route; children: ComponentChildren }) {
+  const [error, reset] = useErrorBoundary((thrown) => reportError(thrown)) as [unknown, () => void];
+  useEffect(reset, [props.route]);
+  if (!error) return <>{props.children}</>;
+  return <Notice title="This page can't be shown">{ApiError.of(error).message}</Notice>;
 }
 
 function Masthead({ current, user }: { current: Route; user: string }) {

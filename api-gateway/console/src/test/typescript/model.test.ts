@@ -103,11 +103,11 @@ test("a run of heartbeats is one row until it is unfolded", () => {
   assert.deepEqual(shown("3"), ["4x1", "3x1", "2x1", "1x1"]);
 });
 
-test("a summary names the first field and counts the others", () => {
-  const differences = [{ path: "metadata.labels[a.b/c]", after: "x" }, { path: "spec" }];
+test("a summary prefers a field of the spec, and counts the others", () => {
+  const differences = [{ path: "metadata.name" }, { path: "spec.selector[a.b/c]", after: "x" }];
   assert.equal(
     summary(change("1", { differences, omitted: 2 })),
-    "labels[a.b/c]: none → x, and 3 more",
+    "selector[a.b/c]: none → x, and 3 more",
   );
   assert.deepEqual([1, "1", "", "web"].map(valueText), ["1", '"1"', '""', "web"]);
 });

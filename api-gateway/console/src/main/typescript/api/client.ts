@@ -41,6 +41,8 @@ export interface Options {
   contentType?: string;
   body?: string;
   signal?: AbortSignal;
+  /** When the gateway ends the request, if not after its default of a minute. */
+  timeoutSeconds?: number;
   /** In place of the session's token. */
   token?: string;
 }
@@ -53,12 +55,14 @@ export async function send(path: string, options: Options = {}): Promise<Respons
     Authorization: `Bearer ${token}`,
   });
   if (options.body) headers.set("Content-Type", options.contentType ?? "application/json");
+  // A request that the gateway has not ended in time is on a dead connection.
+  const timeout = AbortSignal.timeout(((options.timeoutSeconds ?? 60) + 10) * 1000);
   let response: Response;
   try {
     response = await fetch(path, {
       method: options.method,
       body: options.body,
-      signal: options.signal,
+      signal: options.signal ? AbortSignal.any([options.signal, timeout]) : timeout,
       headers,
       // A client certificate of the browser would take precedence over the token.
       credentials: "omit",

@@ -25,7 +25,7 @@ export interface Difference {
 export interface NetChange {
   type: "Added" | "Modified" | "Deleted";
   object: ObjectReference;
-  heartbeat?: boolean;
+
   differences?: Difference[];
   omitted?: number;
   unreadable?: string;
@@ -33,8 +33,11 @@ export interface NetChange {
 
 export interface Change extends NetChange, Moment {
   metadata: { name: string };
+  heartbeat?: boolean;
   author?: {
     user?: string;
+    /** Who wrote to the store: the gateway, or a client that went around it. */
+    storeUser?: string;
     impersonator?: string;
     client?: string;
     verb?: string;
@@ -51,6 +54,8 @@ export interface Comparison {
   from: Moment;
   to: Moment;
   items?: NetChange[];
+  /** The objects that are left out, because only their heartbeats differ. */
+  heartbeats?: number;
   truncated?: boolean;
 }
 

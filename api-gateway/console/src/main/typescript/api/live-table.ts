@@ -114,16 +114,14 @@ export class LiveTable {
     return json<Table>(withQuery(this.path, query), { accept, signal });
   }
 
-  private async watch(stop: AbortSignal): Promise<void> {
+  private async watch(signal: AbortSignal): Promise<void> {
     const path = withQuery(this.path, {
       watch: "true",
       allowWatchBookmarks: "true",
       timeoutSeconds: String(WATCH_SECONDS),
       resourceVersion: this.resourceVersion,
     });
-    // A watch that the server has not ended in time is on a dead connection.
-    const signal = AbortSignal.any([stop, AbortSignal.timeout((WATCH_SECONDS + 15) * 1000)]);
-    const response = await send(path, { accept, signal });
+    const response = await send(path, { accept, signal, timeoutSeconds: WATCH_SECONDS });
     this.enter("live");
     for await (const line of lines(response)) this.apply(JSON.parse(line) as WatchEvent);
   }

@@ -27,7 +27,7 @@ export function ObjectPanel(props: ObjectProps) {
   const { route, kind, discovery } = props;
   const { namespace, name } = parseObjectKey(route.open);
   const tabs = ["Overview", "YAML", ...(discovery.hasHistory ? ["Changes"] : [])];
-  const Tab = { yaml: Yaml, changes: RecentChanges }[route.tab] ?? Summary;
+  const Tab = route.tab === "yaml" ? Yaml : route.tab === "changes" ? RecentChanges : Summary;
   return (
     <Panel kicker={namespace ? `${kind.name} in ${namespace}` : kind.name} title={name}>
       <Tabs label="Details" route={route} field="tab" names={tabs} />
@@ -70,11 +70,7 @@ function YamlText(props: ObjectProps) {
     { version: props.version },
   );
   if (value === undefined) return <Pending error={error} />;
-  return (
-    <pre class="yaml" tabIndex={0} role="region" aria-label="YAML">
-      {withoutManagedFields(value)}
-    </pre>
-  );
+  return <pre class="yaml">{withoutManagedFields(value)}</pre>;
 }
 
 function RecentChanges({ route, kind, moment, version }: ObjectProps) {

@@ -104,9 +104,10 @@ function useRows(table: LiveTable, state: TableState, { sort, filter }: Route): 
 function gridColumn(column: Column, index: number, sort: string, now?: number): GridColumn<Row> {
   const { name, length } = column;
   const characters = Math.max(name.length + 2, Math.min(length + 1, MAX_COLUMN_CHARACTERS));
+  const least = `${characters}ch + 2 * var(--cell-padding)`;
   return {
     title: name,
-    width: `calc(${characters}ch + 2 * var(--cell-padding))`,
+    width: `minmax(calc(${least}), calc(${least} + 48px))`,
     sorted: sort === name ? "ascending" : sort === `-${name}` ? "descending" : undefined,
     onSort: () => amend({ sort: sort === name ? `-${name}` : name }),
     cell: ({ cells, createdMillis }) => {

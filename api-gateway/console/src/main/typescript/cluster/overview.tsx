@@ -53,9 +53,9 @@ export function Overview(props: Props) {
           ["Labels", metadata.labels && <Labels labels={metadata.labels} />],
         ]}
       />
-      {Array.isArray(status?.conditions) && <Conditions conditions={status.conditions} />}
       <h3>Events</h3>
       <Events {...props} />
+      {Array.isArray(status?.conditions) && <Conditions conditions={status.conditions} />}
       {metadata.annotations && <h3>Annotations</h3>}
       <ul class="entries">
         {Object.entries(metadata.annotations ?? {}).map(([name, value]) => (

@@ -10,8 +10,12 @@ export interface ChangeRow {
   text: string;
 }
 
+export function userOf({ author }: Change): string {
+  return author?.user ?? author?.storeUser ?? "";
+}
+
 export function changeRow(change: Change): ChangeRow {
-  const text = `${searchText(change)} ${change.author?.user ?? ""}`.toLowerCase();
+  const text = `${searchText(change)} ${userOf(change)}`.toLowerCase();
   return { key: change.metadata.name, change, text };
 }
 
@@ -48,17 +52,19 @@ export function foldHeartbeats(rows: ChangeRow[], unfolded: ReadonlySet<string>)
   return result;
 }
 
-/** One line about the differences: the first with its values, and the number of the others. */
+/** One line about the differences: the most telling with its values, and the number of the others. */
 export function summary({ differences = [], omitted = 0, unreadable }: NetChange): string {
-  const [first] = differences;
+  const first =
+    differences.find(({ path }) => !/^(metadata|status)\b/.test(path)) ?? differences[0];
   if (!first) return unreadable ?? "";
-  const field = first.path.split(/\.(?![^[]*])/).at(-1) ?? first.path;
+  // The last field, after the key of the item that has it: `web.image`.
+  const [last = "", parent = ""] = first.path.split(/\.(?![^[]*])/).reverse();
+  const field = [/\[(.*)]$/.exec(parent)?.[1], last].filter(Boolean).join(".");
   const others = differences.length - 1 + omitted;
   const [before, after] = [first.before, first.after].map((value) =>
     value === undefined ? "none" : typeof value === "object" ? "…" : valueText(value),
   );
-  const values = first.before === undefined || first.after === undefined || before !== "…";
-  const text = values ? `${field}: ${before ?? ""} → ${after ?? ""}` : field;
+  const text = before === after ? field : `${field}: ${[before, after].join(" → ")}`;
   return others > 0 ? `${text}, and ${others} more` : text;
 }
 

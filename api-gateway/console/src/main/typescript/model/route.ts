@@ -16,7 +16,8 @@ const EMPTY = {
   at: "",
   /** The moment that `at` is compared with; empty for the oldest. */
   from: "",
-  heartbeats: "",
+  /** Whether the timeline shows heartbeats and events. */
+  noise: "",
   /** The key of the row whose panel is open. */
   open: "",
   tab: "",

@@ -21,9 +21,9 @@ const CALLS: Line[] = [
 ];
 const LATENCIES: Line[] = [
   { label: "write median", field: "writeMedian", colour: "--accent" },
-  { label: "p99", field: "writeP99", colour: "--accent", dashed: true },
+  { label: "write p99", field: "writeP99", colour: "--accent", dashed: true },
   { label: "read median", field: "readMedian", colour: "--second" },
-  { label: "p99", field: "readP99", colour: "--second", dashed: true },
+  { label: "read p99", field: "readP99", colour: "--second", dashed: true },
 ];
 
 export function StorePage({ route }: { route: Route }) {
@@ -132,7 +132,12 @@ function Plots({ store }: { store: Store }) {
         samples={samples}
         format={formatRate}
       />
-      <Plot title="Their latency" lines={LATENCIES} samples={samples} format={formatSeconds} />
+      <Plot
+        title="Latency of those calls"
+        lines={LATENCIES}
+        samples={samples}
+        format={formatSeconds}
+      />
     </div>
   );
 }

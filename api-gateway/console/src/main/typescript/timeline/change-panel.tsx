@@ -49,6 +49,7 @@ function Details({ change }: { change: Change }) {
           ["Time", change.time && <ChangeTime change={change} />],
           ["Revision", revision],
           ["User", author.user],
+          ["Store user", !author.user && author.storeUser],
           ["Impersonator", author.impersonator],
           ["Client", author.client],
           ["Verb", author.verb],

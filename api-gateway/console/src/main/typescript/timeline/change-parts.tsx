@@ -1,6 +1,6 @@
 import { Fragment, h } from "preact";
 import type { Change, NetChange, ObjectReference } from "../api/history";
-import { shortUser, valueText } from "../model/changes";
+import { shortUser, userOf, valueText } from "../model/changes";
 import { formatTime } from "../model/time";
 import { countOf } from "../model/units";
 
@@ -19,7 +19,7 @@ export function ChangeType({ type }: Pick<NetChange, "type">) {
 
 /** The cluster's own components are dimmed, so that the changes of people stand out. */
 export function Author({ change }: { change: Change }) {
-  const user = change.author?.user ?? "";
+  const user = userOf(change);
   return (
     <span class={user.startsWith("system:") ? "muted" : "name"} title={user}>
       {shortUser(user)}

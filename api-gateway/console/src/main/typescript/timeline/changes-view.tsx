@@ -1,5 +1,5 @@
 import { Fragment, h } from "preact";
-import { useMemo, useRef, useState } from "preact/hooks";
+import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { ChangeFeed, MAX_CHANGES } from "../api/change-feed";
 import { changeSelector, type Selection } from "../api/history";
 import { changeRow, type ChangeRow, foldHeartbeats, summary } from "../model/changes";
@@ -36,15 +36,21 @@ const COLUMNS: GridColumn<ChangeRow>[] = [
     width: "minmax(130px, 1.5fr)",
     cell: ({ change, folded }) => !folded && <Author change={change} />,
   },
-  {
-    title: "Differences",
-    width: "minmax(140px, 3fr)",
-    cell: ({ change, folded }) => !folded && summary(change),
-  },
 ];
 
+/** Gives way to an open panel, which has the differences in full. */
+const SUMMARY: GridColumn<ChangeRow> = {
+  title: "Differences",
+  width: "minmax(140px, 4fr)",
+  cell: ({ change, folded }) => !folded && summary(change),
+};
+
+/** A filter loads older changes by itself until it has this many matches, in so many steps. */
+const WANTED_MATCHES = 20;
+const MAX_SEARCH_STEPS = 25;
+
 export function ChangesView({ route, selection }: { route: Route; selection: Selection }) {
-  const selector = changeSelector(selection, route.heartbeats !== "");
+  const selector = changeSelector(selection, route.noise !== "");
   const feed = useMemo(() => new ChangeFeed(selector, route.at), [selector, route.at]);
   const stopped = useRef(AbortSignal.abort());
   useTask((signal) => feed.run((stopped.current = signal)), [feed]);
@@ -60,6 +66,13 @@ export function ChangesView({ route, selection }: { route: Route; selection: Sel
     cell: ({ change }) => <ChangeTime change={change} />,
   };
 
+  const search = useMemo(() => ({ steps: 0 }), [feed]);
+  const searching = route.filter !== "" && matching.length < WANTED_MATCHES;
+  useEffect(() => {
+    if (!searching || !older || loading || error || changes.length >= MAX_CHANGES) return;
+    if (search.steps++ < MAX_SEARCH_STEPS) void feed.loadOlder(stopped.current);
+  }, [searching, older, loading]);
+
   function loadOlder() {
     if (oldest && changes.length >= MAX_CHANGES) navigate({ at: oldest.revision });
     else if (!loading) void feed.loadOlder(stopped.current);
@@ -70,7 +83,7 @@ export function ChangesView({ route, selection }: { route: Route; selection: Sel
       <div class="split">
         <Grid
           label="Changes"
-          columns={[time, ...COLUMNS]}
+          columns={[time, ...COLUMNS, ...(route.open ? [] : [SUMMARY])]}
           rows={rows}
           open={route.open}
           onOpen={({ key, folded }) =>

@@ -34,10 +34,9 @@ export function CompareView({ route, selection }: { route: Route; selection: Sel
     compare(route.from || "oldest", route.at || "now", selection, signal),
   );
   const all = useMemo(() => {
-    const noise = ({ heartbeat, object }: NetChange) =>
-      heartbeat || (object.resource === "events" && !selection.kind);
-    return (value?.items ?? []).filter((item) => route.heartbeats || !noise(item)).map(rowOf);
-  }, [value, route.heartbeats]);
+    const noise = ({ object }: NetChange) => object.resource === "events" && !selection.kind;
+    return (value?.items ?? []).filter((item) => route.noise || !noise(item)).map(rowOf);
+  }, [value, route.noise]);
   const rows = useMemo(() => filtered(all, route.filter), [all, route.filter]);
   const open = all.find(({ key }) => key === route.open);
   return (
@@ -82,6 +81,7 @@ export function CompareView({ route, selection }: { route: Route; selection: Sel
         <span id="count">
           {rows.length < all.length && `${formatCount(rows.length)} of `}
           {countOf(all.length, "object")}
+          {value?.heartbeats ? `, and ${formatCount(value.heartbeats)} with heartbeats only` : ""}
         </span>
       </Footer>
     </>

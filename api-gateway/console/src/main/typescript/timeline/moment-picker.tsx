@@ -63,7 +63,9 @@ export function MomentPicker({ label, field, value, oldest, newest }: Props) {
           }}
         />
       </label>
-      <span class="muted">{oldest.time && formatTime(oldest.time)}</span>
+      <span class="muted" title="The oldest moment that is kept">
+        {oldest.time && formatTime(oldest.time)}
+      </span>
       <input
         type="range"
         aria-label={`${label}, as a revision`}
@@ -74,7 +76,7 @@ export function MomentPicker({ label, field, value, oldest, newest }: Props) {
         onInput={(event) => setSlid(event.currentTarget.value)}
       />
       <span class="muted revision">{revision && `revision ${revision}`}</span>
-      <button disabled={!value} onClick={() => navigate({ [field]: "" })}>
+      <button aria-disabled={!value} onClick={() => navigate({ [field]: "" })}>
         {field === "at" ? "Now" : "Oldest"}
       </button>
     </div>

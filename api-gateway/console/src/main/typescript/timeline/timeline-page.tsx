@@ -77,8 +77,15 @@ function View({ route, discovery }: Props) {
             {route.name} ✕
           </button>
         )}
-        <FilterInput value={route.filter} example="image !system:" />
-        <Toggle label="Heartbeats and events" route={route} field="heartbeats" />
+        <FilterInput
+          value={route.filter}
+          example={Rows === CompareView ? "deployment image" : "image !system:"}
+        />
+        <Toggle
+          label={Rows === CompareView ? "Events" : "Heartbeats and events"}
+          route={route}
+          field="noise"
+        />
       </div>
       <Rows route={route} selection={selection} />
     </>

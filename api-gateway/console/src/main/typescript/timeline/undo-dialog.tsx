@@ -92,7 +92,7 @@ function Preview({ plan, change }: { plan: Undo; change: Change }) {
       ))}
       {plan.conflicts?.length ? (
         <>
-          <p class="callout warn">These fields have changed again. The undo overwrites them.</p>
+          <p class="callout warn">These later changes are lost as well.</p>
           <Differences differences={plan.conflicts} />
         </>
       ) : null}

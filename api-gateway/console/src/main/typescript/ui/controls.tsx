@@ -120,7 +120,7 @@ export function FilterInput({ value, example }: { value: string; example: string
   );
 }
 
-export function Toggle(props: { label: string; route: Route; field: "wide" | "heartbeats" }) {
+export function Toggle(props: { label: string; route: Route; field: "wide" | "noise" }) {
   return (
     <label>
       <input

@@ -35,9 +35,17 @@ export function focusGrid(): void {
 /** A table that draws only its visible rows. It is one tab stop, in which keys move a cursor. */
 export function Grid<T extends { key: string }>(props: Props<T>) {
   const { columns, rows, open, onOpen } = props;
-  const { scroller, first, count, measure } = useViewport(rows, props.query);
-  const [cursorKey, setCursorKey] = useState(open);
+  const { scroller, first, count, measure, reveal } = useViewport(rows, props.query);
+  const [cursorKey, setCursorKey] = useState("");
   const cursor = useMemo(() => Math.max(0, indexOf(rows, cursorKey)), [rows, cursorKey]);
+
+  // A link or Back can open a row that is out of sight, or that is not loaded yet.
+  const opened = useMemo(() => indexOf(rows, open), [rows, open]);
+  useLayoutEffect(() => {
+    if (opened < 0) return;
+    setCursorKey(open);
+    reveal(opened, SPARE_ROWS);
+  }, [open, opened < 0]);
 
   function onKeyDown(event: KeyboardEvent) {
     const element = scroller.current;
@@ -58,10 +66,7 @@ export function Grid<T extends { key: string }>(props: Props<T>) {
     if (step === undefined || !row) return;
     event.preventDefault();
     setCursorKey(row.key);
-    // The header covers one row.
-    const lowest = (index + 2) * ROW_PIXELS - element.clientHeight;
-    element.scrollTop = Math.min(index * ROW_PIXELS, Math.max(lowest, element.scrollTop));
-    measure();
+    reveal(index);
     if (event.key === "Enter") onOpen(row);
   }
 
@@ -136,6 +141,17 @@ function useViewport(rows: { key: string }[], query: string) {
     setCount(Math.ceil(scroller.current.clientHeight / ROW_PIXELS));
   }
 
+  /** Scrolls to a row that is out of sight, and by a margin of rows further. */
+  function reveal(index: number, margin = 0) {
+    const element = scroller.current;
+    if (!element) return;
+    // The header covers one row.
+    const [highest, lowest] = [index * ROW_PIXELS, (index + 2) * ROW_PIXELS - element.clientHeight];
+    if (element.scrollTop > highest) element.scrollTop = highest - margin * ROW_PIXELS;
+    else if (element.scrollTop < lowest) element.scrollTop = lowest + margin * ROW_PIXELS;
+    measure();
+  }
+
   useLayoutEffect(() => {
     const observer = new ResizeObserver(measure);
     if (scroller.current) observer.observe(scroller.current);
@@ -155,7 +171,7 @@ function useViewport(rows: { key: string }[], query: string) {
     measure();
   }, [rows, query]);
 
-  return { scroller, first, count, measure };
+  return { scroller, first, count, measure, reveal };
 }
 
 function indexOf(rows: { key: string }[], key: string): number {

@@ -24,7 +24,9 @@ export function navigate(fields: Partial<Route>): void {
 export function amend(fields: Partial<Route>): void {
   route.set({ ...route.value, ...fields });
   clearTimeout(amending);
-  amending = setTimeout(writeAddress, AMEND_MILLIS);
+  const { hash } = location;
+  // The event of a step to another address may come after this timer.
+  amending = setTimeout(() => location.hash === hash && writeAddress(), AMEND_MILLIS);
 }
 
 function writeAddress(): void {

@@ -11,7 +11,10 @@ export function closePanel(): void {
 /** The details of a row, beside its table. It takes the focus when it opens. */
 export function Panel(props: { kicker: string; title: string; children: ComponentChildren }) {
   const panel = useRef<HTMLElement>(null);
-  useLayoutEffect(() => panel.current?.focus(), []);
+  useLayoutEffect(() => {
+    // A panel also opens anew while the slider of the timeline is being moved.
+    if (!(document.activeElement instanceof HTMLInputElement)) panel.current?.focus();
+  }, []);
   return (
     <aside class="panel" aria-labelledby="panel-title" tabIndex={-1} ref={panel}>
       <header>

@@ -52,12 +52,13 @@ async function send(path, options2 = {}) {
     Authorization: `Bearer ${token}`
   });
   if (options2.body) headers.set("Content-Type", options2.contentType ?? "application/json");
+  const timeout = AbortSignal.timeout(((options2.timeoutSeconds ?? 60) + 10) * 1e3);
   let response;
   try {
     response = await fetch(path, {
       method: options2.method,
       body: options2.body,
-      signal: options2.signal,
+      signal: options2.signal ? AbortSignal.any([options2.signal, timeout]) : timeout,
       headers,
       // A client certificate of the browser would take precedence over the token.
       credentials: "omit",
@@ -173,7 +174,7 @@ async function signOut() {
 
 // src/main/typescript/app.tsx
 import { Fragment as Fragment13, h as h21 } from "preact";
-import { useEffect as useEffect3 } from "preact/hooks";
+import { useEffect as useEffect4, useErrorBoundary } from "preact/hooks";
 
 // src/main/typescript/api/kinds.ts
 var HISTORY_GROUP = "history.leme.io";
@@ -254,7 +255,8 @@ var EMPTY = {
   at: "",
   /** The moment that `at` is compared with; empty for the oldest. */
   from: "",
-  heartbeats: "",
+  /** Whether the timeline shows heartbeats and events. */
+  noise: "",
   /** The key of the row whose panel is open. */
   open: "",
   tab: "",
@@ -287,9 +289,15 @@ function focusGrid() {
 }
 function Grid(props) {
   const { columns, rows, open, onOpen } = props;
-  const { scroller, first, count, measure } = useViewport(rows, props.query);
-  const [cursorKey, setCursorKey] = useState(open);
+  const { scroller, first, count, measure, reveal } = useViewport(rows, props.query);
+  const [cursorKey, setCursorKey] = useState("");
   const cursor = useMemo(() => Math.max(0, indexOf(rows, cursorKey)), [rows, cursorKey]);
+  const opened = useMemo(() => indexOf(rows, open), [rows, open]);
+  useLayoutEffect(() => {
+    if (opened < 0) return;
+    setCursorKey(open);
+    reveal(opened, SPARE_ROWS);
+  }, [open, opened < 0]);
   function onKeyDown(event) {
     const element = scroller.current;
     if (!element || event.target !== element || event.altKey || event.metaKey) return;
@@ -309,9 +317,7 @@ function Grid(props) {
     if (step === void 0 || !row) return;
     event.preventDefault();
     setCursorKey(row.key);
-    const lowest = (index + 2) * ROW_PIXELS - element.clientHeight;
-    element.scrollTop = Math.min(index * ROW_PIXELS, Math.max(lowest, element.scrollTop));
-    measure();
+    reveal(index);
     if (event.key === "Enter") onOpen(row);
   }
   const start = Math.max(0, first - SPARE_ROWS);
@@ -369,6 +375,14 @@ function useViewport(rows, query) {
     setFirst(Math.floor(scroller.current.scrollTop / ROW_PIXELS));
     setCount(Math.ceil(scroller.current.clientHeight / ROW_PIXELS));
   }
+  function reveal(index, margin = 0) {
+    const element = scroller.current;
+    if (!element) return;
+    const [highest, lowest] = [index * ROW_PIXELS, (index + 2) * ROW_PIXELS - element.clientHeight];
+    if (element.scrollTop > highest) element.scrollTop = highest - margin * ROW_PIXELS;
+    else if (element.scrollTop < lowest) element.scrollTop = lowest + margin * ROW_PIXELS;
+    measure();
+  }
   useLayoutEffect(() => {
     const observer = new ResizeObserver(measure);
     if (scroller.current) observer.observe(scroller.current);
@@ -386,7 +400,7 @@ function useViewport(rows, query) {
       scroller.current.scrollTop += (index - first) * ROW_PIXELS;
     measure();
   }, [rows, query]);
-  return { scroller, first, count, measure };
+  return { scroller, first, count, measure, reveal };
 }
 function indexOf(rows, key) {
   return key ? rows.findIndex((row) => row.key === key) : -1;
@@ -465,7 +479,8 @@ function navigate(fields) {
 function amend(fields) {
   route.set({ ...route.value, ...fields });
   clearTimeout(amending);
-  amending = setTimeout(writeAddress, AMEND_MILLIS);
+  const { hash } = location;
+  amending = setTimeout(() => location.hash === hash && writeAddress(), AMEND_MILLIS);
 }
 function writeAddress() {
   clearTimeout(amending);
@@ -640,15 +655,14 @@ var LiveTable = class {
     const query = { limit: String(limit), continue: token };
     return json(withQuery(this.path, query), { accept, signal });
   }
-  async watch(stop) {
+  async watch(signal) {
     const path = withQuery(this.path, {
       watch: "true",
       allowWatchBookmarks: "true",
       timeoutSeconds: String(WATCH_SECONDS),
       resourceVersion: this.resourceVersion
     });
-    const signal = AbortSignal.any([stop, AbortSignal.timeout((WATCH_SECONDS + 15) * 1e3)]);
-    const response = await send(path, { accept, signal });
+    const response = await send(path, { accept, signal, timeoutSeconds: WATCH_SECONDS });
     this.enter("live");
     for await (const line of lines(response)) this.apply(JSON.parse(line));
   }
@@ -887,8 +901,11 @@ function withoutManagedFields(yaml) {
 import { Fragment, h as h5 } from "preact";
 
 // src/main/typescript/model/changes.ts
+function userOf({ author }) {
+  return author?.user ?? author?.storeUser ?? "";
+}
 function changeRow(change) {
-  const text = `${searchText(change)} ${change.author?.user ?? ""}`.toLowerCase();
+  const text = `${searchText(change)} ${userOf(change)}`.toLowerCase();
   return { key: change.metadata.name, change, text };
 }
 function searchText({ type, object, differences = [] }) {
@@ -919,15 +936,15 @@ function foldHeartbeats(rows, unfolded) {
   return result;
 }
 function summary({ differences = [], omitted = 0, unreadable }) {
-  const [first] = differences;
+  const first = differences.find(({ path }) => !/^(metadata|status)\b/.test(path)) ?? differences[0];
   if (!first) return unreadable ?? "";
-  const field = first.path.split(/\.(?![^[]*])/).at(-1) ?? first.path;
+  const [last = "", parent = ""] = first.path.split(/\.(?![^[]*])/).reverse();
+  const field = [/\[(.*)]$/.exec(parent)?.[1], last].filter(Boolean).join(".");
   const others = differences.length - 1 + omitted;
   const [before, after] = [first.before, first.after].map(
     (value) => value === void 0 ? "none" : typeof value === "object" ? "\u2026" : valueText(value)
   );
-  const values = first.before === void 0 || first.after === void 0 || before !== "\u2026";
-  const text = values ? `${field}: ${before ?? ""} \u2192 ${after ?? ""}` : field;
+  const text = before === after ? field : `${field}: ${[before, after].join(" \u2192 ")}`;
   return others > 0 ? `${text}, and ${others} more` : text;
 }
 function valueText(value) {
@@ -947,7 +964,7 @@ function ChangeType({ type }) {
   return /* @__PURE__ */ h5("span", { class: `badge ${type.toLowerCase()}` }, type);
 }
 function Author({ change }) {
-  const user = change.author?.user ?? "";
+  const user = userOf(change);
   return /* @__PURE__ */ h5("span", { class: user.startsWith("system:") ? "muted" : "name", title: user }, shortUser(user));
 }
 function ObjectName({ object: { kind, namespace, name } }) {
@@ -969,7 +986,9 @@ function closePanel() {
 }
 function Panel(props) {
   const panel = useRef3(null);
-  useLayoutEffect3(() => panel.current?.focus(), []);
+  useLayoutEffect3(() => {
+    if (!(document.activeElement instanceof HTMLInputElement)) panel.current?.focus();
+  }, []);
   return /* @__PURE__ */ h6("aside", { class: "panel", "aria-labelledby": "panel-title", tabIndex: -1, ref: panel }, /* @__PURE__ */ h6("header", null, /* @__PURE__ */ h6("div", null, /* @__PURE__ */ h6("p", { class: "muted" }, props.kicker), /* @__PURE__ */ h6("h2", { id: "panel-title" }, props.title)), /* @__PURE__ */ h6("button", { class: "quiet", "aria-label": "Close", title: "Close (Esc)", onClick: closePanel }, "\u2715")), props.children);
 }
 function Facts({ facts }) {
@@ -995,7 +1014,7 @@ function Overview(props) {
         ["Labels", metadata.labels && /* @__PURE__ */ h7(Labels, { labels: metadata.labels })]
       ]
     }
-  ), Array.isArray(status?.conditions) && /* @__PURE__ */ h7(Conditions, { conditions: status.conditions }), /* @__PURE__ */ h7("h3", null, "Events"), /* @__PURE__ */ h7(Events, { ...props }), metadata.annotations && /* @__PURE__ */ h7("h3", null, "Annotations"), /* @__PURE__ */ h7("ul", { class: "entries" }, Object.entries(metadata.annotations ?? {}).map(([name, value]) => /* @__PURE__ */ h7("li", { key: name }, /* @__PURE__ */ h7("span", { class: "muted" }, name), /* @__PURE__ */ h7("code", null, masked ? "(hidden)" : value)))));
+  ), /* @__PURE__ */ h7("h3", null, "Events"), /* @__PURE__ */ h7(Events, { ...props }), Array.isArray(status?.conditions) && /* @__PURE__ */ h7(Conditions, { conditions: status.conditions }), metadata.annotations && /* @__PURE__ */ h7("h3", null, "Annotations"), /* @__PURE__ */ h7("ul", { class: "entries" }, Object.entries(metadata.annotations ?? {}).map(([name, value]) => /* @__PURE__ */ h7("li", { key: name }, /* @__PURE__ */ h7("span", { class: "muted" }, name), /* @__PURE__ */ h7("code", null, masked ? "(hidden)" : value)))));
 }
 function Labels({ labels }) {
   return /* @__PURE__ */ h7("span", { class: "chips" }, Object.entries(labels).map((label) => /* @__PURE__ */ h7("code", null, label.join("="))));
@@ -1059,7 +1078,7 @@ function ObjectPanel(props) {
   const { route: route2, kind, discovery } = props;
   const { namespace, name } = parseObjectKey(route2.open);
   const tabs = ["Overview", "YAML", ...discovery.hasHistory ? ["Changes"] : []];
-  const Tab = { yaml: Yaml, changes: RecentChanges }[route2.tab] ?? Summary;
+  const Tab = route2.tab === "yaml" ? Yaml : route2.tab === "changes" ? RecentChanges : Summary;
   return /* @__PURE__ */ h8(Panel, { kicker: namespace ? `${kind.name} in ${namespace}` : kind.name, title: name }, /* @__PURE__ */ h8(Tabs, { label: "Details", route: route2, field: "tab", names: tabs }), /* @__PURE__ */ h8("div", { class: "panel-body" }, /* @__PURE__ */ h8(Tab, { ...props })));
 }
 function objectPath({ kind, route: route2, moment }) {
@@ -1086,7 +1105,7 @@ function YamlText(props) {
     { version: props.version }
   );
   if (value === void 0) return /* @__PURE__ */ h8(Pending, { error });
-  return /* @__PURE__ */ h8("pre", { class: "yaml", tabIndex: 0, role: "region", "aria-label": "YAML" }, withoutManagedFields(value));
+  return /* @__PURE__ */ h8("pre", { class: "yaml" }, withoutManagedFields(value));
 }
 function RecentChanges({ route: route2, kind, moment, version }) {
   const object = parseObjectKey(route2.open);
@@ -1160,9 +1179,10 @@ function useRows(table, state, { sort, filter }) {
 function gridColumn(column, index, sort, now) {
   const { name, length } = column;
   const characters = Math.max(name.length + 2, Math.min(length + 1, MAX_COLUMN_CHARACTERS));
+  const least = `${characters}ch + 2 * var(--cell-padding)`;
   return {
     title: name,
-    width: `calc(${characters}ch + 2 * var(--cell-padding))`,
+    width: `minmax(calc(${least}), calc(${least} + 48px))`,
     sorted: sort === name ? "ascending" : sort === `-${name}` ? "descending" : void 0,
     onSort: () => amend({ sort: sort === name ? `-${name}` : name }),
     cell: ({ cells, createdMillis }) => {
@@ -1474,9 +1494,9 @@ var CALLS = [
 ];
 var LATENCIES = [
   { label: "write median", field: "writeMedian", colour: "--accent" },
-  { label: "p99", field: "writeP99", colour: "--accent", dashed: true },
+  { label: "write p99", field: "writeP99", colour: "--accent", dashed: true },
   { label: "read median", field: "readMedian", colour: "--second" },
-  { label: "p99", field: "readP99", colour: "--second", dashed: true }
+  { label: "read p99", field: "readP99", colour: "--second", dashed: true }
 ];
 function StorePage({ route: route2 }) {
   const { value: stores, error } = useLoaded("stores", listStores, { everyMillis: 1e3 });
@@ -1520,7 +1540,15 @@ function Plots({ store }) {
       samples,
       format: formatRate
     }
-  ), /* @__PURE__ */ h14(Plot, { title: "Their latency", lines: LATENCIES, samples, format: formatSeconds }));
+  ), /* @__PURE__ */ h14(
+    Plot,
+    {
+      title: "Latency of those calls",
+      lines: LATENCIES,
+      samples,
+      format: formatSeconds
+    }
+  ));
 }
 
 // src/main/typescript/timeline/timeline-page.tsx
@@ -1528,7 +1556,7 @@ import { Fragment as Fragment12, h as h20 } from "preact";
 
 // src/main/typescript/timeline/changes-view.tsx
 import { Fragment as Fragment10, h as h17 } from "preact";
-import { useMemo as useMemo3, useRef as useRef7, useState as useState9 } from "preact/hooks";
+import { useEffect as useEffect2, useMemo as useMemo3, useRef as useRef7, useState as useState9 } from "preact/hooks";
 
 // src/main/typescript/api/change-feed.ts
 var PAGE_CHANGES = 200;
@@ -1691,7 +1719,7 @@ function failureText({ status, message }) {
   return message;
 }
 function Preview({ plan, change }) {
-  return /* @__PURE__ */ h15(Fragment8, null, plan.request && /* @__PURE__ */ h15("p", null, EFFECTS[plan.request.method]?.sentence, " ", /* @__PURE__ */ h15(ObjectName, { object: change.object }), "."), /* @__PURE__ */ h15(Differences, { ...plan }), plan.warnings?.map((warning) => /* @__PURE__ */ h15("p", { class: "callout warn" }, warning)), plan.conflicts?.length ? /* @__PURE__ */ h15(Fragment8, null, /* @__PURE__ */ h15("p", { class: "callout warn" }, "These fields have changed again. The undo overwrites them."), /* @__PURE__ */ h15(Differences, { differences: plan.conflicts })) : null);
+  return /* @__PURE__ */ h15(Fragment8, null, plan.request && /* @__PURE__ */ h15("p", null, EFFECTS[plan.request.method]?.sentence, " ", /* @__PURE__ */ h15(ObjectName, { object: change.object }), "."), /* @__PURE__ */ h15(Differences, { ...plan }), plan.warnings?.map((warning) => /* @__PURE__ */ h15("p", { class: "callout warn" }, warning)), plan.conflicts?.length ? /* @__PURE__ */ h15(Fragment8, null, /* @__PURE__ */ h15("p", { class: "callout warn" }, "These later changes are lost as well."), /* @__PURE__ */ h15(Differences, { differences: plan.conflicts })) : null);
 }
 
 // src/main/typescript/timeline/change-panel.tsx
@@ -1721,6 +1749,7 @@ function Details({ change }) {
         ["Time", change.time && /* @__PURE__ */ h16(ChangeTime, { change })],
         ["Revision", revision],
         ["User", author.user],
+        ["Store user", !author.user && author.storeUser],
         ["Impersonator", author.impersonator],
         ["Client", author.client],
         ["Verb", author.verb],
@@ -1759,15 +1788,17 @@ var COLUMNS = [
     title: "By",
     width: "minmax(130px, 1.5fr)",
     cell: ({ change, folded }) => !folded && /* @__PURE__ */ h17(Author, { change })
-  },
-  {
-    title: "Differences",
-    width: "minmax(140px, 3fr)",
-    cell: ({ change, folded }) => !folded && summary(change)
   }
 ];
+var SUMMARY = {
+  title: "Differences",
+  width: "minmax(140px, 4fr)",
+  cell: ({ change, folded }) => !folded && summary(change)
+};
+var WANTED_MATCHES = 20;
+var MAX_SEARCH_STEPS = 25;
 function ChangesView({ route: route2, selection }) {
-  const selector = changeSelector(selection, route2.heartbeats !== "");
+  const selector = changeSelector(selection, route2.noise !== "");
   const feed = useMemo3(() => new ChangeFeed(selector, route2.at), [selector, route2.at]);
   const stopped = useRef7(AbortSignal.abort());
   useTask((signal) => feed.run(stopped.current = signal), [feed]);
@@ -1782,6 +1813,12 @@ function ChangesView({ route: route2, selection }) {
     width: `calc(${oldest?.time ? formatTime(oldest.time).length : 16}ch + 2 * var(--cell-padding))`,
     cell: ({ change }) => /* @__PURE__ */ h17(ChangeTime, { change })
   };
+  const search = useMemo3(() => ({ steps: 0 }), [feed]);
+  const searching = route2.filter !== "" && matching.length < WANTED_MATCHES;
+  useEffect2(() => {
+    if (!searching || !older || loading || error || changes.length >= MAX_CHANGES) return;
+    if (search.steps++ < MAX_SEARCH_STEPS) void feed.loadOlder(stopped.current);
+  }, [searching, older, loading]);
   function loadOlder() {
     if (oldest && changes.length >= MAX_CHANGES) navigate({ at: oldest.revision });
     else if (!loading) void feed.loadOlder(stopped.current);
@@ -1790,7 +1827,7 @@ function ChangesView({ route: route2, selection }) {
     Grid,
     {
       label: "Changes",
-      columns: [time, ...COLUMNS],
+      columns: [time, ...COLUMNS, ...route2.open ? [] : [SUMMARY]],
       rows,
       open: route2.open,
       onOpen: ({ key, folded }) => folded ? setUnfolded(/* @__PURE__ */ new Set([...unfolded, key])) : navigate({ open: key }),
@@ -1819,9 +1856,9 @@ function CompareView({ route: route2, selection }) {
     (signal) => compare2(route2.from || "oldest", route2.at || "now", selection, signal)
   );
   const all = useMemo4(() => {
-    const noise = ({ heartbeat, object }) => heartbeat || object.resource === "events" && !selection.kind;
-    return (value?.items ?? []).filter((item) => route2.heartbeats || !noise(item)).map(rowOf);
-  }, [value, route2.heartbeats]);
+    const noise = ({ object }) => object.resource === "events" && !selection.kind;
+    return (value?.items ?? []).filter((item) => route2.noise || !noise(item)).map(rowOf);
+  }, [value, route2.noise]);
   const rows = useMemo4(() => filtered(all, route2.filter), [all, route2.filter]);
   const open = all.find(({ key }) => key === route2.open);
   return /* @__PURE__ */ h18(Fragment11, null, /* @__PURE__ */ h18("div", { class: "split" }, /* @__PURE__ */ h18(
@@ -1835,7 +1872,7 @@ function CompareView({ route: route2, selection }) {
       query: query + route2.filter
     },
     value ? /* @__PURE__ */ h18(Notice, { title: all.length > 0 ? "Nothing matches the filter" : "No differences" }) : /* @__PURE__ */ h18(Pending, { error })
-  ), value && open && /* @__PURE__ */ h18(Panel, { key: open.key, kicker: kickerOf(open.object), title: open.object.name }, /* @__PURE__ */ h18("div", { class: "panel-body" }, /* @__PURE__ */ h18("div", { class: "actions" }, /* @__PURE__ */ h18(ObjectLinks, { change: open, before: value.from.revision, after: value.to.revision })), /* @__PURE__ */ h18("p", null, /* @__PURE__ */ h18(ChangeType, { type: open.type }), " between the two moments"), /* @__PURE__ */ h18(Differences, { ...open })))), /* @__PURE__ */ h18(Footer, null, /* @__PURE__ */ h18("span", { role: "status" }, value?.truncated ? /* @__PURE__ */ h18(Status, { tone: "warn" }, "Incomplete: choose a kind, a namespace or a shorter time") : value && `Revision ${value.from.revision} to ${value.to.revision}`), /* @__PURE__ */ h18("span", { id: "count" }, rows.length < all.length && `${formatCount(rows.length)} of `, countOf(all.length, "object"))));
+  ), value && open && /* @__PURE__ */ h18(Panel, { key: open.key, kicker: kickerOf(open.object), title: open.object.name }, /* @__PURE__ */ h18("div", { class: "panel-body" }, /* @__PURE__ */ h18("div", { class: "actions" }, /* @__PURE__ */ h18(ObjectLinks, { change: open, before: value.from.revision, after: value.to.revision })), /* @__PURE__ */ h18("p", null, /* @__PURE__ */ h18(ChangeType, { type: open.type }), " between the two moments"), /* @__PURE__ */ h18(Differences, { ...open })))), /* @__PURE__ */ h18(Footer, null, /* @__PURE__ */ h18("span", { role: "status" }, value?.truncated ? /* @__PURE__ */ h18(Status, { tone: "warn" }, "Incomplete: choose a kind, a namespace or a shorter time") : value && `Revision ${value.from.revision} to ${value.to.revision}`), /* @__PURE__ */ h18("span", { id: "count" }, rows.length < all.length && `${formatCount(rows.length)} of `, countOf(all.length, "object"), value?.heartbeats ? `, and ${formatCount(value.heartbeats)} with heartbeats only` : "")));
 }
 function rowOf(item) {
   const key = [item.type, kindId(item.object), objectKey(item.object)].join("/");
@@ -1844,7 +1881,7 @@ function rowOf(item) {
 
 // src/main/typescript/timeline/moment-picker.tsx
 import { h as h19 } from "preact";
-import { useEffect as useEffect2, useState as useState10 } from "preact/hooks";
+import { useEffect as useEffect3, useState as useState10 } from "preact/hooks";
 var REST_MILLIS = 150;
 function MomentPicker({ label, field, value, oldest, newest }) {
   const [endName, end] = field === "at" ? ["now", newest] : ["oldest", oldest];
@@ -1855,7 +1892,7 @@ function MomentPicker({ label, field, value, oldest, newest }) {
   const moment = value ? located.value : end;
   const [slid, setSlid] = useState10();
   const [typed, setTyped] = useState10();
-  useEffect2(() => {
+  useEffect3(() => {
     if (slid === void 0) return;
     const name = slid === end.revision ? "" : slid;
     const timer = setTimeout(() => {
@@ -1886,7 +1923,7 @@ function MomentPicker({ label, field, value, oldest, newest }) {
         if (event.key === "Enter" && typed !== void 0) choose(event.currentTarget);
       }
     }
-  )), /* @__PURE__ */ h19("span", { class: "muted" }, oldest.time && formatTime(oldest.time)), /* @__PURE__ */ h19(
+  )), /* @__PURE__ */ h19("span", { class: "muted", title: "The oldest moment that is kept" }, oldest.time && formatTime(oldest.time)), /* @__PURE__ */ h19(
     "input",
     {
       type: "range",
@@ -1897,7 +1934,7 @@ function MomentPicker({ label, field, value, oldest, newest }) {
       value: revision ?? oldest.revision,
       onInput: (event) => setSlid(event.currentTarget.value)
     }
-  ), /* @__PURE__ */ h19("span", { class: "muted revision" }, revision && `revision ${revision}`), /* @__PURE__ */ h19("button", { disabled: !value, onClick: () => navigate({ [field]: "" }) }, field === "at" ? "Now" : "Oldest"));
+  ), /* @__PURE__ */ h19("span", { class: "muted revision" }, revision && `revision ${revision}`), /* @__PURE__ */ h19("button", { "aria-disabled": !value, onClick: () => navigate({ [field]: "" }) }, field === "at" ? "Now" : "Oldest"));
 }
 
 // src/main/typescript/timeline/timeline-page.tsx
@@ -1930,7 +1967,20 @@ function View({ route: route2, discovery }) {
   const kind = served ?? (resource ? { resource, group: group.join("."), namespaced: true } : void 0);
   const selection = { kind, namespace: route2.namespace, name: route2.name };
   const Rows = route2.view === "compare" ? CompareView : ChangesView;
-  return /* @__PURE__ */ h20(Fragment12, null, /* @__PURE__ */ h20("div", { class: "toolbar" }, /* @__PURE__ */ h20(KindSelect, { kinds: discovery.kinds, value: route2.kind, optional: true }), /* @__PURE__ */ h20(NamespaceSelect, { value: route2.namespace, disabled: kind?.namespaced === false }), route2.name && /* @__PURE__ */ h20("button", { class: "chip", title: "Show all names", onClick: () => navigate({ name: "" }) }, route2.name, " \u2715"), /* @__PURE__ */ h20(FilterInput, { value: route2.filter, example: "image !system:" }), /* @__PURE__ */ h20(Toggle, { label: "Heartbeats and events", route: route2, field: "heartbeats" })), /* @__PURE__ */ h20(Rows, { route: route2, selection }));
+  return /* @__PURE__ */ h20(Fragment12, null, /* @__PURE__ */ h20("div", { class: "toolbar" }, /* @__PURE__ */ h20(KindSelect, { kinds: discovery.kinds, value: route2.kind, optional: true }), /* @__PURE__ */ h20(NamespaceSelect, { value: route2.namespace, disabled: kind?.namespaced === false }), route2.name && /* @__PURE__ */ h20("button", { class: "chip", title: "Show all names", onClick: () => navigate({ name: "" }) }, route2.name, " \u2715"), /* @__PURE__ */ h20(
+    FilterInput,
+    {
+      value: route2.filter,
+      example: Rows === CompareView ? "deployment image" : "image !system:"
+    }
+  ), /* @__PURE__ */ h20(
+    Toggle,
+    {
+      label: Rows === CompareView ? "Events" : "Heartbeats and events",
+      route: route2,
+      field: "noise"
+    }
+  )), /* @__PURE__ */ h20(Rows, { route: route2, selection }));
 }
 
 // src/main/typescript/app.tsx
@@ -1943,15 +1993,21 @@ function Console({ user }) {
   const current = useObservable(route);
   const online = useObservable(connected);
   const discovery = useLoaded("discovery", discover, { everyMillis: 3e4 });
-  useEffect3(() => {
+  useEffect4(() => {
     addEventListener("keydown", onShortcut);
     return () => removeEventListener("keydown", onShortcut);
   }, []);
-  useEffect3(() => {
+  useEffect4(() => {
     document.title = `${TITLES2[current.page]} \xB7 Leme`;
   }, [current.page]);
   const Page = { store: StorePage, cluster: ClusterPage, timeline: TimelinePage }[current.page];
-  return /* @__PURE__ */ h21(Fragment13, null, /* @__PURE__ */ h21(Masthead, { current, user }), !online && /* @__PURE__ */ h21("p", { class: "banner", role: "alert" }, "The gateway does not answer, so this page may be out of date. Trying again\u2026"), /* @__PURE__ */ h21("main", null, /* @__PURE__ */ h21("h1", { class: "unseen" }, TITLES2[current.page]), discovery.value ? /* @__PURE__ */ h21(Page, { route: current, discovery: discovery.value }) : /* @__PURE__ */ h21(Pending, { error: discovery.error })));
+  return /* @__PURE__ */ h21(Fragment13, null, /* @__PURE__ */ h21(Masthead, { current, user }), !online && /* @__PURE__ */ h21("p", { class: "banner", role: "alert" }, "The gateway does not answer, so this page may be out of date. Trying again\u2026"), /* @__PURE__ */ h21("main", null, /* @__PURE__ */ h21("h1", { class: "unseen" }, TITLES2[current.page]), discovery.value ? /* @__PURE__ */ h21(Guarded, { route: current }, /* @__PURE__ */ h21(Page, { route: current, discovery: discovery.value })) : /* @__PURE__ */ h21(Pending, { error: discovery.error })));
+}
+function Guarded(props) {
+  const [error, reset] = useErrorBoundary((thrown) => reportError(thrown));
+  useEffect4(reset, [props.route]);
+  if (!error) return /* @__PURE__ */ h21(Fragment13, null, props.children);
+  return /* @__PURE__ */ h21(Notice, { title: "This page can't be shown" }, ApiError.of(error).message);
 }
 function Masthead({ current, user }) {
   const dark = useObservable(theme) === "dark";
