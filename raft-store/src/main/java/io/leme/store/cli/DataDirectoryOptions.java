@@ -1,23 +1,31 @@
 package io.leme.store.cli;
 
+import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.config.StoreSettings.Request;
 import io.leme.store.offline.DataDirectoryBuilder;
 import io.leme.store.ratis.RatisNode;
 import io.leme.store.server.RatisSettingsFactory;
 import io.leme.store.storage.rocksdb.RocksBackend;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /// The options that describe the member whose data directory is created, with etcd's names. The
 /// member has to be started with the same values.
 public final class DataDirectoryOptions {
+    private static final String DEFAULT_NAME = "default";
+
     @Option(names = "--name", description = "Name of the member.")
-    private String name = "default";
+    private String name = DEFAULT_NAME;
 
     @Option(names = "--data-dir", description = "Directory to make; name.etcd by default.")
     private @Nullable String dataDirectory;
@@ -38,8 +46,15 @@ public final class DataDirectoryOptions {
     private @Nullable Path upDirectory;
 
     /// Returns a builder of the data directory.
-    public DataDirectoryBuilder directory() {
+    public DataDirectoryBuilder directory() throws IOException {
         StoreSettings settings = settings();
+        if (upDirectory != null) {
+            // As `leme up` makes it, which leaves the permissions of an existing one alone.
+            Files.createDirectories(
+                    upDirectory,
+                    PosixFilePermissions.asFileAttribute(
+                            PosixFilePermissions.fromString("rwx------")));
+        }
         return new DataDirectoryBuilder(
                 settings,
                 RocksBackend::open,
@@ -47,6 +62,14 @@ public final class DataDirectoryOptions {
     }
 
     private StoreSettings settings() {
+        boolean described =
+                !name.equals(DEFAULT_NAME)
+                        || Stream.of(dataDirectory, initialCluster, token, peerUrls)
+                                .anyMatch(Objects::nonNull);
+        if (upDirectory != null && described) {
+            throw new InvalidSettingsException(
+                    "--up-data-dir takes the place of --name, --data-dir and --initial-*");
+        }
         List<String> flags =
                 new ArrayList<>(
                         upDirectory == null ? List.of("--name=" + name) : flagsOfUp(upDirectory));

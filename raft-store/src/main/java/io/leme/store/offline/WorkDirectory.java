@@ -24,7 +24,12 @@ public final class WorkDirectory implements AutoCloseable {
 
     @Override
     public void close() {
-        Runtime.getRuntime().removeShutdownHook(atExit);
+        try {
+            Runtime.getRuntime().removeShutdownHook(atExit);
+        } catch (IllegalStateException exiting) {
+            // The hook is deleting it.
+            return;
+        }
         DurableFiles.deleteTree(path);
     }
 }

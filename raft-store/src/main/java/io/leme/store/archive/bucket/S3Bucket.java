@@ -22,17 +22,27 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 final class S3Bucket implements Bucket {
     private static final Duration CALL_TIMEOUT = Duration.ofMinutes(2);
 
+    /// The most that S3 lists at once.
+    private static final int PAGE_KEYS = 1000;
+
     private final S3Location location;
     private final S3Calls calls;
+    private final int pageKeys;
 
-    S3Bucket(S3Location location, Map<String, String> environment, Duration callTimeout) {
+    S3Bucket(
+            S3Location location,
+            Map<String, String> environment,
+            Duration callTimeout,
+            int pageKeys) {
+        this.pageKeys = pageKeys;
         this.location = location;
         this.calls = new S3Calls(location, environment, callTimeout);
     }
 
     /// Returns the interface, so that a caller loads no class of S3 before it calls this.
     static Bucket open(String url, Map<String, String> environment) {
-        return new S3Bucket(S3Location.parse(url, environment), environment, CALL_TIMEOUT);
+        return new S3Bucket(
+                S3Location.parse(url, environment), environment, CALL_TIMEOUT, PAGE_KEYS);
     }
 
     @Override
@@ -94,7 +104,8 @@ final class S3Bucket implements Bucket {
     private ListObjectsV2Request.Builder listing(String folder) {
         return ListObjectsV2Request.builder()
                 .bucket(location.bucket())
-                .prefix(location.prefix() + folder);
+                .prefix(location.prefix() + folder)
+                .maxKeys(pageKeys);
     }
 
     /// Moves `request` on to the following page.

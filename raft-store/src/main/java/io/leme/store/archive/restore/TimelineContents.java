@@ -92,7 +92,9 @@ record TimelineContents(
                 .formatted(
                         timeline,
                         log.moment(first.revision(), first.timeMillis()),
-                        head.isPresent() ? log.time(endMillis()) : "an unknown time",
+                        headProblem
+                                .map(why -> "an unknown time, as " + why)
+                                .orElse(log.time(endMillis())),
                         gaps().stream()
                                 .map(gap -> "; " + log.gap(gap))
                                 .collect(Collectors.joining()));

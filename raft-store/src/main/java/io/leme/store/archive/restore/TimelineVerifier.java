@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 /// Verifies one timeline in a single pass over its segments. After a piece that can't be used, the
 /// replay goes on from the next base.
 final class TimelineVerifier implements AutoCloseable {
+    /// With a wrong key, each of a million segments is a problem.
+    private static final int MAX_PROBLEMS = 10_000;
+
     private final ArchiveReader archive;
     private final TimelineContents timeline;
     private final Path scratch;
@@ -70,10 +73,15 @@ final class TimelineVerifier implements AutoCloseable {
     ArchiveVerifier.TimelineReport run() throws IOException {
 
         archive.segmentsAfter(timeline.timeline(), firstIndex(timeline), this::take);
-        visitBasesUpTo(Long.MAX_VALUE);
+        boolean stopped = problems.size() >= MAX_PROBLEMS;
+        if (!stopped) {
+            visitBasesUpTo(Long.MAX_VALUE);
+        }
         endSpan();
         checkHeads();
-        if (timeline.bases().isEmpty()) {
+        if (stopped) {
+            problems.add(new Problem(Long.MAX_VALUE, "too many problems; the rest was not read"));
+        } else if (timeline.bases().isEmpty()) {
             problems.add(new Problem(Long.MAX_VALUE, timeline.timeline() + "/bases/ has no base"));
         } else {
             addMissingEntries();
@@ -100,7 +108,7 @@ final class TimelineVerifier implements AutoCloseable {
             problems.add(
                     new Problem(name.last(), name + " cannot be applied: " + unknown.getMessage()));
         }
-        return true;
+        return problems.size() < MAX_PROBLEMS;
     }
 
     private void replay(SegmentName name, LogSegment segment) throws IOException {

@@ -14,7 +14,6 @@ import io.leme.store.storage.rocksdb.RocksBackend;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -90,15 +89,13 @@ public final class RestoreCommand implements Callable<Integer> {
         rules.need("--prefix", "--endpoint", "--delete-newer", "--regrant-leases", "--yes");
         rules.need("--prefix", "--cacert", "--cert", "--key", "--user", "--temp-dir");
         rules.exclude("--prefix", "--up-data-dir", "--bump-revision", "--mark-compacted");
-        for (String option : List.of("--prefix", "--up-data-dir")) {
-            rules.exclude(
-                    option,
-                    "--name",
-                    "--data-dir",
-                    "--initial-cluster",
-                    "--initial-cluster-token",
-                    "--initial-advertise-peer-urls");
-        }
+        rules.exclude(
+                "--prefix",
+                "--name",
+                "--data-dir",
+                "--initial-cluster",
+                "--initial-cluster-token",
+                "--initial-advertise-peer-urls");
     }
 
     private RestorePoint point() {

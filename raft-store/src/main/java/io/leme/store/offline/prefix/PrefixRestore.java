@@ -123,6 +123,7 @@ public final class PrefixRestore {
             steps.writeLong(modRevision);
             steps.writeInt(key.length());
             steps.write(key.unsafeArray());
+            steps.writeBoolean(action == KeyAction.DELETE);
             plannedWrites++;
         }
     }
@@ -160,14 +161,13 @@ public final class PrefixRestore {
     private TargetStore.GuardedWrite read(DataInputStream steps) throws IOException {
         long modRevision = steps.readLong();
         Bytes key = Bytes.wrap(steps.readNBytes(steps.readInt()));
-        Optional<StoredVersion> old =
-                Optional.ofNullable(state.get(Table.LIVE, key))
-                        .map(row -> StoredVersion.of(row.toBuffer(), state));
+        if (steps.readBoolean()) {
+            return new TargetStore.GuardedWrite(key, modRevision, Optional.empty(), 0);
+        }
+        Bytes row = Objects.requireNonNull(state.get(Table.LIVE, key));
+        StoredVersion old = StoredVersion.of(row.toBuffer(), state);
         return new TargetStore.GuardedWrite(
-                key,
-                modRevision,
-                old.map(StoredVersion::value),
-                old.map(StoredVersion::lease).orElse(0L));
+                key, modRevision, Optional.of(old.value()), old.lease());
     }
 
     /// Empties the batch.

@@ -59,8 +59,11 @@ final class S3BucketTest {
     }
 
     @Test
-    void listsAndDeletesBelowItsPrefixAlone() throws IOException {
-        try (Bucket bucket = server.open("one/two");
+    void listsInPagesAndDeletesBelowItsPrefixAlone() throws IOException {
+        var location = S3Location.parse(server.url("one/two"), SeaweedServer.ENVIRONMENT);
+        try (Bucket bucket =
+                        new S3Bucket(
+                                location, SeaweedServer.ENVIRONMENT, Duration.ofMinutes(2), 1);
                 Bucket other = server.open("one/two-more")) {
             other.put("x/1/1", target -> target.write(1));
             for (String name : List.of("y/0", "x/2/4", "x/1/3", "x/1/1", "x/3/5")) {
@@ -108,7 +111,7 @@ final class S3BucketTest {
             String url = "s3://archives?endpoint=http://127.0.0.1:" + silent.getLocalPort();
             var location = S3Location.parse(url, SeaweedServer.ENVIRONMENT);
             try (var bucket =
-                    new S3Bucket(location, SeaweedServer.ENVIRONMENT, Duration.ofMillis(100))) {
+                    new S3Bucket(location, SeaweedServer.ENVIRONMENT, Duration.ofMillis(100), 1)) {
                 assertThatThrownBy(() -> bucket.put("a/b", target -> target.write(1)))
                         .hasMessage("s3://archives/a/b: no answer within 100ms");
             }

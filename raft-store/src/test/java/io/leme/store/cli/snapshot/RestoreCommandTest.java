@@ -227,7 +227,7 @@ final class RestoreCommandTest {
         "--archive=ftp://x, --archive: expected a folder",
         "--archive=x --prefix=a, --prefix needs --endpoint",
         "--archive=x --delete-newer, --delete-newer needs --prefix",
-        "--archive=x --up-data-dir=y --name=z, --up-data-dir and --name exclude each other"
+        "--archive=x --up-data-dir=y --name=z, --up-data-dir takes the place of --name"
     })
     void optionsThatDoNotFitAreNamed(String words, String problem) {
         assertThat(CommandRun.restore(words.split(" ")).outputWith(2)).contains(problem);
