@@ -1,6 +1,5 @@
 import assert from "node:assert/strict";
 import { after, afterEach, test } from "node:test";
-import type { Page } from "playwright-core";
 import { activate, openTab, startBrowser, tabTo } from "./browser";
 import { startLeme } from "./leme";
 
@@ -21,8 +20,8 @@ const open = (route: string) => page.goto(`${leme.origin}/console/#/${route}`);
 afterEach(() => assert.deepEqual(problems.splice(0), []));
 after(() => Promise.all([browser.close(), leme.stop()]));
 
-async function screenshot(name: string, of: Page = page): Promise<void> {
-  if (screenshots) await of.screenshot({ path: `${screenshots}/console-${name}.png` });
+async function screenshot(name: string): Promise<void> {
+  if (screenshots) await page.screenshot({ path: `${screenshots}/console-${name}.png` });
 }
 
 /** The browser logs each failed request. This takes out those that a test has caused. */
@@ -101,7 +100,6 @@ test("the app is seen as it was before, and compared with now", async () => {
   const change = page.url();
   await activate(panel.getByRole("link", { name: "Before" }));
   await row(/web\s*3\/3/).waitFor();
-  await screenshot("past");
   await tabTo(page.getByRole("slider"));
   await page.keyboard.press("End");
   await row(/web\s*0\/3/).waitFor();
@@ -110,7 +108,6 @@ test("the app is seen as it was before, and compared with now", async () => {
   await row("shop/web:1.4 → shop/Web:1.5").and(row("Modified")).waitFor();
   await activate(page.getByRole("grid", { name: "Net changes" }));
   await panel.getByRole("insertion").getByText("shop/Web:1.5").waitFor();
-  await screenshot("compare");
   await page.goto(change.replace(/filter=[^&]*/, "namespace=shop"));
 });
 
@@ -218,7 +215,6 @@ test("the store shows its leader, its rates and who writes, also in the dark the
   await page.getByRole("figure", { name: "Clients at the gateway" }).waitFor();
   await page.getByRole("link", { name: "Space" }).click();
   await page.getByRole("figure", { name: "Present values" }).getByText("pods/shop/").waitFor();
-  await screenshot("space");
 });
 
 test("heartbeats are folded, and a moment can be typed", async () => {
@@ -227,7 +223,6 @@ test("heartbeats are folded, and a moment can be typed", async () => {
   await row(/\d+ heartbeats/)
     .first()
     .waitFor();
-  await screenshot("folded");
   await row(/\d+ heartbeats/)
     .first()
     .click();
@@ -244,7 +239,6 @@ test("the link works only once, and a user without rights sees nothing", async (
   const other = await openTab(browser, leme.origin, problems);
   await other.goto(leme.link);
   await other.getByRole("alert").getByText("This link has been used").waitFor();
-  await screenshot("sign-in", other);
   const { status } = JSON.parse(issued) as { status: { token: string } };
   await other.getByLabel("Bearer token").fill(status.token);
   await other.keyboard.press("Enter");
@@ -253,7 +247,6 @@ test("the link works only once, and a user without rights sees nothing", async (
   await other.getByText(/cannot get resource "moments"/).waitFor();
   await other.keyboard.press("1");
   await other.getByText(/cannot list resource "stores"/).waitFor();
-  await screenshot("forbidden", other);
   await other.getByRole("button", { name: "Sign out" }).click();
   await other.getByLabel("Bearer token").waitFor();
   assert.equal(await other.evaluate(() => sessionStorage.length), 0);
@@ -268,7 +261,6 @@ test("the page says when the gateway is gone, whose log has no error", async () 
   await leme.stop();
   await page.getByRole("alert").getByText("The gateway does not answer").waitFor();
   await row("node-3").waitFor();
-  await screenshot("lost");
   await page.close();
   expectFailures(/Failed to load resource/);
 });

@@ -10,9 +10,9 @@ function page(resourceVersion: number, revisions: number[], token?: string): Res
   });
 }
 
-function start(context: TestContext) {
+function start(context: TestContext, until = "") {
   const gateway = new ScriptedGateway(context);
-  const feed = new ChangeFeed("", "");
+  const feed = new ChangeFeed("", until);
   void feed.run(gateway.signal);
   const revisions = () => feed.state.value.changes.map(({ revision }) => revision).join();
   return { gateway, feed, revisions };
@@ -42,4 +42,12 @@ test("a full feed drops its oldest changes, and knows where they begin", async (
   await gateway.answer({}, page(9000, newer));
   await gateway.until(() => feed.state.value.changes.length === MAX_CHANGES);
   assert.deepEqual(feed.state.value.older, { until: "2", token: "" });
+});
+
+test("a feed of the past goes on after a break, and asks for nothing newer", async (context) => {
+  const { gateway, revisions } = start(context, "5");
+  await gateway.answer({ fieldSelector: "until=5" }, page(5, [4], "next"));
+  await gateway.answer({ continue: "next" }, new TypeError("Failed to fetch"));
+  await gateway.answer({ fieldSelector: "until=5", continue: "next" }, page(5, [2]));
+  await gateway.until(() => revisions() === "4,2");
 });

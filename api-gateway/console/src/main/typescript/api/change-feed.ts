@@ -40,7 +40,7 @@ export class ChangeFeed {
 
   async run(signal: AbortSignal): Promise<void> {
     while (!signal.aborted) {
-      await (this.newest ? this.loadNewer(signal) : this.loadOlder(signal));
+      await (this.newest && !this.until ? this.loadNewer(signal) : this.loadOlder(signal));
       const { error } = this.state.value;
       if (error ? !error.transient : this.until) return;
       await pause(POLL_MILLIS, signal);
@@ -52,7 +52,7 @@ export class ChangeFeed {
     return this.step(() => this.readOlder(signal));
   }
 
-  loadNewer(signal: AbortSignal): Promise<void> {
+  private loadNewer(signal: AbortSignal): Promise<void> {
     return this.step(async () => {
       const terms = [this.selector, fieldEquals("since", this.newest)];
       const { metadata, items = [] } = await listChanges(terms, POLL_CHANGES, "", signal);

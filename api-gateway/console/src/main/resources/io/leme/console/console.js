@@ -1579,7 +1579,7 @@ var ChangeFeed = class {
   steps = Promise.resolve();
   async run(signal) {
     while (!signal.aborted) {
-      await (this.newest ? this.loadNewer(signal) : this.loadOlder(signal));
+      await (this.newest && !this.until ? this.loadNewer(signal) : this.loadOlder(signal));
       const { error } = this.state.value;
       if (error ? !error.transient : this.until) return;
       await pause(POLL_MILLIS, signal);
