@@ -40,11 +40,13 @@ final class ChunkedRange {
         return revision;
     }
 
-    /// Starts to read the next chunk. Clients' requests don't, because they are charged for one.
+    /// Starts to read the next chunk. Clients' requests are charged for one, so they don't. Those
+    /// for the past, which no cache can answer, do and are charged for two.
     ///
     /// @param mostKeys positive
     void readAhead(long mostKeys) {
-        if (RequestMemory.current().isEmpty()) {
+        if (RequestMemory.current().isEmpty() || keys instanceof PastKeySpace) {
+            RequestMemory.requireWorkspace(2 * (CHUNK_BYTES + count * valueBytes));
             ahead = BackgroundRead.start(() -> readNext(mostKeys));
         }
     }
