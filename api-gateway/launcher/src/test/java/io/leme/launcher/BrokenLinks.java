@@ -66,7 +66,7 @@ final class BrokenLinks {
         String name = folder.getFileName().toString();
         return root.equals(folder.getParent())
                 ? SOURCE_FOLDERS.contains(name)
-                : !name.equals("target");
+                : !name.equals("target") && !name.equals("node_modules");
     }
 
     private void checkFile(Path file, Path folder) throws IOException {
