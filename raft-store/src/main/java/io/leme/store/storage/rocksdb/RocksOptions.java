@@ -22,6 +22,11 @@ import org.rocksdb.WriteOptions;
 final class RocksOptions implements AutoCloseable {
     private static final double BLOOM_BITS_PER_KEY = 10;
     private static final int BLOCK_BYTES = 8 << 10;
+
+    /// Events of a few kilobytes compress better when more of them share a block, and the index of
+    /// a long history is smaller. With still larger blocks, reading one event takes longer.
+    private static final int EVENT_BLOCK_BYTES = 16 << 10;
+
     private static final int DEFAULT_SHARDS = -1;
 
     /// Fraction of the cache that is reserved for index and filter blocks.
@@ -81,7 +86,8 @@ final class RocksOptions implements AutoCloseable {
     private final DBOptions database;
     private final ColumnFamilyOptions leveled;
     private final CompactionOptionsUniversal universalOptions;
-    private final ColumnFamilyOptions universal;
+    private final ColumnFamilyOptions events;
+    private final ColumnFamilyOptions past;
     private final ColumnFamilyOptions values;
     private final WriteOptions write;
     private final WriteOptions backgroundWrite;
@@ -97,11 +103,8 @@ final class RocksOptions implements AutoCloseable {
         database = database(settings);
         leveled = family(settings).setLevel0FileNumCompactionTrigger(COMPACTION_FILES);
         universalOptions = new CompactionOptionsUniversal().setAllowTrivialMove(true);
-        universal =
-                family(settings)
-                        .setLevel0FileNumCompactionTrigger(HISTORY_COMPACTION_FILES)
-                        .setCompactionStyle(CompactionStyle.UNIVERSAL)
-                        .setCompactionOptionsUniversal(universalOptions);
+        events = history(settings, EVENT_BLOCK_BYTES);
+        past = history(settings, BLOCK_BYTES);
         values = values(settings);
         write = new WriteOptions().setDisableWAL(true).setMemtableInsertHintPerBatch(true);
         backgroundWrite = new WriteOptions().setDisableWAL(true).setLowPri(true);
@@ -130,22 +133,33 @@ final class RocksOptions implements AutoCloseable {
                 .setStatsPersistPeriodSec(0);
     }
 
+    private ColumnFamilyOptions history(RocksSettings settings, int blockBytes) {
+        return family(settings, blockBytes, Map.of())
+                .setLevel0FileNumCompactionTrigger(HISTORY_COMPACTION_FILES)
+                .setCompactionStyle(CompactionStyle.UNIVERSAL)
+                .setCompactionOptionsUniversal(universalOptions);
+    }
+
     /// Large values fill a memtable with few rows of other tables, so flushing early costs little.
     private ColumnFamilyOptions values(RocksSettings settings) {
-        return family(settings, Map.of("bottommost_file_compaction_delay", BOTTOM_DELAY_SECONDS))
+        return family(
+                        settings,
+                        BLOCK_BYTES,
+                        Map.of("bottommost_file_compaction_delay", BOTTOM_DELAY_SECONDS))
                 .setWriteBufferSize(settings.memtableBytes() / 4);
     }
 
     private ColumnFamilyOptions family(RocksSettings settings) {
-        return family(settings, Map.of());
+        return family(settings, BLOCK_BYTES, Map.of());
     }
 
     /// @param named options for which RocksDB's Java API has no method
-    private ColumnFamilyOptions family(RocksSettings settings, Map<String, String> named) {
+    private ColumnFamilyOptions family(
+            RocksSettings settings, int blockBytes, Map<String, String> named) {
         var table =
                 new BlockBasedTableConfig()
                         .setBlockCache(cache)
-                        .setBlockSize(BLOCK_BYTES)
+                        .setBlockSize(blockBytes)
                         .setFilterPolicy(bloom)
                         .setCacheIndexAndFilterBlocks(true)
                         .setCacheIndexAndFilterBlocksWithHighPriority(true)
@@ -191,7 +205,8 @@ final class RocksOptions implements AutoCloseable {
     /// their files as well, and weighs deletions by the size of the rows, so it frees their space.
     ColumnFamilyOptions family(Table table) {
         return switch (table) {
-            case REVISIONS, PAST -> universal;
+            case REVISIONS -> events;
+            case PAST -> past;
             case META, LIVE, LEASES, LEASE_KEYS -> leveled;
             case VALUES -> values;
         };
@@ -219,7 +234,8 @@ final class RocksOptions implements AutoCloseable {
         backgroundWrite.close();
         write.close();
         values.close();
-        universal.close();
+        past.close();
+        events.close();
         universalOptions.close();
         leveled.close();
         database.close();
