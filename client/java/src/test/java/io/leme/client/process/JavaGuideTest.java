@@ -1,6 +1,7 @@
 package io.leme.client.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.client.LemeClient;
 import io.leme.client.concurrency.Leadership;
@@ -9,6 +10,11 @@ import io.leme.client.concurrency.Session;
 import io.leme.client.concurrency.Stm;
 import io.leme.client.config.CallObserver;
 import io.leme.client.error.StoreException;
+import io.leme.client.history.ChangesPage;
+import io.leme.client.history.ChangesQuery;
+import io.leme.client.history.Locator;
+import io.leme.client.history.Moment;
+import io.leme.client.kv.Author;
 import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.Compare;
 import io.leme.client.kv.KeyRange;
@@ -26,6 +32,7 @@ import io.leme.fixtures.EtcdProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -143,6 +150,25 @@ final class JavaGuideTest {
         leadership.close();
         session.close();
         assertThat(logged).isEmpty();
+    }
+
+    @Test
+    void etcdIgnoresAuthorsAndHasNoHistory() {
+        Author author = new Author("alice", "reports/1.2", "update", "", "");
+        client.kv().txn(Txn.of(Operation.put(key, value)), author);
+
+        assertThat(client.kv().get(key).first().orElseThrow().value()).isEqualTo(value);
+        assertThatThrownBy(this::logChanges).hasMessageContaining("UNIMPLEMENTED, REJECTED");
+    }
+
+    private void logChanges() {
+        Moment then =
+                client.history().locate(Locator.time(Instant.now().minusSeconds(3600))).found();
+        ChangesQuery query =
+                ChangesQuery.of(KeyRange.single(key))
+                        .between(then == null ? 0 : then.revision() + 1, 0);
+        ChangesPage page = client.history().changes(query);
+        page.changes().forEach(change -> log(change.event().type() + " " + change.stamp()));
     }
 
     @Test

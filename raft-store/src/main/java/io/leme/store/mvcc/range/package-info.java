@@ -3,6 +3,8 @@
 /// A [io.leme.store.mvcc.range.RangeQuery] executes one range request with etcd's rules, and reads
 /// versions with a [io.leme.store.mvcc.range.KeyReader]. Counts come from a
 /// [io.leme.store.mvcc.range.KeyHistogram], so that counting a range does not scan all of its keys.
+/// At an older revision the keys come from the lifetimes that format 3 records, or else from a
+/// merge of `live` and `past`.
 ///
 /// Used by `mvcc` for reads, and by `mvcc.txn` for ranges inside of transactions.
 @NullMarked
