@@ -5,7 +5,7 @@ import io.leme.store.cli.OfflineCommandRunner;
 import io.leme.store.cli.snapshot.ClientOptions;
 import io.leme.store.cli.snapshot.RestoreCommand;
 import io.leme.store.cli.snapshot.SnapshotContent;
-import io.leme.store.cli.snapshot.VerifyCommand;
+import io.leme.store.cli.snapshot.VerifyBackupCommand;
 import io.leme.store.offline.SnapshotFile;
 import io.leme.store.offline.SnapshotStatus;
 import io.leme.store.rpc.SnapshotDownload;
@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "leme snapshot",
         mixinStandardHelpOptions = true,
-        subcommands = {RestoreCommand.class, VerifyCommand.class, LogCommand.class},
+        subcommands = {RestoreCommand.class, VerifyBackupCommand.class, LogCommand.class},
         description = "Saves, verifies and restores snapshots and archives, and prints a log.")
 public final class SnapshotMain implements Runnable {
     @Spec private CommandSpec spec = CommandSpec.create();

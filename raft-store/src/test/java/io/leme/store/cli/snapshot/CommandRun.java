@@ -17,7 +17,7 @@ public record CommandRun(int exitCode, String output) {
     }
 
     public static CommandRun verify(String... words) {
-        return of(new VerifyCommand(), InputStream.nullInputStream(), words);
+        return of(new VerifyBackupCommand(), InputStream.nullInputStream(), words);
     }
 
     static CommandRun of(Object command, InputStream input, String... words) {

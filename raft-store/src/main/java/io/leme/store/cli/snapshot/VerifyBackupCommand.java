@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
             "Reads all of a snapshot or an archive, and prints what can be restored from it.",
             "Names each piece that is damaged or missing, and then exits with 1."
         })
-public final class VerifyCommand implements Callable<Integer> {
+public final class VerifyBackupCommand implements Callable<Integer> {
     @Spec private CommandSpec spec = CommandSpec.create();
     @Mixin private BackupOptions backup = new BackupOptions();
 
