@@ -47,6 +47,10 @@ public record LogSegment(LogPosition previous, List<CommittedEntry> entries) {
                 Math.clamp(index - previous.index(), 0, entries.size()), entries.size());
     }
 
+    long bytes() {
+        return entries.stream().mapToLong(entry -> entry.envelopes().remaining()).sum();
+    }
+
     void writeTo(DataOutputStream out) throws IOException {
         out.writeLong(previous.term());
         WritableByteChannel channel = Channels.newChannel(out);

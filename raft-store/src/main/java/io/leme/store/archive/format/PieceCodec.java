@@ -28,12 +28,24 @@ final class PieceCodec {
     private static final long MAGIC = 0x4c454d4541524348L;
     private static final int VERSION = 1;
 
-    /// The fastest of Zstandard's regular levels: the leader's processors are for its clients.
-    private static final int LEVEL = 1;
-
     private static final int BUFFER_BYTES = 64 << 10;
 
     private final PieceCipher cipher;
+
+    /// How hard a piece is compressed. The leader's processors are for its clients.
+    enum Effort {
+        /// The fastest of Zstandard's regular levels.
+        USUAL(1),
+
+        /// Takes about half the time, for about twice the size.
+        LEAST(-20);
+
+        private final int level;
+
+        Effort(int level) {
+            this.level = level;
+        }
+    }
 
     interface Encoder {
         void writeTo(DataOutputStream content) throws IOException;
@@ -48,12 +60,13 @@ final class PieceCodec {
     }
 
     /// Returns the size of the piece.
-    long write(String name, OutputStream target, Encoder encoder) throws IOException {
+    long write(String name, Effort effort, OutputStream target, Encoder encoder)
+            throws IOException {
         var summed = new ChecksummedOutput(target);
         byte[] header = header(name, cipher.keyId());
         summed.write(header);
         try (OutputStream sealed = cipher.encrypt(summed, header);
-                var compressed = new ZstdOutputStreamNoFinalizer(sealed, LEVEL);
+                var compressed = new ZstdOutputStreamNoFinalizer(sealed, effort.level);
                 var content =
                         new DataOutputStream(new BufferedOutputStream(compressed, BUFFER_BYTES))) {
             encoder.writeTo(content);

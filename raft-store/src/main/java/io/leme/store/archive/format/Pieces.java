@@ -2,6 +2,7 @@ package io.leme.store.archive.format;
 
 import com.github.luben.zstd.util.Native;
 import io.leme.store.archive.bucket.Bucket;
+import io.leme.store.archive.format.PieceCodec.Effort;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.storage.files.TarReader;
 import java.io.IOException;
@@ -15,6 +16,9 @@ import java.util.concurrent.atomic.AtomicLong;
 /// Writing returns the size of the piece in bytes. Reading throws [BadPieceException] for a piece
 /// that is missing or can't be used, and another `IOException` when the bucket has failed.
 public final class Pieces {
+    /// A segment of this size shows a load at which compression would slow the writes.
+    private static final int HEAVY_SEGMENT_BYTES = 3 << 20;
+
     private final Bucket bucket;
     private final PieceCodec codec;
 
@@ -37,6 +41,7 @@ public final class Pieces {
     public long writeBase(BaseName name, long term, Bucket.Content tar) throws IOException {
         return write(
                 name.toString(),
+                Effort.USUAL,
                 content -> {
                     content.writeLong(term);
                     tar.writeTo(content);
@@ -51,11 +56,12 @@ public final class Pieces {
                         segment.previous().index() + 1,
                         segment.end().index(),
                         writerTerm);
-        return write(name.toString(), segment::writeTo);
+        Effort effort = segment.bytes() < HEAVY_SEGMENT_BYTES ? Effort.USUAL : Effort.LEAST;
+        return write(name.toString(), effort, segment::writeTo);
     }
 
     public long writeHead(Head head) throws IOException {
-        return write(head.name().toString(), head::writeTo);
+        return write(head.name().toString(), Effort.USUAL, head::writeTo);
     }
 
     /// Unpacks the files of a base into `directory`, which must exist and be empty. After an
@@ -85,9 +91,9 @@ public final class Pieces {
         return read(name.toString(), content -> Head.read(name, content));
     }
 
-    private long write(String name, PieceCodec.Encoder encoder) throws IOException {
+    private long write(String name, Effort effort, PieceCodec.Encoder encoder) throws IOException {
         var size = new AtomicLong();
-        bucket.put(name, target -> size.set(codec.write(name, target, encoder)));
+        bucket.put(name, target -> size.set(codec.write(name, effort, target, encoder)));
         return size.get();
     }
 

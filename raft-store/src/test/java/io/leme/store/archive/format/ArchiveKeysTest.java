@@ -73,7 +73,12 @@ final class ArchiveKeysTest {
 
     private static byte[] write(PieceCipher cipher, String name) throws IOException {
         var bytes = new ByteArrayOutputStream();
-        new PieceCodec(cipher).write(name, bytes, content -> content.writeUTF("password"));
+        new PieceCodec(cipher)
+                .write(
+                        name,
+                        PieceCodec.Effort.USUAL,
+                        bytes,
+                        content -> content.writeUTF("password"));
         return bytes.toByteArray();
     }
 

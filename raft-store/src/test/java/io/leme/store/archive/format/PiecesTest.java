@@ -99,6 +99,22 @@ final class PiecesTest {
     }
 
     @Test
+    void aSegmentOfAHeavyLoadIsStillCompressedAndReadBack() throws IOException {
+        ByteBuffer envelopes = UTF_8.encode("envelope".repeat(1 << 19));
+        var heavy =
+                new LogSegment(
+                        ENTRIES.previous(),
+                        List.of(
+                                ENTRIES.entries().getFirst(),
+                                new CommittedEntry(ENTRIES.end(), envelopes)));
+
+        long size = pieces.writeSegment(TIMELINE, 4, heavy);
+
+        assertThat(size).isLessThan(heavy.bytes() / 2);
+        assertThat(pieces.readSegment(SEGMENT)).isEqualTo(heavy);
+    }
+
+    @Test
     void everyChangedByteAndEveryCutIsNamedAsDamage() throws IOException {
         byte[] piece = golden("segment");
         for (int at = 0; at < piece.length; at++) {
