@@ -19,7 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,11 +27,18 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 final class S3BucketTest {
-    @AutoClose private static SeaweedServer server;
+    private static SeaweedServer server;
 
     @BeforeAll
     static void start(@TempDir Path directory) throws IOException {
         server = new SeaweedServer(directory);
+    }
+
+    @AfterAll
+    static void stop() {
+        if (server != null) {
+            server.close();
+        }
     }
 
     @Test

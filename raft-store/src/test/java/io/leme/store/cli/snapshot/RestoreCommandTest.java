@@ -24,7 +24,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,9 +39,8 @@ final class RestoreCommandTest {
 
     @TempDir private static Path directory;
     private static ArchiveFolder folder;
-    @AutoClose private static RunningStore store;
+    private static RunningStore store;
 
-    @AutoClose("shutdownNow")
     private static ManagedChannel channel;
 
     /// Of the keys as they were before the test has changed them.
@@ -87,6 +86,14 @@ final class RestoreCommandTest {
         folder.awaitHead(1);
         assertThat(CommandRun.verify(folder.archiveFlag(), folder.keysFlag()).outputWith(0))
                 .contains("to revision " + (revision + 1), "the archive is whole");
+    }
+
+    @AfterAll
+    static void stop() {
+        if (store != null) {
+            channel.shutdownNow();
+            store.close();
+        }
     }
 
     @Test
