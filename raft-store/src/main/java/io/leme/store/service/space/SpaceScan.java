@@ -50,7 +50,7 @@ final class SpaceScan {
     /// @param runRevisions how many are read together
     record Limits(long stepBytes, long tableBytes, long revisions, long runRevisions) {
         static final int ROW_BYTES = 1024;
-        static final Limits STANDARD = new Limits(2 << 20, 8L << 30, 100_000, 500);
+        static final Limits STANDARD = new Limits(2 << 20, 8L << 30, 20_000, 100);
     }
 
     SpaceScan(KeyGrouping grouping, ReadView view, Limits limits) {

@@ -29,8 +29,11 @@ public final class SpaceScans {
     private static final int REST_PER_WORK = 9;
     private static final int FIRST_REST_PER_WORK = 2;
 
-    /// A result is kept for this time, plus twice the time that its scan took.
+    /// A result is kept for this time, and longer by the work of its scan.
     private static final long FRESH_NANOS = Duration.ofSeconds(10).toNanos();
+
+    /// On average, the repeated scans of all groupings take a hundredth of one thread's time.
+    private static final long FRESH_PER_WORK = 100;
 
     private final ReadViewSource views;
     private final Steps steps;
@@ -55,7 +58,7 @@ public final class SpaceScans {
         boolean hasFinished;
         boolean scanning;
         long readNanos;
-        long startNanos;
+        long workNanos;
         long steppedNanos;
         long staleNanos;
 
@@ -87,7 +90,7 @@ public final class SpaceScans {
         slot.readNanos = now;
         if (!slot.scanning && now - slot.staleNanos >= 0) {
             slot.scanning = true;
-            slot.startNanos = now;
+            slot.workNanos = 0;
             slot.steppedNanos = now;
         }
         if (slot.scanning && !stepping) {
@@ -121,7 +124,7 @@ public final class SpaceScans {
                             () -> new SpaceScan(slot.grouping, view, SpaceScan.Limits.STANDARD));
             slot.scan = scan;
             scan.step(view.rows());
-            stepped(slot, scan);
+            stepped(slot, scan, began);
         }
         schedule(Duration.ofNanos(restPerWork * (ticker.nanos() - began)));
     }
@@ -141,15 +144,16 @@ public final class SpaceScans {
         slots.values().removeIf(slot -> now - slot.readNanos > TrafficMeter.INTEREST.toNanos());
     }
 
-    private synchronized void stepped(Slot slot, SpaceScan scan) {
+    private synchronized void stepped(Slot slot, SpaceScan scan, long began) {
         long now = ticker.nanos();
+        slot.workNanos += now - began;
         slot.steppedNanos = now;
         if (scan.isDone() || !slot.hasFinished) {
             slot.usage = scan.usage(clock.instant());
         }
         if (scan.isDone()) {
             slot.hasFinished = true;
-            end(slot, now + FRESH_NANOS + 2 * (now - slot.startNanos));
+            end(slot, now + FRESH_NANOS + FRESH_PER_WORK * slots.size() * slot.workNanos);
         }
     }
 

@@ -39,6 +39,7 @@ class SpaceScanTest {
     private final List<Duration> rests = new ArrayList<>();
     private StateUnderTest state;
     private long nanos;
+    private long stepNanos = 1_000_000;
     private boolean overloaded;
 
     @BeforeEach
@@ -120,6 +121,22 @@ class SpaceScanTest {
     }
 
     @Test
+    void aCostlyScanIsRepeatedSeldom() {
+        SpaceScans scans = scans();
+        stepNanos = Duration.ofSeconds(1).toNanos();
+        scans.read(ALL);
+        runSteps();
+
+        nanos += Duration.ofSeconds(100).toNanos();
+        scans.read(ALL);
+        assertThat(steps).isEmpty();
+
+        nanos += Duration.ofSeconds(11).toNanos();
+        scans.read(ALL);
+        assertThat(steps).hasSize(1);
+    }
+
+    @Test
     void aScanThatWasRefusedBeginsAgainLater() {
         SpaceScans scans = scans();
         overloaded = true;
@@ -133,11 +150,10 @@ class SpaceScanTest {
         assertThat(scans.read(ALL)).isPresent();
     }
 
-    /// Each step takes a millisecond.
     private SpaceScans scans() {
         return new SpaceScans(
                 () -> {
-                    nanos += 1_000_000;
+                    nanos += stepNanos;
                     return state.applier().open();
                 },
                 (rest, step) -> {
