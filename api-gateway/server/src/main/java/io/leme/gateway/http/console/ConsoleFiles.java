@@ -30,7 +30,7 @@ final class ConsoleFiles implements Handler {
     private static final String RESOURCES = "/io/leme/console/";
     private static final String INDEX = "index.html";
     private static final Pattern NAME =
-            Pattern.compile("(?:lib/)?[\\w-]+(?:\\.[\\w-]+)*\\.(?<extension>html|js|css|svg)");
+            Pattern.compile("(?:lib/)?\\w[\\w.-]{0,63}\\.(?<extension>html|js|css|svg)");
     private static final Pattern IMPORT_MAP =
             Pattern.compile("<script type=\"importmap\">(.*?)</script>", Pattern.DOTALL);
     private static final Map<String, String> TYPES =
