@@ -129,6 +129,7 @@ public final class OpenApiDocuments {
         others.forEach(each -> each.addTo(paths, components));
         for (Resource resource : resources) {
             schemas.find(resource.definition().kind())
+                    .or(() -> PublishedSchema.find(resource.definition().kind()))
                     .ifPresent(schema ->
                             paths.setAll(new ResourcePaths(resource, schema, components).toJson()));
         }

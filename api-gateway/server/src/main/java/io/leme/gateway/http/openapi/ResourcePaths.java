@@ -40,6 +40,7 @@ final class ResourcePaths {
     private final GroupVersion groupVersion;
     private final SchemaComponents components;
     private final boolean custom;
+    private final List<Subresource> subresources;
     private final boolean returnsDeletedObject;
     private final ObjectNode objectSchema;
     private final Supplier<ObjectNode> listSchema;
@@ -53,6 +54,9 @@ final class ResourcePaths {
         this.groupVersion = definition.resource().groupVersion();
         this.components = components;
         this.custom = schema.openApi().isPresent();
+        // Those of Leme's own kinds answer with other kinds, which have no schema.
+        this.subresources =
+                schema instanceof PublishedSchema ? List.of() : definition.subresources();
         this.returnsDeletedObject =
                 resource.form().map(ObjectForm::returnsDeletedObject).orElse(false);
         if (custom) {
@@ -77,7 +81,7 @@ final class ResourcePaths {
         String item = collection + "/{name}";
         add(collection, whole, LIST, POST, DELETECOLLECTION);
         add(item, whole, GET, PUT, DELETE, PATCH);
-        for (Subresource each : definition.subresources()) {
+        for (Subresource each : subresources) {
             String path = item + "/" + each.name();
             if (ConnectPaths.describes(each)) {
                 new ConnectPaths(definition, each, components)
