@@ -19,11 +19,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /// What users with few permissions, the store and the audit log get to see of the past.
-abstract class HistoryAccessContract {
+abstract class HistoryAccessContract extends ConsoleAccessContract {
     /// In base64, as it is in a Secret.
     private static final String PASSWORD = "WnE3eEsydlI5bVdiNFRm";
-
-    static HistoryGateway gateway;
 
     @Test
     void theGroupNeedsItsOwnPermission() throws Exception {
@@ -237,29 +235,22 @@ abstract class HistoryAccessContract {
 
     @Test
     void theOrdinaryApiKeepsItsWindow() throws Exception {
-        String maps = gateway.createNamespace("window") + "/configmaps";
-        gateway.write("POST", maps, object("a", "1"));
-        long old = gateway.write("POST", maps, object("b", "1"));
+        String namespaces = "/api/v1/namespaces";
+        long old = gateway.firstRevision();
         String token =
-                gateway.get("", objectsAt(old, maps + "?limit=1"))
+                gateway.get("", objectsAt(old, namespaces + "?limit=1"))
                         .at("/metadata/continue")
                         .asText();
-        gateway.write("DELETE", maps, "");
+        gateway.createNamespace("window");
 
-        Eventually.assertEventually(() ->
-                assertThat(
-                                gateway.status(
-                                        "",
-                                        maps
-                                                + "?resourceVersionMatch=Exact&resourceVersion="
-                                                + old))
-                        .isEqualTo(410));
+        String exact = namespaces + "?resourceVersionMatch=Exact&resourceVersion=" + old;
+        Eventually.assertEventually(() -> assertThat(gateway.status("", exact)).isEqualTo(410));
 
-        assertThat(gateway.status("", maps + "?limit=1&continue=" + token)).isEqualTo(410);
+        assertThat(gateway.status("", namespaces + "?limit=1&continue=" + token)).isEqualTo(410);
         assertThat(
-                        gateway.get("", objectsAt(old, maps + "?continue=" + token))
-                                .at("/items/0/metadata/name")
-                                .asText())
-                .isEqualTo("b");
+                        gateway.get("", objectsAt(old, namespaces + "?continue=" + token))
+                                .findValuesAsText("name"))
+                .contains("kube-system")
+                .doesNotContain("default", "window");
     }
 }

@@ -19,7 +19,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -117,22 +116,14 @@ class HistoryApiTest extends HistoryAccessContract {
 
     @Test
     void aMomentIsFoundByItsTimeAndAgesCountFromIt() throws Exception {
-        String maps = gateway.createNamespace("ages") + "/configmaps";
-        long revision =
-                put(
-                        "/registry/configmaps/ages/a",
-                        """
-                        {"kind": "ConfigMap", "apiVersion": "v1", "metadata":
-                          {"name": "a", "namespace": "ages", "creationTimestamp": "%s"}}
-                        """
-                                .formatted(
-                                        Instant.now()
-                                                .minusSeconds(5)
-                                                .truncatedTo(ChronoUnit.SECONDS)));
-        String time = gateway.get("", GROUP + "/moments/" + revision).path("time").asText();
+        String namespaces = "/api/v1/namespaces";
+        String time =
+                gateway.get("", GROUP + "/moments/" + gateway.firstRevision())
+                        .path("time")
+                        .asText();
         Instant created =
                 Instant.parse(
-                        gateway.get("", objectsAt(time, maps + "/a"))
+                        gateway.get("", objectsAt(time, namespaces + "/default"))
                                 .at("/metadata/creationTimestamp")
                                 .asText());
         Eventually.eventually(() -> Instant.now().isAfter(Instant.parse(time).plusMillis(1100)));
@@ -140,7 +131,7 @@ class HistoryApiTest extends HistoryAccessContract {
         JsonNode table =
                 gateway.get(
                         "",
-                        objectsAt(time, maps + "?fieldSelector=metadata.name%3Da"),
+                        objectsAt(time, namespaces + "?fieldSelector=metadata.name%3Ddefault"),
                         "Accept",
                         "application/json;as=Table;v=v1;g=meta.k8s.io");
 
@@ -298,6 +289,39 @@ class HistoryApiTest extends HistoryAccessContract {
                 .doesNotContain("watch");
         assertThat(gateway.get("", "/apis/apiregistration.k8s.io/v1/apiservices").toString())
                 .doesNotContain("history");
+    }
+
+    @Test
+    void theOpenApiDocumentHasEachFieldOfTheAnswers() throws Exception {
+        String maps = gateway.createNamespace("described") + "/configmaps";
+        long from = gateway.write("POST", maps, object("a", "1"));
+        long change = gateway.write("PUT", maps + "/a", object("a", "2"));
+        JsonNode schemas = gateway.get("", "/openapi/v3" + GROUP).at("/components/schemas");
+
+        for (JsonNode answer :
+                List.of(
+                        gateway.get("", GROUP + "/moments/now"),
+                        gateway.get("", GROUP + "/changes/" + change + ".0"),
+                        gateway.get("", GROUP + "/stores/main"),
+                        gateway.successful(
+                                gateway.send(
+                                        "",
+                                        "POST",
+                                        GROUP + "/comparisons",
+                                        comparison("{'from': '%d'}".formatted(from)))))) {
+            assertDescribed(
+                    answer,
+                    schemas.required("io.leme.history.v1alpha1." + answer.path("kind").asText()));
+        }
+    }
+
+    private static void assertDescribed(JsonNode value, JsonNode schema) {
+        if (schema.has("items")) {
+            value.forEach(each -> assertDescribed(each, schema.path("items")));
+        } else if (schema.has("properties")) {
+            value.forEachEntry((name, field) ->
+                    assertDescribed(field, schema.path("properties").required(name)));
+        }
     }
 
     /// It is the last, because the other tests would have to read its changes too.

@@ -20,8 +20,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A store and a gateway that keep a history, encrypt secrets, and audit all bodies except those of
-/// secrets. The window of the ordinary API is two seconds.
+/// A store and a gateway that keep a history, serve the console, encrypt secrets, and audit all
+/// bodies except those of secrets. The window of the ordinary API is two seconds.
 final class HistoryGateway implements AutoCloseable {
     static final String GROUP = "/apis/history.leme.io/v1alpha1";
     static final String RBAC = "/apis/rbac.authorization.k8s.io/v1";
@@ -41,11 +41,21 @@ final class HistoryGateway implements AutoCloseable {
             - {level: RequestResponse}
             """;
 
+    private static final String TOKENS =
+            """
+            deputy-token,deputy,1
+            carol-token,carol,2
+            bob-token,bob,3
+            root-token,root,4,system:masters
+            """;
+
     private final Closer closer = new Closer();
     private final ObjectMapper json = new ObjectMapper();
     private final Path auditLog;
     private final TestStore store;
     private final ConfiguredGateway gateway;
+    private final RawClient stranger;
+    private final long firstRevision;
     private int roles;
 
     HistoryGateway(Path folder) throws Exception {
@@ -59,16 +69,30 @@ final class HistoryGateway implements AutoCloseable {
                                 folder.resolve("gateway"),
                                 store.endpoint(),
                                 "--history-retention=24h,1GiB",
+                                "--console",
                                 "--etcd-compaction-interval=2s",
                                 "--controllers=garbagecollector",
                                 "--encryption-provider-config=" + keys,
                                 "--token-auth-file="
-                                        + Files.writeString(
-                                                folder.resolve("tokens"),
-                                                "deputy-token,deputy,1\n"),
+                                        + Files.writeString(folder.resolve("tokens"), TOKENS),
                                 "--audit-policy-file="
                                         + Files.writeString(folder.resolve("policy.yaml"), POLICY),
                                 "--audit-log-path=" + auditLog));
+        String withoutCertificate =
+                Files.readString(gateway.kubeconfig())
+                        .replaceAll("client-(certificate|key)", "x-$1");
+        stranger = closer.add(RawClient.of(withoutCertificate));
+        firstRevision = get("", GROUP + "/moments/now").path("revision").asLong();
+    }
+
+    /// A client without a certificate.
+    RawClient stranger() {
+        return stranger;
+    }
+
+    /// The revision after the start. A test that needs an old one seldom has to wait for this one.
+    long firstRevision() {
+        return firstRevision;
     }
 
     LemeClient store() {
@@ -97,19 +121,8 @@ final class HistoryGateway implements AutoCloseable {
 
     /// A get by [#DEPUTY] as another user.
     HttpResponse<String> getByDeputy(String user, String path) throws Exception {
-        String anonymous =
-                Files.readString(gateway.kubeconfig())
-                        .replaceAll("client-(certificate|key)", "x-$1");
-        try (RawClient client = RawClient.of(anonymous)) {
-            return client.send(
-                    "GET",
-                    path,
-                    "",
-                    "Authorization",
-                    "Bearer deputy-token",
-                    "Impersonate-User",
-                    user);
-        }
+        return stranger.send(
+                "GET", path, "", "Authorization", "Bearer deputy-token", "Impersonate-User", user);
     }
 
     int status(String user, String path) throws Exception {
@@ -141,8 +154,9 @@ final class HistoryGateway implements AutoCloseable {
     /// Grants a rule, and waits until it holds.
     ///
     /// @param namespace empty for all
+    /// @param resources separated by commas
     /// @param name of the object; empty for all
-    void grant(String user, String namespace, String verb, String resource, String name)
+    void grant(String user, String namespace, String verb, String resources, String name)
             throws Exception {
         String role = "role-" + ++roles;
         write(
@@ -150,9 +164,26 @@ final class HistoryGateway implements AutoCloseable {
                 RBAC + "/clusterroles",
                 """
                 {'metadata': {'name': '%s'}, 'rules': [{'apiGroups': ['*'],
-                  'verbs': ['%s'], 'resources': ['%s'], 'resourceNames': [%s]}]}
+                 'verbs': ['%s'], 'resources': ['%s'], 'resourceNames': [%s]}]}
                 """
-                        .formatted(role, verb, resource, name.isEmpty() ? "" : "'" + name + "'"));
+                        .formatted(
+                                role,
+                                verb,
+                                resources.replace(",", "','"),
+                                name.isEmpty() ? "" : "'" + name + "'"));
+        bind(user, namespace, role);
+        String review =
+                """
+                {'spec': {'user': '%s', 'resourceAttributes':
+                 {'namespace': '%s', 'verb': '%s', 'resource': '%s', 'name': '%s'}}}
+                """
+                        .formatted(user, namespace, verb, resources.replaceAll(",.*", ""), name);
+        Eventually.assertEventually(() ->
+                assertThat(send("", "POST", REVIEWS, review).body()).contains("\"allowed\":true"));
+    }
+
+    /// @param namespace empty for all
+    void bind(String user, String namespace, String clusterRole) throws Exception {
         write(
                 "POST",
                 RBAC
@@ -161,25 +192,14 @@ final class HistoryGateway implements AutoCloseable {
                                 : "/namespaces/" + namespace + "/rolebindings"),
                 """
                 {'metadata': {'name': '%s'}, 'roleRef': {'kind': 'ClusterRole', 'name': '%1$s'},
-                  'subjects': [{'kind': 'User', 'name': '%s'}]}
+                 'subjects': [{'kind': 'User', 'name': '%s'}]}
                 """
-                        .formatted(role, user));
-        String review =
-                """
-                {'spec': {'user': '%s', 'resourceAttributes':
-                  {'namespace': '%s', 'verb': '%s', 'resource': '%s', 'name': '%s'}}}
-                """
-                        .formatted(user, namespace, verb, resource, name);
-        Eventually.assertEventually(() ->
-                assertThat(send("", "POST", REVIEWS, review).body()).contains("\"allowed\":true"));
+                        .formatted(clusterRole, user));
     }
 
     /// Lets a user call all of the group.
     void grantHistory(String user) throws Exception {
-        for (String resource :
-                List.of("changes", "changes/undo", "comparisons", "moments/objects")) {
-            grant(user, "", "*", resource, "");
-        }
+        grant(user, "", "*", "changes,changes/undo,comparisons,moments/objects", "");
     }
 
     static String objectsAt(Object moment, String path) {
