@@ -69,7 +69,22 @@ class TopCommandTest {
         grant("top", "history.leme.io", "stores/top", "get", "", "ann");
         grant("top-too", "history.leme.io", "stores/top", "get", "", "bob");
         grant("maps", "", "configmaps", "list", "namespaces/shop/", "ann");
+        createNamespaceAfterEachScan();
         store.client().kv().put(ByteSequence.utf8("/other/key"), ByteSequence.utf8("x"));
+    }
+
+    /// Its keys look like those that an earlier namespace of its name had at the last scan.
+    private static void createNamespaceAfterEachScan() throws Exception {
+        String namespace =
+                """
+                {"kind": "Namespace", "apiVersion": "v1",
+                 "metadata": {"name": "later", "creationTimestamp": "2999-01-01T00:00:00Z"}}
+                """;
+        store.client()
+                .kv()
+                .put(ByteSequence.utf8("/registry/namespaces/later"), ByteSequence.utf8(namespace));
+        assertEventually(() -> create(maps("later"), "{'metadata':{'name':'a'}}"));
+        grant("maps-later", "", "configmaps", "list", "namespaces/later/", "ann");
     }
 
     @AfterAll
@@ -103,7 +118,9 @@ class TopCommandTest {
             JsonNode all = json(gateway.get(STORES + "/main/top?limit=256"));
             assertThat(prefixes(all.path("writes"))).contains(SHOP, BANK);
             assertThat(prefixes(all.at("/gateway/reads"))).contains(SHOP, BANK);
-            assertThat(prefixes(all.path("space"))).contains(BANK).doesNotContain("/other/");
+            assertThat(prefixes(all.path("space")))
+                    .contains(BANK, "/registry/configmaps/later/")
+                    .doesNotContain("/other/");
             assertThat(all.at("/writes/total/perSecond").asDouble()).isPositive();
 
             JsonNode ann = top("ann", "");

@@ -7,6 +7,12 @@ import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.machinery.meta.GroupResource;
+import io.leme.machinery.meta.GroupVersionResource;
+import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.ObjectMeta;
+import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.StatusReason;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +32,11 @@ final class VisiblePrefixes {
     private static final String STANDARD_ROOT = "/registry/";
     private static final GroupResource EVERY_RESOURCE = new GroupResource("*", "*");
 
+    private static final GroupVersionResource NAMESPACES =
+            new GroupVersionResource("", "v1", "namespaces");
+
     private final String root;
+    private final ResourceCatalog catalog;
     private final BiPredicate<GroupResource, String> mayList;
 
     /// By the prefix of their keys after the root. Events are served in two groups.
@@ -37,6 +47,7 @@ final class VisiblePrefixes {
     VisiblePrefixes(
             String root, ResourceCatalog catalog, BiPredicate<GroupResource, String> mayList) {
         this.root = root;
+        this.catalog = catalog;
         this.mayList = mayList;
         for (Resource each : catalog.all()) {
             each.form()
@@ -63,24 +74,42 @@ final class VisiblePrefixes {
         });
     }
 
-    /// Keys that are gone may have belonged to an earlier namespace of the same name, and so to
-    /// another tenant. Their rows need the permission for all namespaces.
+    /// Keys that are gone, or were scanned before their namespace was created, may have belonged to
+    /// an earlier namespace of the same name, and so to another tenant. Their rows need the
+    /// permission for all namespaces.
     SpaceUsage of(SpaceUsage usage, String requested) {
         Predicate<String> visible =
                 prefix ->
                         isVisible(
                                 prefix,
-                                Objects.requireNonNull(usage.prefixes().get(prefix)).keys() > 0);
+                                namespace ->
+                                        Objects.requireNonNull(usage.prefixes().get(prefix)).keys()
+                                                        > 0
+                                                && existedAt(namespace, usage.time()));
         return isVisible(requested) && usage.prefixes().keySet().stream().allMatch(visible)
                 ? usage
                 : usage.restrictedTo(visible);
     }
 
-    private boolean isVisible(String prefix) {
-        return isVisible(prefix, true);
+    private boolean existedAt(String namespace, Instant time) {
+        try {
+            return catalog.find(NAMESPACES)
+                    .map(all -> all.get(new NamespacedName("", namespace), "0"))
+                    .flatMap(found -> ObjectMeta.of(found.tree()).creationTimestamp())
+                    .filter(created -> !created.isAfter(time))
+                    .isPresent();
+        } catch (ApiException failure) {
+            failure.throwUnless(StatusReason.NOT_FOUND);
+            return false;
+        }
     }
 
-    private boolean isVisible(String prefix, boolean namespaceSuffices) {
+    private boolean isVisible(String prefix) {
+        return isVisible(prefix, _ -> true);
+    }
+
+    /// @param suffices whether the permission within a namespace is enough
+    private boolean isVisible(String prefix, Predicate<String> suffices) {
         if (!prefix.startsWith(root)) {
             return false;
         }
@@ -89,19 +118,20 @@ final class VisiblePrefixes {
             List<ResourceDefinition> served = resources.get(path.substring(0, end + 1));
             if (served != null) {
                 int slash = path.indexOf('/', end + 1);
-                String namespace =
-                        slash >= 0 && namespaceSuffices ? path.substring(end + 1, slash) : "";
-                return served.stream().anyMatch(each -> isListable(each, namespace));
+                String namespace = slash >= 0 ? path.substring(end + 1, slash) : "";
+                return served.stream().anyMatch(each -> isListable(each, namespace, suffices));
             }
         }
         return mayList.test(EVERY_RESOURCE, "");
     }
 
-    private boolean isListable(ResourceDefinition definition, String namespace) {
+    private boolean isListable(
+            ResourceDefinition definition, String namespace, Predicate<String> suffices) {
         GroupResource resource = definition.resource().groupResource();
         return mayList.test(resource, "")
                 || (definition.namespaced()
                         && !namespace.isEmpty()
-                        && mayList.test(resource, namespace));
+                        && mayList.test(resource, namespace)
+                        && suffices.test(namespace));
     }
 }
