@@ -11,4 +11,9 @@ public final class BadPieceException extends IOException {
     public BadPieceException(String piece, String problem) {
         super(piece + " " + problem);
     }
+
+    /// Whether the piece is intact and encrypted, and was read without any key.
+    public boolean needsKey() {
+        return getCause() instanceof MissingKeyException;
+    }
 }

@@ -23,7 +23,7 @@ public interface PieceCipher {
                 public InputStream decrypt(String keyId, InputStream source, byte[] header)
                         throws IOException {
                     if (!keyId.isEmpty()) {
-                        throw new IOException("it is encrypted, and no key was given");
+                        throw new MissingKeyException();
                     }
                     return source;
                 }

@@ -1,5 +1,6 @@
 package io.leme.store.archive.writer;
 
+import io.leme.store.archive.format.BadPieceException;
 import io.leme.store.archive.format.Head;
 import io.leme.store.archive.format.HeadName;
 import io.leme.store.archive.format.Timeline;
@@ -64,6 +65,10 @@ final class ArchiveRounds {
     }
 
     private void lead(long term, boolean last) throws IOException {
+        if (writer == null || writer.name().term() != term) {
+            undrained = null;
+            requireKeyIfEncrypted();
+        }
         var name = new HeadName(timeline(), term);
         try {
             if (writer == null || !writer.name().equals(name)) {
@@ -79,6 +84,26 @@ final class ArchiveRounds {
                     "archive: {} is left as it is, and a new timeline follows: {}",
                     abandoned,
                     foreign.getMessage());
+        }
+    }
+
+    /// A flag that was forgotten on one member must not put the whole state into the bucket
+    /// unencrypted.
+    private void requireKeyIfEncrypted() throws IOException {
+        if (!archive.cipher().keyId().isEmpty()) {
+            return;
+        }
+        for (Timeline timeline : archive.catalog().timelines()) {
+            for (HeadName head : archive.catalog().heads(timeline)) {
+                try {
+                    archive.pieces().readHead(head);
+                } catch (BadPieceException bad) {
+                    if (bad.needsKey()) {
+                        throw new IOException(
+                                head + " is encrypted, and this member has no --archive-key-file");
+                    }
+                }
+            }
         }
     }
 

@@ -40,6 +40,10 @@ final class FakeCluster {
     private final Random random;
     volatile Optional<Timeline> timeline = Optional.empty();
     boolean hasStamps = true;
+
+    /// Of the members that are made from now on.
+    PieceCipher cipher = PieceCipher.NONE;
+
     private long term;
 
     FakeCluster(Path directory) {
@@ -108,7 +112,7 @@ final class FakeCluster {
     }
 
     private Pieces pieces() {
-        return new Pieces(bucket, PieceCipher.NONE);
+        return new Pieces(bucket, cipher);
     }
 
     /// Runs its background tasks at once.
@@ -117,7 +121,7 @@ final class FakeCluster {
         private final ArchiveRounds rounds =
                 new ArchiveRounds(
                         new ArchiveAccess(
-                                this, bucket, PieceCipher.NONE, POLICY, progress, Runnable::run),
+                                this, bucket, cipher, POLICY, progress, Runnable::run),
                         random);
         long firstInLog;
         long keptAfter = -1;

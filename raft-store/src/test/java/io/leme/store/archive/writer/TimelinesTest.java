@@ -2,9 +2,13 @@ package io.leme.store.archive.writer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.store.archive.format.ArchiveKeys;
 import io.leme.store.archive.format.BaseName;
+import io.leme.store.archive.format.PieceCipher;
+import io.leme.store.archive.format.Timeline;
 import io.leme.store.archive.writer.FakeCluster.Member;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -96,6 +100,26 @@ final class TimelinesTest {
                 (name, bytes) -> name.endsWith(piece) ? Arrays.copyOf(bytes, 100) : bytes);
 
         assertThat(leavesTheTimeline(cluster).progress.gaps()).isOne();
+    }
+
+    @Test
+    void aLeaderWithoutAKeyWritesNothingIntoAnEncryptedArchive() throws IOException {
+        var keys = ArchiveKeys.read(Files.writeString(directory.resolve("keys"), "A".repeat(43)));
+        cluster.cipher = keys;
+        leavesTheTimeline(cluster);
+        Map<String, byte[]> before = Map.copyOf(cluster.bucket.objects);
+        Optional<Timeline> encrypted = cluster.timeline;
+        FakeCluster restored = cluster.copy();
+        restored.timeline = Optional.empty();
+        cluster.cipher = PieceCipher.NONE;
+
+        assertThat(cluster.member().elect().rounds(3).progress.failures()).isEqualTo(3);
+        assertThat(restored.member().elect().rounds(3).progress.failures()).isEqualTo(3);
+
+        assertThat(cluster.bucket.objects).isEqualTo(before);
+        cluster.cipher = keys;
+        assertThat(cluster.member().elect().rounds(1).progress.gaps()).isZero();
+        assertThat(cluster.timeline).isEqualTo(encrypted);
     }
 
     /// Lets a new leader of `other` archive for longer than the retention.
