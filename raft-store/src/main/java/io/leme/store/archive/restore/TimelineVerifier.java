@@ -185,7 +185,7 @@ final class TimelineVerifier implements AutoCloseable {
         close();
     }
 
-    /// A leader writes its head right after its first segments.
+    /// A leader writes its head before its first segment.
     private void checkHeads() throws IOException {
         timeline.headProblem().ifPresent(text -> problems.add(new Problem(Long.MAX_VALUE, text)));
         List<HeadName> heads = archive.heads(timeline.timeline());

@@ -28,7 +28,7 @@ final class Takeover {
         this.own = own;
     }
 
-    /// Returns the latest head with the true end of the timeline, or nothing if that is empty.
+    /// Returns the latest head with the true end of the timeline, or nothing if it has not begun.
     ///
     /// @param own the head that this leader is going to write
     /// @throws ForeignTimelineException also when the pieces at the end can't be read
@@ -43,9 +43,14 @@ final class Takeover {
     private Optional<Head> find() throws IOException {
         List<HeadName> heads = archive.catalog().heads(own.timeline());
         if (heads.isEmpty()) {
-            if (!archive.catalog().bases(own.timeline()).isEmpty()) {
-                throw new ForeignTimelineException("it has no head");
-            }
+            // A base alone is from a leader that did not get to write the first head.
+            archive.catalog()
+                    .segmentsAfter(
+                            own.timeline(),
+                            -1,
+                            _ -> {
+                                throw new ForeignTimelineException("it has no head");
+                            });
             return Optional.empty();
         }
         Head head = archive.pieces().readHead(heads.getLast());

@@ -38,8 +38,9 @@ final class TimelineWriter {
     /// The last head of this term.
     private @Nullable Head written;
 
-    /// Whether the entries after `end` follow a base that no head names yet.
-    private boolean restarted;
+    /// Whether a head must precede the next segment: the first of this term, or one that names a new
+    /// base after a gap. So a segment without its head shows that the head was lost.
+    private boolean needsHead = true;
 
     private long housekeepingMillis;
     private @Nullable CompletableFuture<List<BaseName>> housekeeping;
@@ -96,7 +97,7 @@ final class TimelineWriter {
     /// lost for good, no successor will.
     void drain() throws IOException {
         long applied = source.appliedIndex();
-        boolean goesOn = !restarted && !end.equals(LogPosition.NONE);
+        boolean goesOn = !needsHead;
         while (goesOn && end.index() < applied) {
             goesOn = writeSegment(applied);
         }
@@ -104,10 +105,10 @@ final class TimelineWriter {
 
     private void writeApplied() throws IOException {
         long applied = source.appliedIndex();
-        while (restarted || end.index() < applied) {
-            if (restarted) {
+        while (needsHead || end.index() < applied) {
+            if (needsHead) {
                 writeHead();
-                restarted = false;
+                needsHead = false;
             } else if (!writeSegment(applied)) {
                 restartFromBase();
             }
@@ -157,7 +158,7 @@ final class TimelineWriter {
                     Instant.ofEpochMilli(gap.toMillis()));
         }
         advanceTo(base.position());
-        restarted = true;
+        needsHead = true;
     }
 
     /// Each attempt flushes the state, which must not happen every second of an outage.

@@ -1,5 +1,6 @@
 package io.leme.store.archive.writer;
 
+import io.leme.store.archive.format.Catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.archive.bucket.FaultyBucket.Call;
@@ -160,6 +161,30 @@ final class ContinuityTest {
                                 first.index() + 1, second.index(), complete, second.timeMillis()));
         assertThat(next.progress.gaps()).isOne();
         assertThat(cluster.archivedAfter(second)).hasSize(2).isEqualTo(cluster.logAfter(second));
+    }
+
+    @Test
+    void aNewLeaderWritesNoSegmentBeforeItsHead() {
+        Set<String> pieces = Set.copyOf(cluster.bucket.objects.keySet());
+        cluster.bucket.fail(".head", Call.PUT);
+
+        cluster.member().elect().rounds(1).stepDown().rounds(1);
+
+        assertThat(cluster.bucket.objects).containsOnlyKeys(pieces);
+    }
+
+    @Test
+    void aTimelineWhoseFirstHeadWasNeverWrittenIsBegunAgain() throws IOException {
+        var young = new FakeCluster(directory);
+        young.bucket.fail(".head", Call.PUT);
+        young.member().elect().rounds(1);
+        young.bucket.heal();
+
+        assertThat(young.member().elect().rounds(2).progress.gaps()).isZero();
+
+        var catalog = new Catalog(young.bucket);
+        assertThat(catalog.timelines()).hasSize(1);
+        assertThat(catalog.bases(young.timeline.orElseThrow())).isEqualTo(young.head().bases());
     }
 
     @Test
