@@ -13,15 +13,15 @@ import java.util.List;
 final class Housekeeping {
     private static final int NAMES_PER_DELETE = 1000;
 
-    /// A reader may have listed a head just before a new leader wrote the next one.
-    private static final int KEPT_HEADS = 3;
-
     private final ArchiveAccess archive;
     private final Head head;
     private final Timeline timeline;
+    private final boolean firstOfTerm;
 
     /// @param head as it was last written
-    Housekeeping(ArchiveAccess archive, Head head) {
+    /// @param firstOfTerm whether earlier heads stay, which a reader may just have listed
+    Housekeeping(ArchiveAccess archive, Head head, boolean firstOfTerm) {
+        this.firstOfTerm = firstOfTerm;
         this.archive = archive;
         this.head = head;
         this.timeline = head.name().timeline();
@@ -82,9 +82,10 @@ final class Housekeeping {
                             delete(segment.toString(), names);
                             return true;
                         });
-        List<HeadName> heads = archive.catalog().heads(timeline);
-        for (HeadName old : heads.subList(0, Math.max(0, heads.size() - KEPT_HEADS))) {
-            delete(old.toString(), names);
+        for (HeadName other : archive.catalog().heads(timeline)) {
+            if (!firstOfTerm && other.term() < head.name().term()) {
+                delete(other.toString(), names);
+            }
         }
         if (!names.isEmpty()) {
             archive.bucket().delete(names);

@@ -38,8 +38,8 @@ final class TimelineWriter {
     /// The last head of this term.
     private @Nullable Head written;
 
-    /// Whether a head must precede the next segment: the first of this term, or one that names a new
-    /// base after a gap. So a segment without its head shows that the head was lost.
+    /// Whether a head must precede the next segment: the first of this term, or one that names a
+    /// new base after a gap. So a segment without its head shows that the head was lost.
     private boolean needsHead = true;
 
     private long housekeepingMillis;
@@ -208,10 +208,9 @@ final class TimelineWriter {
     private void startHousekeeping(Head head, long now) {
         long period = Math.min(HOUSEKEEPING_MILLIS, archive.policy().baseInterval().toMillis());
         if (housekeeping == null && Math.abs(now - housekeepingMillis) >= period) {
+            var work = new Housekeeping(archive, head, housekeepingMillis == 0);
             housekeepingMillis = now;
-            housekeeping =
-                    CompletableFuture.supplyAsync(
-                            new Housekeeping(archive, head)::run, archive.background());
+            housekeeping = CompletableFuture.supplyAsync(work::run, archive.background());
         }
     }
 

@@ -51,7 +51,7 @@ final class HousekeepingTest {
         var catalog = new Catalog(cluster.bucket);
         List<BaseName> bases = cluster.head().bases();
         assertThat(catalog.bases(first.timeline())).hasSize(4).isEqualTo(bases);
-        assertThat(catalog.heads(first.timeline())).hasSize(3);
+        assertThat(catalog.heads(first.timeline())).containsExactly(cluster.head().name());
         List<SegmentName> segments = new ArrayList<>();
         catalog.segmentsAfter(first.timeline(), -1, segments::add);
         assertThat(segments.getFirst().last()).isEqualTo(bases.getFirst().index());
