@@ -7,4 +7,6 @@ import java.time.Duration;
 /// @param retention how far back every moment can be restored; zero for ever
 /// @param baseInterval between two bases, if the state has changed
 /// @param segmentBytes a segment ends with the entry that reaches this size, before compression
-public record ArchivePolicy(Duration retention, Duration baseInterval, int segmentBytes) {}
+/// @param lastRound how long a member that stops waits for its last entries to be archived
+public record ArchivePolicy(
+        Duration retention, Duration baseInterval, int segmentBytes, Duration lastRound) {}

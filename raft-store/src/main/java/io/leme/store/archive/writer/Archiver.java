@@ -20,13 +20,11 @@ public final class Archiver implements AutoCloseable {
     /// The archive is behind by at most this and the time of two puts.
     private static final Duration ROUND = Duration.ofSeconds(1);
 
-    /// How long a member that stops waits for its last entries to be archived.
-    private static final Duration LAST_ROUND = Duration.ofSeconds(2);
-
     private static final Duration INTERRUPTED = Duration.ofMillis(250);
 
     private final ArchiveProgress progress;
     private final ArchiveRounds rounds;
+    private final Duration lastRound;
     private final CountDownLatch stopping = new CountDownLatch(1);
     private final Thread thread = Thread.ofPlatform().name("archive").daemon().unstarted(this::run);
     private final ExecutorService background =
@@ -41,6 +39,7 @@ public final class Archiver implements AutoCloseable {
             InstantSource clock,
             RandomGenerator random) {
 
+        this.lastRound = policy.lastRound();
         this.progress = new ArchiveProgress(source, clock);
         this.rounds =
                 new ArchiveRounds(
@@ -75,7 +74,7 @@ public final class Archiver implements AutoCloseable {
     public void close() {
         stopping.countDown();
         try {
-            if (thread.isAlive() && !thread.join(LAST_ROUND)) {
+            if (thread.isAlive() && !thread.join(lastRound)) {
                 LOG.warn("archive: stopping before the last round has ended");
                 thread.interrupt();
                 thread.join(INTERRUPTED);

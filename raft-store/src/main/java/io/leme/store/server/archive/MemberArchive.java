@@ -1,5 +1,6 @@
 package io.leme.store.server.archive;
 
+import java.time.Duration;
 import io.leme.store.apply.Applier;
 import io.leme.store.archive.bucket.Bucket;
 import io.leme.store.archive.bucket.Buckets;
@@ -25,6 +26,8 @@ import org.slf4j.LoggerFactory;
 /// stops the start at once, and started when the log runs.
 public final class MemberArchive implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MemberArchive.class);
+
+    private static final Duration LAST_ROUND = Duration.ofSeconds(2);
 
     private final ArchiveSettings settings;
     private final long clusterId;
@@ -66,7 +69,8 @@ public final class MemberArchive implements AutoCloseable {
                 new ArchivePolicy(
                         settings.retention(),
                         settings.baseInterval(),
-                        StoreBudget.ofHeap().logSegmentBytes() / 2);
+                        StoreBudget.ofHeap().logSegmentBytes() / 2,
+ LAST_ROUND);
         var archiver =
                 new Archiver(
                         source, bucket, cipher, policy, InstantSource.system(), new SecureRandom());

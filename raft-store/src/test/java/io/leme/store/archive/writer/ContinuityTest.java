@@ -1,10 +1,10 @@
 package io.leme.store.archive.writer;
 
-import io.leme.store.archive.format.Catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.archive.bucket.FaultyBucket.Call;
 import io.leme.store.archive.format.BaseName;
+import io.leme.store.archive.format.Catalog;
 import io.leme.store.archive.format.Head;
 import io.leme.store.archive.format.PieceCipher;
 import io.leme.store.archive.writer.FakeCluster.Member;
@@ -103,6 +103,16 @@ final class ContinuityTest {
     }
 
     @Test
+    void aLeaderThatStopsWritesItsLastEntriesAndAHead() throws IOException {
+        cluster.write("last");
+
+        leader.stop();
+
+        assertThat(cluster.archivedAfter(first)).isEqualTo(cluster.logAfter(first));
+        assertThat(cluster.head().end()).isEqualTo(cluster.log.getLast().position());
+    }
+
+    @Test
     void leadersThatDieAtRandomCallsLeaveNoHole() throws IOException {
         var random = new Random(47);
         cluster.bucket.inject((_, _) -> {
@@ -144,7 +154,11 @@ final class ContinuityTest {
         cluster.write("lost");
         Member next = cluster.member().elect();
         next.firstInLog = next.appliedIndex();
-        cluster.bucket.fail(".head", Call.PUT);
+        cluster.bucket.inject((_, name) -> {
+            if (name.endsWith(".head") && next.copies > 0) {
+                throw new IOException("the head after the base is lost");
+            }
+        });
         next.rounds(1);
         cluster.write("kept");
         next.rounds(1);

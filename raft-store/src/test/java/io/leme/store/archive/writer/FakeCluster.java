@@ -31,7 +31,7 @@ import java.util.concurrent.atomic.AtomicReference;
 /// A replicated log and a clock that a test drives, with members that archive them.
 final class FakeCluster {
     static final ArchivePolicy POLICY =
-            new ArchivePolicy(Duration.ofHours(3), Duration.ofHours(1), 3);
+            new ArchivePolicy(Duration.ofHours(3), Duration.ofHours(1), 3, Duration.ZERO);
 
     final List<CommittedEntry> log = new CopyOnWriteArrayList<>();
     final FaultyBucket bucket;
@@ -120,8 +120,7 @@ final class FakeCluster {
         final ArchiveProgress progress = new ArchiveProgress(this, clock());
         private final ArchiveRounds rounds =
                 new ArchiveRounds(
-                        new ArchiveAccess(
-                                this, bucket, cipher, POLICY, progress, Runnable::run),
+                        new ArchiveAccess(this, bucket, cipher, POLICY, progress, Runnable::run),
                         random);
         long firstInLog;
         long keptAfter = -1;
@@ -151,6 +150,10 @@ final class FakeCluster {
                 after(Duration.ofSeconds(1));
             }
             return this;
+        }
+
+        void stop() {
+            rounds.run(true);
         }
 
         void after(Duration time) {

@@ -62,6 +62,8 @@ final class PointInTimeTest {
                                 folder.urlFlag(),
                                 folder.keysFlag(),
                                 "--archive-base-interval=4s",
+                                // A leader that had got a copy of the state would leave a gap.
+                                "--snapshot-catchup-entries=1000000",
                                 "--heartbeat-interval=100",
                                 "--election-timeout=1000");
         try (var cluster = Cluster.start(plan, "point-in-time")) {
@@ -74,7 +76,7 @@ final class PointInTimeTest {
 
             assertThat(CommandRun.verify(folder.archiveFlag(), folder.keysFlag()).outputWith(0))
                     .containsOnlyOnce("timeline ")
-                    .containsOnlyOnce("restorable");
+                    .doesNotContain("of which 0 equal a replay");
             assertThat(moments).hasSize(MOMENTS);
             Path target = cluster.member(0).settings().directory().resolveSibling("restored");
             moments.forEach((millis, revision) ->

@@ -65,15 +65,15 @@ final class MemberArchiveTest {
             assertEventually(() -> assertThat(metric(store, "failures_total")).isPositive());
         }
         Files.move(away, folder, StandardCopyOption.REPLACE_EXISTING);
+        double healed = System.currentTimeMillis() / 1e3;
         try (var store = RunningStore.start(directory, "http", url, key)) {
-            put(store);
-            assertEventually(
-                    () -> assertThat(metric(store, "complete_timestamp_seconds")).isPositive());
+            assertEventually(() ->
+                    assertThat(metric(store, "complete_timestamp_seconds")).isGreaterThan(healed));
         }
 
         assertThat(catalog.timelines()).hasSize(1);
         Timeline timeline = catalog.timelines().getFirst();
-        assertThat(replayedRevision(catalog, pieces, timeline)).isEqualTo(4);
+        assertThat(replayedRevision(catalog, pieces, timeline)).isEqualTo(3);
 
         try (var _ = RunningStore.start(directory, "http", url, key, "--force-new-cluster")) {
             assertEventually(() -> assertThat(catalog.timelines()).hasSize(2));
