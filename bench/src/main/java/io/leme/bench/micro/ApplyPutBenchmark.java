@@ -2,7 +2,7 @@ package io.leme.bench.micro;
 
 import io.leme.store.command.Author;
 import io.leme.store.command.Envelope;
-import io.leme.store.command.RaiseFormat;
+import io.leme.store.command.MetaChange.RaiseFormat;
 import io.leme.store.command.codec.EnvelopeCodec;
 import io.leme.store.storage.StateFormat;
 import java.io.IOException;

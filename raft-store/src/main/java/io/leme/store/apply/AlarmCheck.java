@@ -2,7 +2,6 @@ package io.leme.store.apply;
 
 import io.leme.store.command.Alarm;
 import io.leme.store.command.AuthChange;
-import io.leme.store.command.BeginTimeline;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
@@ -11,9 +10,9 @@ import io.leme.store.command.ExpireLease;
 import io.leme.store.command.GrantLease;
 import io.leme.store.command.Login;
 import io.leme.store.command.MemberChange;
+import io.leme.store.command.MetaChange;
 import io.leme.store.command.PublishMember;
 import io.leme.store.command.Put;
-import io.leme.store.command.RaiseFormat;
 import io.leme.store.command.Range;
 import io.leme.store.command.RevokeLease;
 import io.leme.store.command.SwitchAlarm;
@@ -57,8 +56,7 @@ final class AlarmCheck {
             case AuthChange change -> false;
             case Login login -> false;
             case MemberChange change -> false;
-            case RaiseFormat raise -> false;
-            case BeginTimeline begin -> false;
+            case MetaChange change -> false;
         };
     }
 
@@ -77,8 +75,7 @@ final class AlarmCheck {
             case AuthChange change -> false;
             case Login login -> false;
             case MemberChange change -> false;
-            case RaiseFormat raise -> false;
-            case BeginTimeline begin -> false;
+            case MetaChange change -> false;
         };
     }
 

@@ -4,7 +4,6 @@ import io.leme.store.auth.AuthState;
 import io.leme.store.auth.CallerIdentity;
 import io.leme.store.auth.KeyAccessCheck;
 import io.leme.store.command.AuthChange;
-import io.leme.store.command.BeginTimeline;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
@@ -13,9 +12,9 @@ import io.leme.store.command.ExpireLease;
 import io.leme.store.command.GrantLease;
 import io.leme.store.command.Login;
 import io.leme.store.command.MemberChange;
+import io.leme.store.command.MetaChange;
 import io.leme.store.command.PublishMember;
 import io.leme.store.command.Put;
-import io.leme.store.command.RaiseFormat;
 import io.leme.store.command.RevokeLease;
 import io.leme.store.command.SwitchAlarm;
 import io.leme.store.command.Transaction;
@@ -66,8 +65,7 @@ final class CommandAccessCheck {
                             : auth.refusalToAdminister(caller);
             case ExpireLease expire -> Optional.empty();
             case PublishMember member -> Optional.empty();
-            case RaiseFormat raise -> Optional.empty();
-            case BeginTimeline begin -> Optional.empty();
+            case MetaChange change -> Optional.empty();
             case Login login -> Optional.empty();
         };
     }

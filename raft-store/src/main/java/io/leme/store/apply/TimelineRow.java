@@ -3,7 +3,7 @@ package io.leme.store.apply;
 import io.leme.store.base.ArrayOutput;
 import io.leme.store.base.ByteInput;
 import io.leme.store.base.Bytes;
-import io.leme.store.command.BeginTimeline;
+import io.leme.store.command.MetaChange.BeginTimeline;
 import io.leme.store.storage.IndexedBatch;
 import io.leme.store.storage.Reader;
 import io.leme.store.storage.Table;

@@ -15,5 +15,4 @@ public sealed interface Command
                 AuthChange,
                 Login,
                 MemberChange,
-                RaiseFormat,
-                BeginTimeline {}
+                MetaChange {}

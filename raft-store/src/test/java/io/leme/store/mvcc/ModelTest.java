@@ -10,7 +10,7 @@ import io.leme.store.command.Author;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
-import io.leme.store.command.RaiseFormat;
+import io.leme.store.command.MetaChange.RaiseFormat;
 import io.leme.store.command.Range;
 import io.leme.store.command.Result;
 import io.leme.store.command.VersionedKeyValue;

@@ -4,7 +4,7 @@ import io.leme.store.apply.Applier;
 import io.leme.store.apply.TimelineRow;
 import io.leme.store.archive.format.Timeline;
 import io.leme.store.archive.writer.ArchiveSource;
-import io.leme.store.command.BeginTimeline;
+import io.leme.store.command.MetaChange.BeginTimeline;
 import io.leme.store.consensus.CommittedLog;
 import io.leme.store.consensus.Leadership;
 import io.leme.store.consensus.LogPosition;

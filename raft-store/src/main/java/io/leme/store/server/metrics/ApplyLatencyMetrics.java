@@ -3,7 +3,6 @@ package io.leme.store.server.metrics;
 import io.leme.store.base.Histogram;
 import io.leme.store.base.Ticker;
 import io.leme.store.command.AuthChange;
-import io.leme.store.command.BeginTimeline;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
@@ -12,9 +11,9 @@ import io.leme.store.command.ExpireLease;
 import io.leme.store.command.GrantLease;
 import io.leme.store.command.Login;
 import io.leme.store.command.MemberChange;
+import io.leme.store.command.MetaChange;
 import io.leme.store.command.PublishMember;
 import io.leme.store.command.Put;
-import io.leme.store.command.RaiseFormat;
 import io.leme.store.command.Result;
 import io.leme.store.command.RevokeLease;
 import io.leme.store.command.SwitchAlarm;
@@ -106,8 +105,7 @@ public final class ApplyLatencyMetrics {
             case AuthChange change -> operation(change);
             case PublishMember member -> "";
             case MemberChange change -> "";
-            case RaiseFormat raise -> "";
-            case BeginTimeline begin -> "";
+            case MetaChange change -> "";
         };
     }
 

@@ -1,6 +1,6 @@
 package io.leme.store.service.cluster;
 
-import io.leme.store.command.RaiseFormat;
+import io.leme.store.command.MetaChange.RaiseFormat;
 import io.leme.store.command.Result;
 import io.leme.store.consensus.Leadership;
 import io.leme.store.consensus.PeerCalls;

@@ -18,7 +18,7 @@ import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
 import io.leme.store.command.Envelope;
 import io.leme.store.command.GrantLease;
-import io.leme.store.command.RaiseFormat;
+import io.leme.store.command.MetaChange.RaiseFormat;
 import io.leme.store.command.RevokeLease;
 import io.leme.store.command.codec.EnvelopeCodec;
 import io.leme.store.consensus.CommittedEntry;

@@ -7,7 +7,7 @@ import io.leme.store.apply.BackendKind;
 import io.leme.store.apply.StateUnderTest;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
-import io.leme.store.command.RaiseFormat;
+import io.leme.store.command.MetaChange.RaiseFormat;
 import io.leme.store.command.Range;
 import io.leme.store.command.Range.RevisionBounds;
 import io.leme.store.command.Range.SortOrder;

@@ -3,7 +3,7 @@ package io.leme.store.service.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.command.Command;
-import io.leme.store.command.RaiseFormat;
+import io.leme.store.command.MetaChange.RaiseFormat;
 import io.leme.store.command.Result;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
