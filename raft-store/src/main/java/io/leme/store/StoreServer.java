@@ -198,7 +198,8 @@ public final class StoreServer implements AutoCloseable {
         new OperationMetrics(metrics).of(state, events.counts(), services);
         new PeerMetrics(metrics, node.leadership().self(), node.peerStats())
                 .register(services.members()::ids);
-        archive.ifPresent(it -> resources.add(it.start(node, state, proposals, root, metrics)));
+        archive.ifPresent(
+                it -> resources.add(it.start(node, state, proposals, clock::now, root, metrics)));
         ports.open(services, node, state);
         publish(membership, proposals, node, upgrade);
         stalls = node::stall;

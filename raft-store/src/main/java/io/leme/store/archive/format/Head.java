@@ -11,7 +11,7 @@ import java.util.List;
 /// replaces it every few seconds, also while nothing changes. The timeline may hold later pieces.
 ///
 /// @param end the last entry that was archived
-/// @param completeMillis every write that was answered before this time, by the leader's clock, is
+/// @param completeMillis every write that was answered before this time, by the cluster's clock, is
 ///   at or before `end`. Of later times the head tells nothing.
 /// @param bases those that are kept, oldest first. Older pieces are about to be deleted.
 /// @param gaps those after the first base, oldest first

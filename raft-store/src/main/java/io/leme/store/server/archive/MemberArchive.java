@@ -1,6 +1,5 @@
 package io.leme.store.server.archive;
 
-import java.time.Duration;
 import io.leme.store.apply.Applier;
 import io.leme.store.archive.bucket.Bucket;
 import io.leme.store.archive.bucket.Buckets;
@@ -18,6 +17,7 @@ import io.leme.store.telemetry.Metrics;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.InstantSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,9 +59,16 @@ public final class MemberArchive implements AutoCloseable {
 
     /// Archives until the result is closed, which has to precede the closing of the log.
     ///
+    /// @param clock the cluster's time, because one that is far ahead would end the retention of
+    ///   all bases
     /// @param root the data directory
     public Archiver start(
-            RatisNode node, Applier state, Proposer proposer, Path root, Metrics metrics) {
+            RatisNode node,
+            Applier state,
+            Proposer proposer,
+            InstantSource clock,
+            Path root,
+            Metrics metrics) {
         var source =
                 new ArchivedMember(
                         clusterId, node, state, proposer, root.resolve("archive.outgoing"));
@@ -70,10 +77,8 @@ public final class MemberArchive implements AutoCloseable {
                         settings.retention(),
                         settings.baseInterval(),
                         StoreBudget.ofHeap().logSegmentBytes() / 2,
- LAST_ROUND);
-        var archiver =
-                new Archiver(
-                        source, bucket, cipher, policy, InstantSource.system(), new SecureRandom());
+                        LAST_ROUND);
+        var archiver = new Archiver(source, bucket, cipher, policy, clock, new SecureRandom());
         archiver.progress().register(metrics);
         LOG.info(
                 "archive: in {}, {}",

@@ -3,6 +3,7 @@ package io.leme.store.service.cluster;
 import io.leme.store.base.Ticker;
 import io.leme.store.command.Envelope;
 import io.leme.store.storage.StateFormat;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -59,6 +60,11 @@ public final class RevisionClock {
         return format.getAsLong() < StateFormat.STAMPS
                 ? Envelope.NO_TIME
                 : Math.max(Envelope.NO_TIME, millis());
+    }
+
+    /// The cluster's time as far as it is known, and until then that of this member.
+    public Instant now() {
+        return Instant.ofEpochMilli(confirmed == null ? wall.millis() : millis());
     }
 
     long millis() {

@@ -63,6 +63,7 @@ final class ClockComparisonTest {
         List<Member> all = List.of(new Member(1, YEAR), new Member(2, -YEAR), new Member(3, 0));
 
         assertThat(all).map(Member::compared).containsOnly(now);
+        assertThat(all).map(member -> member.clock.now().toEpochMilli()).containsOnly(now);
     }
 
     @Test
