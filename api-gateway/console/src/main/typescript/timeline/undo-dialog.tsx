@@ -9,6 +9,7 @@ import { Differences, ObjectName } from "./change-parts";
 
 const EFFECTS: Record<string, { sentence: string; button: string }> = {
   PATCH: { sentence: "This changes", button: "Undo the change" },
+  PUT: { sentence: "This changes", button: "Undo the change" },
   DELETE: { sentence: "This deletes", button: "Delete the object" },
   POST: { sentence: "This creates again", button: "Create the object" },
 };

@@ -1667,6 +1667,7 @@ async function sendUndo(request) {
 // src/main/typescript/timeline/undo-dialog.tsx
 var EFFECTS = {
   PATCH: { sentence: "This changes", button: "Undo the change" },
+  PUT: { sentence: "This changes", button: "Undo the change" },
   DELETE: { sentence: "This deletes", button: "Delete the object" },
   POST: { sentence: "This creates again", button: "Create the object" }
 };

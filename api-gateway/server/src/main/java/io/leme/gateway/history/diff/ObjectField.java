@@ -73,7 +73,8 @@ record ObjectField(String path, FieldType type, OwnershipGranularity granularity
     }
 
     /// The members of each value, or nothing unless all are objects. An absent map counts as empty.
-    /// An absent structure does not, because a part of one may make no sense.
+    /// An absent structure does not, because a part of one may make no sense. A null is a value: in
+    /// a Helm chart's values, for one, it removes a default.
     Optional<List<Parts>> members(JsonNode... values) {
         boolean isMap =
                 type instanceof FieldType.MapOf
@@ -84,11 +85,7 @@ record ObjectField(String path, FieldType type, OwnershipGranularity granularity
                 return Optional.empty();
             }
             Map<String, JsonNode> members = new LinkedHashMap<>();
-            for (Map.Entry<String, JsonNode> each : value.properties()) {
-                if (!each.getValue().isNull()) {
-                    members.put(each.getKey(), each.getValue());
-                }
-            }
+            value.forEachEntry(members::put);
             all.add(new Parts(members));
         }
         return Optional.of(all);

@@ -64,6 +64,10 @@ public final class UndoPlanner {
                             + "; without an owner it will be deleted again");
         }
         contents().ifPresent(each -> warnings.add(each + " do not come back with it"));
+        if (kind.group().equals("batch") && kind.kind().equals("Job")) {
+            warnings.add("the Job runs again, also if it had finished");
+        }
+        warnings.addAll(applierWarnings(deleted));
         UndoRequest request =
                 UndoRequest.create(resource, CreationManifest.of(kind.groupKind(), deleted));
         return new UndoPlan(Optional.of(request), Differences.NONE, List.of(), warnings);
@@ -102,11 +106,13 @@ public final class UndoPlanner {
             conflicts.add(new DifferingField("metadata.uid", uid(after), uid(present)));
         }
         conflicts.addAll(reversal.conflicts());
+        List<String> warnings = controllerWarnings(present, "write it back");
+        warnings.addAll(applierWarnings(present));
         return new UndoPlan(
                 Optional.of(UndoRequest.patch(resource, present, desired)),
                 differences,
                 shown(conflicts),
-                controllerWarnings(present, "write it back"));
+                warnings);
     }
 
     private ObjectField root() {
@@ -137,6 +143,21 @@ public final class UndoPlanner {
                         "%s controls this object and may %s; undo the change there"
                                 .formatted(describe(owner), reaction))
                 .collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    /// Whoever changes a field becomes its manager, and no request can say otherwise.
+    private static List<String> applierWarnings(ObjectNode object) {
+        return object.path("metadata")
+                .path("managedFields")
+                .valueStream()
+                .filter(entry ->
+                        entry.path("operation").asText().equals("Apply")
+                                && !entry.has("subresource"))
+                .map(entry ->
+                        entry.path("manager").asText()
+                                + " uses server-side apply on this object: it may apply its change"
+                                + " again, and needs --force-conflicts for what the undo writes")
+                .toList();
     }
 
     private static JsonNode owners(ObjectNode object) {

@@ -29,9 +29,13 @@ public record UndoRequest(String method, String path, String contentType, Object
         return new UndoRequest("DELETE", path(resource, present), JSON, options);
     }
 
-    /// A merge patch replaces whole lists, which is exact because the version is a precondition.
+    /// A merge patch replaces whole lists, which is exact because the version is a precondition. It
+    /// can't set a field to null, so the whole object is sent then.
     static UndoRequest patch(
             GroupVersionResource resource, ObjectNode present, ObjectNode desired) {
+        if (setsNull(present, desired)) {
+            return new UndoRequest("PUT", path(resource, present), JSON, desired);
+        }
         ObjectNode patch = mergePatch(present, desired);
         guard(patch.withObjectProperty("metadata"), present);
         return new UndoRequest(
@@ -52,10 +56,17 @@ public record UndoRequest(String method, String path, String contentType, Object
         preconditions.put("resourceVersion", metadata.path("resourceVersion").asText());
     }
 
+    private static boolean setsNull(JsonNode present, JsonNode desired) {
+        return desired.isNull()
+                ? !present.isNull()
+                : desired.propertyStream()
+                        .anyMatch(each -> setsNull(present.path(each.getKey()), each.getValue()));
+    }
+
     private static ObjectNode mergePatch(JsonNode present, JsonNode desired) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();
         present.forEachEntry((name, value) -> {
-            if (!value.isNull() && !desired.has(name)) {
+            if (!desired.has(name)) {
                 patch.putNull(name);
             }
         });

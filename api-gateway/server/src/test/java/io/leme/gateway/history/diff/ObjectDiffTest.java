@@ -46,6 +46,7 @@ class ObjectDiffTest {
                     m: {a.b/c: 1} | m: {a.b/c: 2} | m[a.b/c]: 1 -> 2
                     a: 1 | a: 1, m: {k: 1} | m.k: -> 1
                     a: 1 | a: 1, m: {} | m: -> {}
+                    a: 1 | a: 1, v: null | v: -> null
                     a: {b: 1} | a: 1 | a: {"b":1} -> 1
                     metadata: {finalizers: [a]} | metadata: {} | metadata.finalizers[a]: "a" ->
                     """)
@@ -59,7 +60,7 @@ class ObjectDiffTest {
                         between(
                                 WIDGET,
                                 "metadata: {resourceVersion: '1', generation: 1,"
-                                        + " managedFields: [{manager: a}]}, a: 1, b: null",
+                                        + " managedFields: [{manager: a}]}, a: 1",
                                 "metadata: {resourceVersion: '2', generation: 2}, a: 1.0"))
                 .isEmpty();
     }

@@ -38,6 +38,7 @@ class UndoPlannerTest {
                     a: 1 | a: 1, m: {p: 1} | a: 1, m: {p: 1} | a: 1 | ''
                     a: 1, m: {} | a: 1 | a: 2 | a: 2, m: {} | ''
                     l: [1] | l: [1, 2] | l: [1, 2, 3] | l: [1] | l: [1,2] -> [1,2,3]
+                    a: 1 | a: 1, v: null | a: 2, v: null | a: 2 | ''
                     a: 1, status: 1 | a: 2, status: 2 | a: 2, status: 3 | a: 1, status: 3 | ''
                     """)
     void onlyTheFieldsOfTheChangeAreReverted(
@@ -162,6 +163,20 @@ class UndoPlannerTest {
     }
 
     @Test
+    void serverSideApplyAndAJobThatRunsAgainAreWarnedOf() {
+        ObjectNode applied =
+                stored("a: 2, metadata: {managedFields: [{manager: flux, operation: Apply}]}");
+        var job = new GroupVersionKind("batch", "v1", "Job");
+
+        assertThat(plan(WIDGET, stored("a: 1"), applied, applied).warnings())
+                .singleElement()
+                .asString()
+                .startsWith("flux uses server-side apply");
+        assertThat(String.join("; ", plan(job, applied, null, null).warnings()))
+                .contains("runs again", "flux uses");
+    }
+
+    @Test
     void aLaterObjectOfTheSameNameIsAnother() {
         ObjectNode other = stored("a: 2");
         other.withObjectProperty("metadata").put("uid", "u2");
@@ -238,7 +253,11 @@ class UndoPlannerTest {
     }
 
     private static ObjectNode patched(UndoPlan plan, ObjectNode present) {
-        byte[] patch = JsonText.compact(plan.request().orElseThrow().body());
+        UndoRequest request = plan.request().orElseThrow();
+        if (request.method().equals("PUT")) {
+            return request.body();
+        }
+        byte[] patch = JsonText.compact(request.body());
         return new PatchReader(DiffSamples.SCHEMAS)
                 .read(PatchType.MERGE_PATCH, patch, WIDGET)
                 .apply(present);
@@ -266,7 +285,8 @@ class UndoPlannerTest {
         ObjectNode object = JsonNodeFactory.instance.objectNode();
         int form = random.nextInt(depth == 0 ? 1 : 4);
         if (form == 0) {
-            return object.numberNode(random.nextInt(2));
+            int number = random.nextInt(3);
+            return number == 2 ? object.nullNode() : object.numberNode(number);
         }
         var list = object.arrayNode();
         for (int i = random.nextInt(4); i > 0; i--) {
