@@ -8,6 +8,7 @@ import io.leme.launcher.terminal.api.HistoryClient;
 import io.leme.machinery.meta.GroupKind;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -16,6 +17,11 @@ import java.util.stream.Stream;
 /// @param terms of the field selector
 record ChangeSelection(List<String> terms) {
     private static final int PAGE_SIZE = 500;
+    private static final Set<String> NODE_CONTROLLERS =
+            Set.of(
+                    "system:apiserver",
+                    "system:kube-controller-manager",
+                    "system:serviceaccount:kube-system:node-controller");
 
     /// @param fields of the changed objects, such as `namespace`
     static ChangeSelection of(Map<String, String> fields) {
@@ -64,11 +70,17 @@ record ChangeSelection(List<String> terms) {
     static boolean isRoutine(JsonNode change) {
         JsonNode object = change.path("object");
         var kind = new GroupKind(object.path("group").asText(""), object.path("kind").asText(""));
+        // It adds a taint after each cordon.
+        boolean ofNodeController =
+                NODE_CONTROLLERS.contains(change.path("author").path("user").asText());
         return change.path("type").asText().equals("Modified")
                 && !change.hasNonNull("unreadable")
                 && change.path("differences")
                         .valueStream()
-                        .allMatch(each -> Bookkeeping.isRoutine(kind, each.path("path").asText()));
+                        .map(each -> each.path("path").asText())
+                        .allMatch(path ->
+                                Bookkeeping.isRoutine(kind, path)
+                                        || (ofNodeController && path.equals("spec.taints")));
     }
 
     private static String term(String field, String value) {

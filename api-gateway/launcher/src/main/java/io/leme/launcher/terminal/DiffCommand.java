@@ -3,13 +3,17 @@ package io.leme.launcher.terminal;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.launcher.terminal.api.ApiPath;
 import io.leme.launcher.terminal.api.ClusterConnection;
 import io.leme.launcher.terminal.api.HistoryClient;
+import io.leme.launcher.terminal.api.RefusedRequest;
 import io.leme.launcher.terminal.api.TerminalFailure;
 import io.leme.launcher.terminal.text.Documents;
 import io.leme.launcher.terminal.text.Output;
 import io.leme.launcher.terminal.text.Style;
 import io.leme.launcher.terminal.text.Terminal;
+import java.net.HttpURLConnection;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,11 +26,14 @@ import picocli.CommandLine.Option;
             TypedMoment.HELP,
             "",
             "Examples:",
+            "  leme diff                                    the last ten minutes",
             "  leme diff deploy/web --from 14:05            one object, from then to now",
             "  leme diff configmaps --from 1h --to 30m      a type",
             "  leme diff -A --from 'yesterday 18:00'        everything"
         })
 final class DiffCommand extends ApiCommand {
+    private static final ApiPath COMPARISONS = HistoryClient.GROUP.child("comparisons");
+
     private enum Format {
         TEXT,
         JSON
@@ -37,9 +44,8 @@ final class DiffCommand extends ApiCommand {
     @Option(
             names = {"--from", "--since"},
             paramLabel = "MOMENT",
-            required = true,
-            description = "The earlier moment.")
-    private String from = "";
+            description = "The earlier moment. Default: 10m.")
+    private @Nullable String from;
 
     @Option(
             names = {"--to", "--until"},
@@ -55,15 +61,16 @@ final class DiffCommand extends ApiCommand {
 
     @Override
     void run(Terminal terminal, ClusterConnection api) {
+        if (from == null && !to.equals("now")) {
+            throw usageError("--to needs --from");
+        }
         ObjectNode request = JsonNodeFactory.instance.objectNode();
         request.put("apiVersion", HistoryClient.API_VERSION).put("kind", "Comparison");
         ObjectNode spec = request.putObject("spec");
-        spec.put("from", TypedMoment.name("--from", from, terminal.clock()));
+        spec.put("from", TypedMoment.name("--from", from == null ? "10m" : from, terminal.clock()));
         spec.put("to", TypedMoment.name("--to", to, terminal.clock()));
         targets.fields(targets.atMostOne(api), api).forEach(spec::put);
-        ObjectNode comparison =
-                new HistoryClient(api, terminal)
-                        .post(HistoryClient.GROUP.child("comparisons"), request);
+        ObjectNode comparison = compare(request, new HistoryClient(api, terminal), terminal);
         JsonNode status = comparison.path("status");
         if (format == Format.JSON) {
             Documents.json(comparison, terminal.out());
@@ -76,7 +83,32 @@ final class DiffCommand extends ApiCommand {
                     "Name a type, a namespace or an object, or choose closer moments.");
         }
         if (status.path("items").isEmpty() && status.path("heartbeats").asInt() == 0) {
-            terminal.note("No differences.");
+            terminal.note(
+                    from == null
+                            ? "No differences in the last ten minutes; --from names another moment."
+                            : "No differences.");
+        }
+    }
+
+    /// Takes the oldest moment for an earlier one if the user has named none, or if the store did
+    /// not exist then.
+    private ObjectNode compare(ObjectNode request, HistoryClient history, Terminal terminal) {
+        try {
+            return history.post(COMPARISONS, request);
+        } catch (RefusedRequest refused) {
+            if (refused.code() != HttpURLConnection.HTTP_GONE) {
+                throw refused;
+            }
+            ObjectNode oldest =
+                    history.oldest()
+                            .filter(each ->
+                                    from == null
+                                            || (each.path("revision").asLong() == 1
+                                                    && each.has("time")))
+                            .orElseThrow(() -> refused);
+            terminal.note(history.beginning(oldest));
+            request.withObjectProperty("spec").put("from", "oldest");
+            return history.post(COMPARISONS, request);
         }
     }
 

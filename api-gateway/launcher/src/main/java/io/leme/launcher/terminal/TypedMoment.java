@@ -11,9 +11,8 @@ import java.time.ZoneOffset;
 final class TypedMoment {
     /// For the help of a command.
     static final String HELP =
-            ("A MOMENT is a time (14:05, 'yesterday 14:05', '2026-12-26 14:05:30', RFC"
-                            + " 3339), a time ago")
-                    + " (10m, 2h30m, 1d), a revision, the name of a change, now or oldest.";
+            "A MOMENT is a time (14:05, 'yesterday 14:05', '2026-12-26 14:05:30', RFC 3339), a time"
+                    + " ago (10m, 2h30m, 1d), a revision, the name of a change, now or oldest.";
 
     /// The clocks of client and server may differ that much.
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
@@ -25,6 +24,10 @@ final class TypedMoment {
     static String name(String flag, String typed, Clock clock) {
         if (typed.equals("now") || typed.equals("oldest")) {
             return typed;
+        }
+        if (typed.matches("\\d\\d?\\.\\d\\d")) {
+            // As the name of a change it would be a moment before nearly all objects.
+            throw new TerminalFailure(flag + ": write the time as " + typed.replace('.', ':'));
         }
         if (typed.matches("\\d+(\\.\\d+)?")) {
             return typed.replaceAll("\\..*", "");

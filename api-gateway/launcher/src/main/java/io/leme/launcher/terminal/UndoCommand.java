@@ -25,10 +25,9 @@ import picocli.CommandLine.Option;
 @Command(
         description = {
             "Takes back a change of an object. Shows first what it would do, and asks.",
-            ("Without --change or --to it takes the last change that is neither status,"
-                            + " a heartbeat nor a")
-                    + (" controller's bookkeeping. Only the fields that the change made"
-                            + " are reverted.")
+            "Without --change or --to it takes the last change that is neither status, a"
+                    + " heartbeat nor a controller's bookkeeping. Only the fields that the change"
+                    + " made are reverted."
         },
         footer = {
             "",
@@ -123,7 +122,11 @@ final class UndoCommand extends ApiCommand {
         return to == null
                 ? UndoSubject.lastChange(object, history)
                 : UndoSubject.since(
-                        TypedMoment.name("--to", to, terminal.clock()), object, history, api);
+                        TypedMoment.name("--to", to, terminal.clock()),
+                        object,
+                        history,
+                        api,
+                        terminal);
     }
 
     /// What the user agrees to. While only the object's version moves, there is no second question.

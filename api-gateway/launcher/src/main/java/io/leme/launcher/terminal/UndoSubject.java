@@ -9,6 +9,8 @@ import io.leme.launcher.terminal.api.ClusterConnection;
 import io.leme.launcher.terminal.api.HistoryClient;
 import io.leme.launcher.terminal.api.RefusedRequest;
 import io.leme.launcher.terminal.api.TerminalFailure;
+import io.leme.launcher.terminal.text.Printable;
+import io.leme.launcher.terminal.text.Terminal;
 import io.leme.machinery.meta.GroupVersionResource;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,10 +68,17 @@ record UndoSubject(String name, Optional<JsonNode> change, Supplier<ObjectNode> 
         return of(change, history);
     }
 
-    /// This plan is made here, because it needs no schema: nothing has changed after "now".
+    /// This plan is made here, because it needs no schema: nothing has changed after "now". The
+    /// moment is printed, because `1405` is a revision and not the time that was meant.
     static UndoSubject since(
-            String moment, ObjectTarget target, HistoryClient history, ClusterConnection api) {
-        ApiPath past = HistoryClient.at(history.fixed(moment), target.path());
+            String moment,
+            ObjectTarget target,
+            HistoryClient history,
+            ClusterConnection api,
+            Terminal terminal) {
+        ObjectNode located = history.moment(moment);
+        ApiPath past = HistoryClient.at(located.path("revision").asText(), target.path());
+        terminal.out().line(Printable.of("Back to " + history.describe(located) + "."));
         ObjectNode before = unlessAbsent(() -> history.get(past));
         GroupVersionResource resource = target.type().resource();
         var planner =

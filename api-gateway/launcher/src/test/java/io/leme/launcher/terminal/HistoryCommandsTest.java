@@ -123,6 +123,8 @@ class HistoryCommandsTest {
                         "Modified  configmap/" + name,
                         "data.c: <none> -> 1",
                         "metadata.labels.late: <none> -> yes");
+        assertThat(terminal.output("diff cm/" + name + " --from 30d")).startsWith("Added ");
+        assertThat(terminal.run("diff").code()).isZero();
     }
 
     @Test
@@ -135,6 +137,19 @@ class HistoryCommandsTest {
         assertThat(terminal.output("undo -y cm/" + name))
                 .contains("data.a: 2 -> 1")
                 .doesNotContain("finalizers");
+    }
+
+    @Test
+    void theTaintOfTheNodeControllerIsPassedOver() throws IOException {
+        for (String user : List.of("system:apiserver", "alice")) {
+            String change =
+                    "{'type':'Modified','object':{'kind':'Node'},'author':{'user':'"
+                            + user
+                            + "'},'differences':[{'path':'spec.taints'}]}";
+            JsonNode json =
+                    JsonText.parseAny(change.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+            assertThat(ChangeSelection.isRoutine(json)).isEqualTo(!user.equals("alice"));
+        }
     }
 
     @Test
@@ -192,7 +207,7 @@ class HistoryCommandsTest {
         assertThat(terminal.output(undo + " --force")).contains("data.a: 3 -> 1", "data.a: 2 -> 3");
         assertThat(data()).isEqualTo("1 2");
         assertThat(terminal.output("undo -y cm/" + name + " --to " + created))
-                .contains("data.b: 2 -> 1");
+                .contains("(revision " + created + ").", "data.b: 2 -> 1");
         assertThat(data()).isEqualTo("1 1");
     }
 
@@ -266,6 +281,7 @@ class HistoryCommandsTest {
         assertThat(terminal.failure("get cm --at 2999-01-01")).contains("is in the future");
         assertThat(terminal.failure("get cm ..")).contains("\"..\" is not a name");
         assertThat(terminal.failure("undo cm")).contains("name an object", "Try: leme undo --help");
+        assertThat(terminal.failure("undo -y cm/" + name + " --to 14.30")).contains("as 14:30");
         assertThat(terminal.failure("undo cm/none")).contains("no change of configmap/none");
         assertThat(terminal.output("diff --help")).contains("Usage: leme diff", "Examples:");
     }

@@ -30,7 +30,11 @@ public final class HistoryClient {
     }
 
     private String revision(String moment) {
-        return get(GROUP.child("moments").child(moment)).path("revision").asText();
+        return moment(moment).path("revision").asText();
+    }
+
+    public ObjectNode moment(String name) {
+        return get(GROUP.child("moments").child(name));
     }
 
     /// The oldest moment; empty if the user may not see it.
@@ -44,16 +48,17 @@ public final class HistoryClient {
 
     /// Such as "The history begins at 2026-12-26T09:30:11.004Z (revision 1)."
     public String beginning(ObjectNode oldest) {
-        String revision = "revision " + oldest.path("revision").asText();
-        return "The history begins at "
-                + (oldest.hasNonNull("time")
-                        ? HumanTime.format(
-                                        Instant.parse(oldest.path("time").asText()),
-                                        terminal.clock().getZone())
-                                + " ("
-                                + revision
-                                + ")."
-                        : revision + ".");
+        return "The history begins at " + describe(oldest) + ".";
+    }
+
+    /// Its local time, if it has one, and its revision.
+    public String describe(ObjectNode moment) {
+        String revision = "revision " + moment.path("revision").asText();
+        if (!moment.hasNonNull("time")) {
+            return revision;
+        }
+        Instant time = Instant.parse(moment.path("time").asText());
+        return HumanTime.format(time, terminal.clock().getZone()) + " (" + revision + ")";
     }
 
     /// The path of an ordinary get or list at a moment.
