@@ -34,21 +34,13 @@ class LauncherTest {
     void makeTree() throws IOException {
         tree = Files.createDirectory(folder.resolve("tree"));
         Files.copy(REPOSITORY.resolve("leme"), tree.resolve("leme"));
-        copyFolder(REPOSITORY.resolve("config/launcher"), tree.resolve("config/launcher"));
+        LinkedRelease.copyFolder(
+                REPOSITORY.resolve("config/launcher"), tree.resolve("config/launcher"));
         Files.copy(REPOSITORY.resolve("pom.xml"), tree.resolve("pom.xml"));
         Path build = Files.writeString(tree.resolve("mvnw"), "#!/bin/sh\n");
         assertThat(build.toFile().setExecutable(true)).isTrue();
         Path target = Files.createDirectories(tree.resolve("api-gateway/launcher/target"));
         Files.writeString(target.resolve("classpath"), System.getProperty("java.class.path"));
-    }
-
-    private static void copyFolder(Path from, Path to) throws IOException {
-        Files.createDirectories(to);
-        try (var files = Files.list(from)) {
-            for (Path file : files.toList()) {
-                Files.copy(file, to.resolve(file.getFileName()));
-            }
-        }
     }
 
     /// The last is a file.
@@ -118,7 +110,7 @@ class LauncherTest {
 
     @Test
     void aReleaseRunsWithItsOwnRuntimeFromAnyFolder() throws Exception {
-        Path release = makeRelease(folder.resolve("a release"));
+        Path release = LinkedRelease.make(folder.resolve("a release"));
         Path link = Files.createSymbolicLink(folder.resolve("l"), release.resolve("bin/leme"));
 
         assertThat(run(folder, List.of("JAVA_HOME=/none"), link.toString(), "version"))
@@ -144,7 +136,7 @@ class LauncherTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void aLinkNamedEtcdStartsAStoreUnderThatName() throws Exception {
-        Path release = makeRelease(folder.resolve("release"));
+        Path release = LinkedRelease.make(folder.resolve("release"));
         Path link = Files.createSymbolicLink(folder.resolve("etcd"), release.resolve("bin/leme"));
         Files.delete(release.resolve("runtime"));
         Path bin = Files.createDirectories(release.resolve("runtime/bin"));
@@ -156,7 +148,7 @@ class LauncherTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void anImageIsMadeOfARelease() throws Exception {
-        Path release = makeRelease(folder.resolve("release"));
+        Path release = LinkedRelease.make(folder.resolve("release"));
         Files.writeString(tree.resolve("mvnw"), "#!/bin/sh\nprintf '%s\\n' \"$@\"\n");
         String image = Files.readString(REPOSITORY.resolve("config/image/pom.xml"));
 
@@ -172,24 +164,6 @@ class LauncherTest {
                 .isNotEmpty()
                 .allMatch(name ->
                         image.contains("<" + name + ">") || output.contains("-D" + name + "="));
-    }
-
-    /// The layout that `leme dist` makes, with links to the files of this test run.
-    private static Path makeRelease(Path release) throws IOException {
-        copyFolder(REPOSITORY.resolve("config/launcher"), release.resolve("lib/launcher"));
-        Files.createDirectory(release.resolve("bin"));
-        Files.copy(REPOSITORY.resolve("leme"), release.resolve("bin/leme"));
-        Files.writeString(release.resolve("lib/version"), "1.2.3\n");
-        Files.createSymbolicLink(
-                release.resolve("runtime"), Path.of(System.getProperty("java.home")));
-        List<String> names = new ArrayList<>();
-        for (String entry : System.getProperty("java.class.path").split(":", -1)) {
-            String name = names.size() + "-" + Path.of(entry).getFileName();
-            Files.createSymbolicLink(release.resolve("lib").resolve(name), Path.of(entry));
-            names.add(name);
-        }
-        Files.write(release.resolve("lib/classpath"), names);
-        return release;
     }
 
     @ParameterizedTest

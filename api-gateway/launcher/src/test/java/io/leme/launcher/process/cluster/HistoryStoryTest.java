@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.fixtures.LongTests;
 import io.leme.fixtures.Programs;
-import io.leme.launcher.TerminalMain;
-import io.leme.launcher.process.JavaCommand;
 import io.leme.launcher.process.Kubectl;
+import io.leme.launcher.process.LinkedRelease;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// An app is deployed, broken by a second change, found in the history, and brought back, with the
-/// real `kubectl` and the commands as processes.
+/// real `kubectl` and the script `leme` as its plugin.
 @Tag("process")
 class HistoryStoryTest {
     private static final String IMAGE = "spec.template.spec.containers[web].image: ";
@@ -27,10 +26,13 @@ class HistoryStoryTest {
     private static final String RECREATE =
             "{\"spec\":{\"strategy\":{\"type\":\"Recreate\",\"rollingUpdate\":null}}}";
 
+    @TempDir Path release;
+
     @Test
     void aBrokenDeploymentIsFoundAndUndone(@TempDir Path folder) throws Exception {
         LongTests.require();
         Programs.require("kubectl");
+        LinkedRelease.make(release);
         try (var cluster = UpWithNodes.start(folder)) {
             cluster.kubectl("create deployment web --image=web:1 --replicas=2");
             cluster.kubectl("patch deployment web --type=merge -p " + RECREATE);
@@ -46,8 +48,8 @@ class HistoryStoryTest {
 
             Matcher change =
                     Pattern.compile(
-                                    ("(\\d+)\\.0  Modified  deployment.apps/web  by \\S+"
-                                                    + " \\(kubectl patch\\)\n +")
+                                    "(\\d+)\\.0  Modified  deployment.apps/web  by \\S+"
+                                            + " \\(kubectl patch\\)\n +"
                                             + Pattern.quote(IMAGE + "web:1 -> Web:2"))
                             .matcher(leme(cluster, "log deploy/web"));
             assertThat(change.find()).isTrue();
@@ -68,12 +70,15 @@ class HistoryStoryTest {
         }
     }
 
-    private static String leme(UpWithNodes cluster, String line) throws Exception {
-        List<String> command = JavaCommand.of(TerminalMain.class, line.split(" "));
+    private String leme(UpWithNodes cluster, String line) throws Exception {
         Kubectl.Result result =
-                cluster.client(command.getFirst())
-                        .run(command.subList(1, command.size()), Map.of());
-        assertThat(result.code()).as("leme %s: %s", line, result.output()).isZero();
+                cluster.client("kubectl")
+                        .run(
+                                List.of(("leme " + line).split(" ")),
+                                Map.of(
+                                        "PATH",
+                                        release.resolve("bin") + ":" + System.getenv("PATH")));
+        assertThat(result.code()).as("kubectl leme %s: %s", line, result.output()).isZero();
         return result.output();
     }
 }
