@@ -15,7 +15,8 @@ install_release() {
   say "installed io.leme:leme-server:$(version):$classifier ($(du -m "$jar" | cut -f1) MB)"
 }
 
-# make_jar FOLDER NAME PLATFORM JAR: the files of a release, and what a jar can't say of them.
+# make_jar FOLDER NAME PLATFORM JAR: the files of a release, and what a jar can't say of them. A link
+# becomes a copy.
 make_jar() {
   local index digest
   index=$(mktemp -d "$1/leme-index.XXXXXX")
@@ -23,7 +24,7 @@ make_jar() {
   digest=$(cd "$1" && find "$2" -type f -exec cksum {} + | sort | cksum | cut -d ' ' -f 1)
   {
     printf 'folder=%s\ndigest=%s\ntime=%s\n' "$2" "$digest" "$release_time"
-    printf 'executables=%s\n' "$(cd "$1/$2" && find . -type f -perm -u+x | sed 's:^\./::' | sort | tr '\n' ' ')"
+    printf 'executables=%s\n' "$(cd "$1/$2" && find -L . -type f -perm -u+x | sed 's:^\./::' | sort | tr '\n' ' ')"
   } >"$index/META-INF/leme-server/$3.properties"
   "$JAVA_HOME/bin/jar" --create --no-manifest --file "$4" --date "$release_time" \
     -C "$index" META-INF -C "$1" "$2"
