@@ -19,8 +19,8 @@
   <properties>
     <leme.module>io.leme.console</leme.module>
     <!-- The versions in package.json, against which the sources are checked. -->
-    <!-- Not the newest WebJar. From 10.26.5 to 10.28.0, JSON with a null "constructor" passes as an element,
-         and 10.28.0 leaves out rows that are appended to a keyed list. -->
+    <!-- Not the newest WebJar. The later ones, up to 10.28.0, let JSON pass as an element
+         (CVE-2026-22028). Move on when there is one of 10.28.2 or later. -->
     <preact.version>10.26.4</preact.version>
     <uplot.version>1.6.30</uplot.version>
   </properties>
