@@ -43,6 +43,8 @@ public final class OfflineCommandRunner {
             case InvalidSettingsException invalid -> String.join("\n", invalid.problems());
             case NoSuchFileException missing -> missing.getFile() + " does not exist";
             case AccessDeniedException denied -> "no permission for " + denied.getFile();
+            case StorageException storage when storage.getCause() instanceof Exception cause ->
+                    storage.getMessage() + ": " + describe(cause);
             default -> String.valueOf(failure.getMessage());
         };
     }

@@ -10,6 +10,7 @@ import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 
 /// Writes and reads the pieces of an archive. Thread-safe.
 ///
@@ -69,13 +70,27 @@ public final class Pieces {
     ///
     /// @return the last entry in the state
     public LogPosition unpackBase(BaseName name, Path directory) throws IOException {
-        return read(
-                name.toString(),
-                content -> {
-                    var position = new LogPosition(content.readLong(), name.index());
-                    new TarReader(content).unpack(directory);
-                    return position;
-                });
+        var failure = new AtomicReference<IOException>();
+        LogPosition position =
+                read(
+                        name.toString(),
+                        content -> {
+                            var last = new LogPosition(content.readLong(), name.index());
+                            try {
+                                new TarReader(content).unpack(directory);
+                            } catch (IOException unpacking) {
+                                failure.set(unpacking);
+                            }
+                            return last;
+                        });
+        // The rest of the piece was read and is sound, so it is not to blame, as for a full disk.
+        IOException cause = failure.get();
+        if (cause != null) {
+            throw new IOException(
+                    "cannot unpack %s into %s: %s".formatted(name, directory, cause.getMessage()),
+                    cause);
+        }
+        return position;
     }
 
     /// Reads and checks a whole base, and returns the last entry in its state.

@@ -82,6 +82,16 @@ final class PiecesTest {
         assertThat(directory.resolve("CURRENT")).hasContent("state");
     }
 
+    @Test
+    void aSoundBaseIsNotBlamedForADirectoryThatCannotBeWritten() throws IOException {
+        Path file = Files.writeString(directory.resolve("CURRENT"), "state");
+        pieces.writeBase(BASE, 2, new TarWriter(directory)::writeTo);
+
+        assertThatThrownBy(() -> pieces.unpackBase(BASE, file))
+                .isExactlyInstanceOf(IOException.class)
+                .hasMessageStartingWith("cannot unpack " + BASE + " into " + file);
+    }
+
     /// Another release of Zstandard may compress the same content differently.
     @Test
     void piecesAreWrittenWithTheGoldenNamesHeadersAndContent() throws IOException {
