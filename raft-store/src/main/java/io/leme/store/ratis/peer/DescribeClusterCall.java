@@ -37,8 +37,12 @@ public final class DescribeClusterCall {
                                     request,
                                     timeout)));
         } catch (IOException failure) {
-            throw new IOException(
-                    "no answer from " + member + ": " + failure.getMessage(), failure);
+            // The messages of wrapping exceptions have class names.
+            Throwable reason = failure;
+            while (reason.getCause() != null && !(reason instanceof PeerUnreachableException)) {
+                reason = reason.getCause();
+            }
+            throw new IOException("no answer from " + member + ": " + reason.getMessage(), failure);
         }
     }
 
