@@ -56,7 +56,7 @@ final class LockQueue {
     Position join(long lease, ByteString value) throws StatusException {
         ByteString key = key(lease);
         TxnResponse response =
-                client.txn(
+                txnToItsEnd(
                         TxnRequest.newBuilder()
                                 .addCompare(createdAt(key, 0))
                                 .addSuccess(
@@ -75,6 +75,17 @@ final class LockQueue {
                 present.map(KeyValue::getCreateRevision).orElse(response.getHeader().getRevision()),
                 present,
                 response.getResponses(1).getResponseRange().getKvsList().stream().findFirst());
+    }
+
+    /// Goes on if the caller gives up, because only the response tells which key has to leave then.
+    private TxnResponse txnToItsEnd(TxnRequest request) throws StatusException {
+        Context detached = Context.current().fork();
+        Context ofCall = detached.attach();
+        try {
+            return client.txn(request);
+        } finally {
+            detached.detach(ofCall);
+        }
     }
 
     /// Waits until no key is older than the one that was created at `revision`.
