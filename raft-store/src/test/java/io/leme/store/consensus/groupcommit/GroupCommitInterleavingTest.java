@@ -170,7 +170,7 @@ final class GroupCommitInterleavingTest {
 
         @Override
         public int maxEntryBytes() {
-            return 1024;
+            return 4096;
         }
 
         @Override
