@@ -13,7 +13,7 @@ In this source tree:
   test      run the checks and the tests, then say what was skipped and why; further
             options go to the build, as in: leme test -pl raft-store -am
               --quick          leave out the style checks and the slow tests
-              --all            also run the long tests, as CI does
+              --all            also run the long tests
   build     build without tests
   dist      pack a release, with all that it needs to run on machines of this kind
   image     make a container image of the release

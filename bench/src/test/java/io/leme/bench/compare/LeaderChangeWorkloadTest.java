@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the scenarios with few changes of the leader, on three members of Leme.
 @Tag("process")
+@Tag("benchmark")
 class LeaderChangeWorkloadTest {
     @TempDir private Path directory;
 

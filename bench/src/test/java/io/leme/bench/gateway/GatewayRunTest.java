@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("process")
+@Tag("benchmark")
 class GatewayRunTest {
     @TempDir private Path directory;
 

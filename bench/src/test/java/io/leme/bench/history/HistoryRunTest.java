@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("process")
+@Tag("benchmark")
 class HistoryRunTest {
     @TempDir private Path root;
 

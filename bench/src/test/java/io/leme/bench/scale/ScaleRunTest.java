@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("process")
+@Tag("benchmark")
 class ScaleRunTest {
     private static final Duration OFTEN = Duration.ofMillis(500);
 
