@@ -22,7 +22,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class FlowConfigControllerTest extends EngineFixture {
@@ -33,21 +32,16 @@ class FlowConfigControllerTest extends EngineFixture {
     private final Resource levels = resource(GROUP, "prioritylevelconfigurations");
     private final RequestMetrics metrics = new RequestMetrics();
     private final FlowControl flows = new FlowControl(600, Duration.ZERO, metrics.flows());
-    private final FlowConfigController controller =
-            FlowConfigController.start(catalog, flows, InstantSource.system(), true);
-
-    @BeforeEach
-    void awaitStandardObjects() throws InterruptedException {
-        controller.awaitFirstAttempt();
-    }
+    private final List<FlowConfigController> started = new ArrayList<>();
 
     @AfterEach
-    void stopController() {
-        controller.close();
+    void stopControllers() {
+        started.forEach(FlowConfigController::close);
     }
 
     @Test
-    void standardSchemasClassifyAsInKubernetes() {
+    void standardSchemasClassifyAsInKubernetes() throws Exception {
+        startController(true);
         Action lease =
                 new Action.OnResource("update", "coordination.k8s.io", "leases", "", "n", "a");
         Action status = new Action.OnResource("patch", "", "nodes", "status", "", "a");
@@ -68,7 +62,8 @@ class FlowConfigControllerTest extends EngineFixture {
     }
 
     @Test
-    void aSchemaAppliesWhileItsLevelExists() {
+    void aSchemaAppliesWhileItsLevelExists() throws Exception {
+        startController(true);
         createIn(
                 flowSchemas,
                 "",
@@ -97,7 +92,8 @@ class FlowConfigControllerTest extends EngineFixture {
     }
 
     @Test
-    void changesToStandardObjectsAreUndoneUnlessTheyAreTakenOver() {
+    void changesToStandardObjectsAreUndoneUnlessTheyAreTakenOver() throws Exception {
+        startController(true);
         setPrecedence("probes", "true");
         setPrecedence("system-nodes", "false");
 
@@ -111,19 +107,22 @@ class FlowConfigControllerTest extends EngineFixture {
 
     @Test
     void aControllerThatOnlyFollowsRestoresNothingAndSetsNoCondition() throws Exception {
-        controller.close();
+        // No controller writes these, because one that is closed still finishes its current step.
+        new FlowObjects(flowSchemas, levels, InstantSource.system()).ensureStandard();
         setPrecedence("probes", "true");
         levels.delete(
                 RequestContext.GATEWAY, new NamespacedName("", "system"), ApiDeleteOptions.DEFAULT);
         long revision = keys.revision();
 
-        try (var follower =
-                FlowConfigController.start(catalog, flows, InstantSource.system(), false)) {
-            follower.awaitFirstAttempt();
-        }
+        startController(false);
 
         assertThat(schemaOf(VERSION, "a", "system:nodes")).isEqualTo("global-default");
         assertThat(keys.revision()).isEqualTo(revision);
+    }
+
+    private void startController(boolean writes) throws InterruptedException {
+        started.add(FlowConfigController.start(catalog, flows, InstantSource.system(), writes));
+        started.getLast().awaitFirstAttempt();
     }
 
     private void setPrecedence(String name, String autoupdate) {
