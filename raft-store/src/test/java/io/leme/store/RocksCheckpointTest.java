@@ -1,5 +1,6 @@
 package io.leme.store;
 
+import static io.leme.fixtures.Eventually.assertEventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.fixtures.FreePorts;
@@ -88,15 +89,12 @@ class RocksCheckpointTest {
         members.add(back);
         put(10);
 
-        eventually(
-                "all members are equal",
-                () ->
-                        members.stream()
-                                        .map(member -> member.state().stateHash())
-                                        .distinct()
-                                        .count()
-                                == 1);
-        assertThat(back.state().applied()).isEqualTo(leader().state().applied());
+        // The installation of the checkpoint cancels a hash that is being computed.
+        assertEventually(() -> {
+            assertThat(members.stream().map(each -> each.state().stateHash()).distinct())
+                    .hasSize(1);
+            assertThat(back.state().applied()).isEqualTo(leader().state().applied());
+        });
         assertThat(halts).isEmpty();
     }
 
