@@ -8,10 +8,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.impl.MetadataListener;
 import org.apache.ratis.server.storage.RaftStorage;
-import org.apache.ratis.server.storage.RaftStorageImpl;
+import org.apache.ratis.server.storage.SynchronizedStorage;
 
 /// Syncs the directory of the log after Ratis has created, renamed or deleted a file in it, and
 /// before anything is answered that relies on the file. Ratis 3.3.0 syncs the contents of files
@@ -50,14 +49,13 @@ final class DirectorySync {
         }
     }
 
-    /// Called when Ratis has written the configuration of entry `index` to its file, which is all
-    /// that is left of the entry after a purge. Ratis only logs a failure to write it.
-    void configurationWritten(RaftStorage storage, long index) {
+    /// Called when Ratis has written a configuration to its file, which is all that is left of its
+    /// entry after a purge. Ratis only logs a failure to write it.
+    void configurationWritten(RaftStorage storage) {
         run(
                 "saving the members",
                 () -> {
-                    RaftConfiguration saved = ((RaftStorageImpl) storage).readRaftConfiguration();
-                    if (saved == null || saved.getLogEntryIndex() < index) {
+                    if (((SynchronizedStorage) storage).hasFailed()) {
                         throw new IOException("cannot write the configuration in " + segments);
                     }
                 });

@@ -34,6 +34,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.ApplyThread;
 import org.apache.ratis.server.impl.CacheEviction;
 import org.apache.ratis.server.impl.CommitIndex;
+import org.apache.ratis.server.impl.ConfigurationWrites;
 import org.apache.ratis.server.impl.ElectionTimers;
 import org.apache.ratis.server.impl.FlushListener;
 import org.apache.ratis.server.impl.InlineReplyExecutor;
@@ -134,6 +135,7 @@ final class RatisServer implements AutoCloseable {
             throws IOException {
         try {
             InlineReplyExecutor.install(division);
+            ConfigurationWrites.serialize(division);
             PauseMonitor.logOnly(server);
             TransferControl.disableTimeouts(division);
             ElectionTimers.install(

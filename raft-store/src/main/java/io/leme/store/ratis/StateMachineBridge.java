@@ -182,7 +182,7 @@ final class StateMachineBridge extends BaseStateMachine implements LogSpace {
 
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto members) {
-        directory.configurationWritten(Objects.requireNonNull(division).getRaftStorage(), index);
+        directory.configurationWritten(Objects.requireNonNull(division).getRaftStorage());
     }
 
     private void applied(LogPosition position, int bytes) {

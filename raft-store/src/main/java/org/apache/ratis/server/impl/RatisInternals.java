@@ -25,6 +25,7 @@ import org.apache.ratis.util.AwaitToRun;
 import org.apache.ratis.util.DataBlockingQueue;
 import org.apache.ratis.util.DataQueue;
 import org.apache.ratis.util.JvmPauseMonitor;
+import org.apache.ratis.util.MemoizedCheckedSupplier;
 import org.apache.ratis.util.PureJavaCrc32C;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeoutExecutor;
@@ -81,8 +82,10 @@ public final class RatisInternals {
 
     static final PrivateField METADATA_FILE = field(METADATA.type(), "ref", AtomicReference.class);
 
-    private static final PrivateField STORAGE_DIRECTORY =
-            field(RaftStorageImpl.class, "storageDir");
+    static final PrivateField STORAGE =
+            field(ServerState.class, "raftStorage", MemoizedCheckedSupplier.class);
+
+    static final PrivateField STORAGE_DIRECTORY = field(RaftStorageImpl.class, "storageDir");
     private static final PrivateField METADATA_NAME =
             field(STORAGE_DIRECTORY.type(), "META_FILE_NAME", String.class);
     private static final PrivateField CONFIGURATION_SUFFIX =
