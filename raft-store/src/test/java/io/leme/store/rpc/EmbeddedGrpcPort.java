@@ -27,6 +27,9 @@ import java.util.stream.Collectors;
 
 /// A server of gRPC behind [PortNegotiator], whose connections run on the caller's thread.
 final class EmbeddedGrpcPort {
+    /// On the clock of a connection, which stands still unless a test advances it.
+    static final Duration PATIENCE = Duration.ofSeconds(1);
+
     private final LocalServerChannel socket = new LocalServerChannel();
     private final BytePool requests = new BytePool(8 << 20);
     private final ConnectionLimit connections = new ConnectionLimit(10, 8 << 20);
@@ -50,7 +53,7 @@ final class EmbeddedGrpcPort {
                         EmptyServices.endpoints(),
                         traffic,
                         new UnaryMethods(fast ? List.of(service) : List.of(), List.of(), traffic),
-                        new InboundMemory.Limits(requests, 1 << 20, Duration.ofHours(1)),
+                        new InboundMemory.Limits(requests, 1 << 20, PATIENCE),
                         connections);
         EventLoopGroup loops = loops();
         NettyServerBuilder.forAddress(LocalAddress.ANY)
@@ -79,12 +82,20 @@ final class EmbeddedGrpcPort {
         };
     }
 
+    EmbeddedConnection connect() throws Exception {
+        var connection = new EmbeddedConnection();
+        ((ChannelInboundHandler) acceptor.handler()).channelRead(acceptor, connection.channel());
+        return connection;
+    }
+
+    BytePool requestMemory() {
+        return requests;
+    }
+
     /// Sends frames on a new connection, and checks that it leaves no memory reserved.
     Http2Responses exchange(byte[] frames, int pieceBytes) throws Exception {
         byte[] written;
-        try (var connection = new EmbeddedConnection()) {
-            ((ChannelInboundHandler) acceptor.handler())
-                    .channelRead(acceptor, connection.channel());
+        try (var connection = connect()) {
             connection.receive(Http2Frames.preface(), Integer.MAX_VALUE);
             connection.receive(frames, pieceBytes);
             written = connection.written();

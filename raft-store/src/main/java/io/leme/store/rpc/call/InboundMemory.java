@@ -12,12 +12,18 @@ public final class InboundMemory {
     /// The limit of a JSON body is at least this, also with a small `--max-request-bytes`.
     public static final int MIN_JSON_BYTES = 4 << 20;
 
+    /// A request counts as stalled unless this much of it arrives within the patience. A deadline
+    /// for the whole request would end all requests of a burst that share a slow link.
+    private static final int PROGRESS_BYTES = 16 << 10;
+
+    private static final int CHECKS_PER_PATIENCE = 4;
+
     private final Limits limits;
     private final BytePool.Share share;
 
     /// The limits that all connections of a port share.
     ///
-    /// @param patience time that a request may take to arrive while others are refused
+    /// @param patience time that a request may stall while others are refused
     public record Limits(BytePool pool, int maxMessageBytes, Duration patience) {
         public static Limits standard(int maxMessageBytes) {
             return new Limits(
@@ -41,7 +47,7 @@ public final class InboundMemory {
         return limits.maxMessageBytes();
     }
 
-    /// @param evict ends the request, if it is slow to arrive while others are refused
+    /// @param evict ends the request, if it stalls while others are refused
     public Upload begin(ScheduledExecutorService loop, Runnable evict) {
         return new Upload(loop, evict);
     }
@@ -51,16 +57,19 @@ public final class InboundMemory {
         private final BytePool.Claim claim = share.newClaim();
         private final Future<?> check;
         private final long refusalsAtStart = limits.pool().refusals();
+        private long bytesSinceProgress;
+        private long checksSinceProgress;
 
         private Upload(ScheduledExecutorService loop, Runnable evict) {
-            long nanos = limits.patience().toNanos();
+            long nanos = limits.patience().toNanos() / CHECKS_PER_PATIENCE;
             this.check =
                     loop.scheduleWithFixedDelay(
-                            () -> evictIfNeeded(evict), nanos, nanos / 4, TimeUnit.NANOSECONDS);
+                            () -> evictIfNeeded(evict), nanos, nanos, TimeUnit.NANOSECONDS);
         }
 
         private void evictIfNeeded(Runnable evict) {
-            if (limits.pool().refusals() > refusalsAtStart) {
+            boolean stalled = ++checksSinceProgress >= CHECKS_PER_PATIENCE;
+            if (stalled && limits.pool().refusals() > refusalsAtStart) {
                 close();
                 evict.run();
             }
@@ -68,6 +77,15 @@ public final class InboundMemory {
 
         public boolean tryGrow(long bytes) {
             return claim.tryGrow(bytes);
+        }
+
+        /// Has to be called for each part of the request that arrives.
+        public void received(long bytes) {
+            bytesSinceProgress += bytes;
+            if (bytesSinceProgress >= PROGRESS_BYTES) {
+                bytesSinceProgress = 0;
+                checksSinceProgress = 0;
+            }
         }
 
         /// The request has arrived, and keeps its memory until it is closed.

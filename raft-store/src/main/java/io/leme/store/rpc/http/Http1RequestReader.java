@@ -121,6 +121,7 @@ final class Http1RequestReader extends SimpleChannelInboundHandler<HttpObject> {
             refuse(context, JsonResponses.tooManyRequests(), false);
             return;
         }
+        request.upload.received(content.content().readableBytes());
         request.body = request.body.concat(ByteString.copyFrom(content.content().nioBuffer()));
         if (last) {
             request.upload.complete();

@@ -70,6 +70,7 @@ public final class Http2RequestHandler {
         } else if (!pending.upload.tryGrow(bytes)) {
             refuse(context, stream, JsonResponses.tooManyRequests());
         } else {
+            pending.upload.received(bytes);
             pending.body = pending.body.concat(ByteString.copyFrom(data.nioBuffer()));
             if (endOfStream) {
                 handle(context, stream, pending);

@@ -116,6 +116,9 @@ public final class MessageAdmission {
             }
         }
         position.missingBytes -= end - at;
+        if (position.upload != null) {
+            position.upload.received(end - at);
+        }
         return true;
     }
 
