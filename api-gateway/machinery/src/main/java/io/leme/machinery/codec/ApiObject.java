@@ -13,6 +13,7 @@ import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -199,12 +200,21 @@ public final class ApiObject {
 
     /// The same object for a writer, whose tree is parsed and copied only where it is used.
     public ApiObject withTextTree() {
+        return withTreeOf(TextTree::of);
+    }
+
+    /// Like [#withTextTree()], for a writer of many similar objects.
+    public ApiObject withTextTree(TextTree.Series series) {
+        return withTreeOf(json -> series.of(json, name().stemHash()));
+    }
+
+    private ApiObject withTreeOf(Function<byte[], ObjectNode> parser) {
         if (tree != null) {
             return this;
         }
         byte[] text = json();
         ApiObject object = withText(text);
-        object.tree = TextTree.of(text);
+        object.tree = parser.apply(text);
         return object;
     }
 
@@ -236,7 +246,7 @@ public final class ApiObject {
     /// Like [#view], for a reader of many similar objects.
     public ObjectNode view(TextTree.Series series) {
         ObjectNode known = parsed();
-        return known == null ? series.of(json()) : known;
+        return known == null ? series.of(json(), name().stemHash()) : known;
     }
 
     /// Like [#view], for readers that don't go past the metadata.

@@ -33,6 +33,11 @@ public record NamespacedName(String namespace, String name) implements Comparabl
         return one.length() - other.length();
     }
 
+    /// A hash of the name up to its last hyphen, which the pods of one owner have in common.
+    public int stemHash() {
+        return name.substring(0, name.lastIndexOf('-') + 1).hashCode();
+    }
+
     /// The last part of the stored key: `namespace/name`, or `name` alone.
     public String path() {
         return namespace.isEmpty() ? name : namespace + "/" + name;

@@ -11,6 +11,9 @@ final class ContainerIndex {
     /// A shorter container is scanned faster than it is looked up.
     private static final int SHORTEST_BYTES = 96;
 
+    /// A byte is compared once for each container around it, and a client can nest hundreds.
+    private static final int MAX_COMPARED_DEPTH = 16;
+
     private final byte[] text;
 
     /// In the order of the text.
@@ -20,14 +23,13 @@ final class ContainerIndex {
     private int count;
 
     /// Filled on demand, without a lock, because threads that race compute equal values.
-    private final @Nullable TextDigest[] digests;
+    private @Nullable TextDigest[] digests = new TextDigest[64];
 
     /// @param text one object
     /// @param similar an index whose entries are taken over for the parts that its text has too
     ContainerIndex(byte[] text, @Nullable ContainerIndex similar) {
         this.text = text;
         scan(similar);
-        this.digests = new TextDigest[count];
     }
 
     byte[] text() {
@@ -76,20 +78,26 @@ final class ContainerIndex {
     private void scan(@Nullable ContainerIndex similar) {
         var cursor = new JsonCursor(text, 0);
         int open = -1;
+        int depth = 0;
         int at = 0;
         while (at < text.length) {
             byte next = text[at++];
             if (next == '"') {
                 at = cursor.stringEnd(at);
             } else if (next == '{' || next == '[') {
-                int end = similar == null ? -1 : takeOver(similar, at - 1);
+                int end =
+                        similar == null || depth > MAX_COMPARED_DEPTH
+                                ? -1
+                                : takeOver(similar, at - 1);
                 if (end < 0) {
-                    open = add(at - 1, open);
+                    open = add(at - 1, open, null);
+                    depth++;
                 } else {
                     at = end;
                 }
             } else if (next == '}' || next == ']') {
                 open = closed(open, at, cursor);
+                depth--;
             }
         }
         if (open >= 0) {
@@ -113,18 +121,20 @@ final class ContainerIndex {
             return -1;
         }
         while (count < other.count && other.starts[count] < to) {
-            add(other.starts[count] + shift, other.ends[count] + shift);
+            add(other.starts[count] + shift, other.ends[count] + shift, other.digests[count]);
         }
         return to + shift;
     }
 
-    private int add(int start, int end) {
+    private int add(int start, int end, @Nullable TextDigest digest) {
         if (count == starts.length) {
             starts = Arrays.copyOf(starts, 2 * count);
             ends = Arrays.copyOf(ends, 2 * count);
+            digests = Arrays.copyOf(digests, 2 * count);
         }
         starts[count] = start;
         ends[count] = end;
+        digests[count] = digest;
         return count++;
     }
 

@@ -2,6 +2,8 @@ package io.leme.machinery.codec.text;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.lang.ref.WeakReference;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import org.jspecify.annotations.Nullable;
 
 /// Makes trees that cost what is read and changed in them, whatever the size of their text.
 ///
@@ -25,19 +27,25 @@ public final class TextTree {
         return new TextObjectNode(new TextPart(whole, null));
     }
 
-    /// Makes the trees of texts that resemble each other, such as the pods of one owner in a list.
-    /// The parts that a text has in common with the one before are compared, not scanned.
+    /// Makes the trees of texts that resemble each other, such as the pods of one owner. The parts
+    /// that a text has in common with the last one of its group are compared, not scanned.
     ///
     /// Threads: any.
     public static final class Series {
+        private static final int GROUPS = 61;
 
-        /// Weak, because no budget counts that text.
-        private volatile WeakReference<ContainerIndex> last = new WeakReference<>(null);
+        /// Weak, because no budget counts these texts.
+        private final AtomicReferenceArray<@Nullable WeakReference<ContainerIndex>> last =
+                new AtomicReferenceArray<>(GROUPS);
 
         /// See [TextTree#of(byte[])].
-        public ObjectNode of(byte[] text) {
-            var index = new ContainerIndex(text, last.get());
-            last = new WeakReference<>(index);
+        ///
+        /// @param group equal for texts that are probably alike; affects only the speed
+        public ObjectNode of(byte[] text, int group) {
+            int slot = Math.floorMod(group, GROUPS);
+            WeakReference<ContainerIndex> similar = last.get(slot);
+            var index = new ContainerIndex(text, similar == null ? null : similar.get());
+            last.set(slot, new WeakReference<>(index));
             return TextTree.of(index);
         }
     }

@@ -54,13 +54,26 @@ class TextTreeTest {
             ObjectNode object = object(random, 4);
             for (int step = 0; step < 6; step++) {
                 byte[] text = JsonText.compact(object);
+                ObjectNode tree = series.of(text, random.nextInt(-1, 1));
 
-                assertThat(JsonText.pretty(series.of(text)))
+                assertOwnDigests(tree);
+                assertThat(JsonText.pretty(tree))
                         .as("seed " + seed)
                         .isEqualTo(JsonText.pretty(JsonText.parseStored(text)));
                 change(object, random);
             }
         }
+    }
+
+    /// With the digest of another part, a part would skip its validation.
+    private static void assertOwnDigests(JsonNode node) {
+        SourceText part = SourceText.of(node);
+        if (part != null) {
+            int from = part.cursor().position();
+            assertThat(part.digest())
+                    .isEqualTo(TextDigest.of(part.cursor().text(), from, from + part.length()));
+        }
+        node.forEach(TextTreeTest::assertOwnDigests);
     }
 
     @Test

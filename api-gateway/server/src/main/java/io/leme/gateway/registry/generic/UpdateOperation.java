@@ -11,6 +11,7 @@ import io.leme.gateway.storage.ObjectUpdate.Decision;
 import io.leme.gateway.storage.ReadVersion;
 import io.leme.gateway.storage.UpdateOutcome;
 import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.codec.text.TextTree;
 import io.leme.machinery.meta.GroupKind;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.NamespacedName;
@@ -36,6 +37,7 @@ final class UpdateOperation {
 
     private final ResourceContext resource;
     private final CreateOperation creation;
+    private final TextTree.Series texts = new TextTree.Series();
 
     UpdateOperation(ResourceContext resource, CreateOperation creation) {
         this.resource = resource;
@@ -92,6 +94,10 @@ final class UpdateOperation {
         var _ = resource.store().guaranteedUpdate(name, _ -> new Decision.Keep(true));
     }
 
+    private Optional<ApiObject> withTextTree(Optional<ApiObject> current) {
+        return current.map(object -> object.withTextTree(texts));
+    }
+
     /// Updates the object, and releases the reservations that it no longer needs.
     private UpdateOutcome write(UpdateRequest request, ObjectUpdate update) {
         var reservations = new UpdateReservations(resource.strategy(), update);
@@ -100,9 +106,7 @@ final class UpdateOperation {
                     resource.store()
                             .guaranteedUpdate(
                                     request.name(),
-                                    current ->
-                                            reservations.decide(
-                                                    current.map(ApiObject::withTextTree)));
+                                    current -> reservations.decide(withTextTree(current)));
             reservations.releaseAfter(outcome);
             return outcome;
         } catch (ApiException failure) {
@@ -351,7 +355,7 @@ final class UpdateOperation {
     private UpdateOutcome dryRun(NamespacedName name, ObjectUpdate update) {
         Optional<ApiObject> current = resource.store().get(name, new ReadVersion.MostRecent());
         long revision = current.map(ApiObject::resourceVersion).orElse(0L);
-        return switch (update.decide(current.map(ApiObject::withTextTree))) {
+        return switch (update.decide(withTextTree(current))) {
             case Decision.Write(ObjectNode object, _) ->
                     new UpdateOutcome(
                             current.isPresent()
