@@ -51,12 +51,17 @@ jvm() {
 
 # Adds to `options` the AOT cache of a module and its native libraries.
 use_prepared_files() {
-  local library folder
+  local library folder memory
   if [[ ${LEME_AOT:-on} != off ]] && has_cache "$1"; then
     options+=("-XX:AOTCache=$(cache_of "$1")")
     # Servers for tests don't optimize.
     if [[ $1 == api-gateway && ${LEME_JAVA_OPTS:-} != *TieredStopAtLevel* ]]; then
       options+=("@$parts/trained.options")
+      # The methods of a request are due at once. On few processors one compiler thread would get a
+      # small share beside the threads that interpret them meanwhile. Idle compiler threads end, but
+      # each busy one takes memory.
+      find_memory ''
+      ((memory < 1024)) || options+=(-XX:CICompilerCount=9)
     fi
   fi
   folder=$(native_folder "$1")

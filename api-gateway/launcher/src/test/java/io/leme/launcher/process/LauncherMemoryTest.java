@@ -65,6 +65,24 @@ class LauncherMemoryTest {
         assertThat(words(main, memory, variables).contains("-XX:NewSize=64m")).isEqualTo(limited);
     }
 
+    @ParameterizedTest
+    @CsvSource({"api-gateway, 1024, true", "api-gateway, 512, false", "raft-store, 4096, false"})
+    void onlyAGatewayWithEnoughMemoryGetsMoreCompilerThreads(
+            String module, int memory, boolean more) throws Exception {
+        String script =
+                """
+                find_memory() { memory=%d; }
+                has_cache() { :; }
+                cache_of() { :; }
+                native_folder() { :; }
+                LEME_AOT=on use_prepared_files %s
+                echo "${options[@]}"
+                """;
+
+        assertThat(bash(script.formatted(memory, module)).contains("CICompilerCount"))
+                .isEqualTo(more);
+    }
+
     @Test
     void aGatewayFixesItsSurvivorSpacesUnlessTheUserSizesItsHeap() throws Exception {
         assertThat(words("Leme", 4096, "")).contains("-XX:NewSize=48m", "InitialSurvivorRatio");
