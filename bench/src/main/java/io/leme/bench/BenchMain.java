@@ -25,6 +25,7 @@ import picocli.CommandLine.Spec;
             VerifyCommand.class,
             WorkloadsCommand.class,
             HistoryCommand.class,
+            ArchiveCommand.class,
             CertificatesCommand.class,
             TrainCommand.class,
             TrainGatewayCommand.class,

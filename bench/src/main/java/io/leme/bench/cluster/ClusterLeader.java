@@ -86,8 +86,16 @@ public final class ClusterLeader implements AutoCloseable {
 
     /// The id of a member, which must be running.
     public long id(int number) {
+        return requireStatus(number).getHeader().getMemberId();
+    }
+
+    /// The last log entry that a member has applied. It must be running.
+    public long appliedIndex(int number) {
+        return requireStatus(number).getRaftAppliedIndex();
+    }
+
+    private StatusResponse requireStatus(int number) {
         return status(number)
-                .map(status -> status.getHeader().getMemberId())
                 .orElseThrow(
                         () -> new IllegalStateException("member " + number + " does not respond"));
     }
