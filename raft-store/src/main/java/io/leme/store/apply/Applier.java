@@ -122,7 +122,7 @@ public final class Applier
         boolean withPrevious = observer.needsPreviousValues();
         readAhead.load(envelopes, withPrevious, backend::snapshot);
         Batch batch = backend.newBatch();
-        var rows = new IndexedBatch(backend, batch);
+        var rows = new IndexedBatch(StateFormat.known(backend, format()), batch);
         var executor = new EntryExecutor(entry, admission, rows, latest, counter, timed(envelopes));
         if (!withPrevious) {
             executor.skipPreviousValues();

@@ -3,6 +3,7 @@ package io.leme.store.storage;
 import io.leme.store.base.ArrayOutput;
 import io.leme.store.base.ByteInput;
 import io.leme.store.base.Bytes;
+import org.jspecify.annotations.Nullable;
 
 /// The version number of the row layouts, stored as a row: key `format` of [Table#META], the number
 /// in base 128. States written before this row existed have format 1.
@@ -28,6 +29,24 @@ public final class StateFormat {
     public static long of(Reader rows) {
         Bytes row = rows.get(Table.META, KEY);
         return row == null ? FIRST : new ByteInput(row).varint();
+    }
+
+    /// The same rows, of which the format is told without a lookup, because each put of a large
+    /// value asks for it.
+    ///
+    /// @param format that of `rows`
+    public static Reader known(Reader rows, long format) {
+        return new Reader() {
+            @Override
+            public @Nullable Bytes get(Table table, Bytes key) {
+                return table == Table.META && key.equals(KEY) ? row(format) : rows.get(table, key);
+            }
+
+            @Override
+            public Cursor cursor(Table table, Bytes from, @Nullable Bytes until) {
+                return rows.cursor(table, from, until);
+            }
+        };
     }
 
     /// Checks the format, and writes the number if it is missing, so that later releases can tell

@@ -30,6 +30,17 @@ class StateFormatTest {
     }
 
     @Test
+    void aKnownFormatIsNotLookedUpAndCanBeRaised() {
+        var rows = new IndexedBatch(StateFormat.known(state, 2), state.newBatch());
+        assertThat(StateFormat.of(rows)).isEqualTo(2);
+        assertThat(rows.get(Table.LIVE, KEY)).as("a user's key of that name").isNull();
+
+        StateFormat.raise(rows, 3);
+
+        assertThat(StateFormat.of(rows)).isEqualTo(3);
+    }
+
+    @Test
     void aStateOfALaterVersionIsRefused() {
         Batch batch = state.newBatch();
         batch.put(Table.META, KEY, Bytes.wrap(new byte[] {4}));
