@@ -77,10 +77,10 @@ class LauncherMemoryTest {
                 native_folder() { :; }
                 LEME_AOT=on use_prepared_files %s
                 echo "${options[@]}"
-                """;
+                """
+                        .formatted(memory, module);
 
-        assertThat(bash(script.formatted(memory, module)).contains("CICompilerCount"))
-                .isEqualTo(more);
+        assertThat(bash(script).contains("CICompilerCount")).isEqualTo(more);
     }
 
     @Test
