@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.HdrHistogram.Histogram;
 
-/// The times from when log entries were seen as applied until they were seen in the archive.
+/// Records how long applied log entries take to appear in the archive.
 ///
 /// Not thread-safe.
 final class LagSamples {

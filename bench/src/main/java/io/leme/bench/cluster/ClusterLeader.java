@@ -89,7 +89,7 @@ public final class ClusterLeader implements AutoCloseable {
         return requireStatus(number).getHeader().getMemberId();
     }
 
-    /// The last log entry that a member has applied. It must be running.
+    /// The applied index of a member, which must be running.
     public long appliedIndex(int number) {
         return requireStatus(number).getRaftAppliedIndex();
     }

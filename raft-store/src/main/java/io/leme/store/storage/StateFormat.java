@@ -31,8 +31,7 @@ public final class StateFormat {
         return row == null ? FIRST : new ByteInput(row).varint();
     }
 
-    /// The same rows, of which the format is told without a lookup, because each put of a large
-    /// value asks for it.
+    /// Wraps `rows` to answer reads of the format from memory, because each large put reads it.
     ///
     /// @param format that of `rows`
     public static Reader known(Reader rows, long format) {

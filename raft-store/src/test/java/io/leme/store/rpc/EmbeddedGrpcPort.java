@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 
 /// A server of gRPC behind [PortNegotiator], whose connections run on the caller's thread.
 final class EmbeddedGrpcPort {
-    /// On the clock of a connection, which stands still unless a test advances it.
+    /// How long a request may stall. It passes only when a test advances the connection's clock.
     static final Duration PATIENCE = Duration.ofSeconds(1);
 
     private final LocalServerChannel socket = new LocalServerChannel();

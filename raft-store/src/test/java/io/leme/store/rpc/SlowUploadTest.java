@@ -10,8 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// A large request that still arrives after three times the port's patience, while another one was
-/// refused.
+/// Checks which slow uploads keep their memory after the port has refused another request.
 class SlowUploadTest {
     private static final int REQUEST_BYTES = 500_000;
     private static final int PARTS_PER_PATIENCE = 4;

@@ -12,7 +12,7 @@ public final class InboundMemory {
     /// The limit of a JSON body is at least this, also with a small `--max-request-bytes`.
     public static final int MIN_JSON_BYTES = 4 << 20;
 
-    /// A request counts as stalled unless this much of it arrives within the patience. A deadline
+    /// A request has stalled if fewer bytes than this arrive within [Limits#patience]. A deadline
     /// for the whole request would end all requests of a burst that share a slow link.
     private static final int PROGRESS_BYTES = 16 << 10;
 

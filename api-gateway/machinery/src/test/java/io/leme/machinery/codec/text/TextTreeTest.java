@@ -65,7 +65,7 @@ class TextTreeTest {
         }
     }
 
-    /// With the digest of another part, a part would skip its validation.
+    /// Checks each digest against its bytes, because validation skips parts with a known digest.
     private static void assertOwnDigests(JsonNode node) {
         SourceText part = SourceText.of(node);
         if (part != null) {
