@@ -26,6 +26,11 @@ public final class CancellableReader implements Reader {
     }
 
     @Override
+    public Cursor scan(Table table, Bytes from, @Nullable Bytes until) {
+        return new CancellableCursor(rows.scan(table, from, until));
+    }
+
+    @Override
     public Cursor reverseCursor(Table table, Bytes from, Bytes until) {
         return new CancellableCursor(rows.reverseCursor(table, from, until));
     }

@@ -12,6 +12,12 @@ public interface Reader {
     /// caller closes it.
     Cursor cursor(Table table, Bytes from, @Nullable Bytes until);
 
+    /// The same rows, for a caller that reads many of them once, and does not seek. A snapshot then
+    /// reads ahead, and leaves its cache to the rows that others need.
+    default Cursor scan(Table table, Bytes from, @Nullable Bytes until) {
+        return cursor(table, from, until);
+    }
+
     /// The same rows from the last to the first. Only snapshots support this.
     default Cursor reverseCursor(Table table, Bytes from, Bytes until) {
         throw new UnsupportedOperationException("only a snapshot is read in reverse");

@@ -62,7 +62,7 @@ final class BackendContractTest {
 
     @ParameterizedTest
     @EnumSource
-    void aSnapshotIsReadInReverseAndWithSeeksAcrossItsLayers(BackendKind kind) {
+    void aSnapshotIsReadInReverseWithSeeksAndByAScanAcrossItsLayers(BackendKind kind) {
         try (Backend backend = open(kind)) {
             List.of("a", "b", "d", "f", "h").forEach(key -> put(backend, text(key), text("old")));
             backend.flush();
@@ -74,10 +74,16 @@ final class BackendContractTest {
             List<String> seen = new ArrayList<>();
             try (Snapshot snapshot = backend.snapshot();
                     Cursor reverse = snapshot.reverseCursor(Table.LIVE, text("b"), text("h"));
+                    Cursor scan = snapshot.scan(Table.LIVE, text("b"), text("h"));
                     Cursor forward = snapshot.cursor(Table.LIVE, text("a"), text("h"))) {
                 while (reverse.next()) {
                     seen.add(reverse.key() + "=" + Bytes.from(reverse.value()));
                 }
+                for (String row : seen.reversed()) {
+                    assertThat(scan.next()).isTrue();
+                    assertThat(scan.key() + "=" + Bytes.from(scan.value())).isEqualTo(row);
+                }
+                assertThat(scan.next()).isFalse();
                 assertThat(forward.next() && forward.seek(text("d"))).isTrue();
                 assertThat(forward.key() + "=" + Bytes.from(forward.value())).isEqualTo("f=new");
                 assertThat(forward.seek(text("g0"))).isFalse();

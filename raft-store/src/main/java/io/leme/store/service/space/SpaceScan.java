@@ -93,8 +93,7 @@ final class SpaceScan {
         Bytes prefix = Bytes.wrap(KeyGrouping.bytes(grouping.prefix()));
         long stepEnd = readBytes + limits.stepBytes;
         try (Cursor cursor =
-                rows.cursor(
-                        Table.LIVE, from, Prefixes.interval(prefix).upperBound().orElse(null))) {
+                rows.scan(Table.LIVE, from, Prefixes.interval(prefix).upperBound().orElse(null))) {
             while (cursor.next()) {
                 Bytes key = cursor.key();
                 if (readBytes >= stepEnd) {
@@ -115,7 +114,7 @@ final class SpaceScan {
         long read = Math.ceilDiv(covered, stride);
         long stepEnd = readBytes + limits.stepBytes;
         try (Cursor cursor =
-                rows.cursor(Table.REVISIONS, nextEvent, EventRow.firstOf(runStart + read))) {
+                rows.scan(Table.REVISIONS, nextEvent, EventRow.firstOf(runStart + read))) {
             while (cursor.next()) {
                 if (readBytes >= stepEnd) {
                     nextEvent = cursor.key();

@@ -40,6 +40,12 @@ final class MemTableSnapshot implements Snapshot {
     }
 
     @Override
+    public Cursor scan(Table table, Bytes from, @Nullable Bytes until) {
+        requireOpen();
+        return superVersion.scan(table, from, until, rowCount);
+    }
+
+    @Override
     public Cursor reverseCursor(Table table, Bytes from, Bytes until) {
         requireOpen();
         return superVersion.reverseCursor(table, from, until, rowCount);

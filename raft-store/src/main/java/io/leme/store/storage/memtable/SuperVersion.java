@@ -128,6 +128,11 @@ final class SuperVersion {
         return overlay(engineSnapshot.cursor(table, from, until), span, rowCount);
     }
 
+    Cursor scan(Table table, Bytes from, @Nullable Bytes until, int rowCount) {
+        var span = new MemTableCursor.Span(table, from, until, false);
+        return overlay(engineSnapshot.scan(table, from, until), span, rowCount);
+    }
+
     Cursor reverseCursor(Table table, Bytes from, Bytes until, int rowCount) {
         var span = new MemTableCursor.Span(table, from, until, true);
         return overlay(engineSnapshot.reverseCursor(table, from, until), span, rowCount);

@@ -16,6 +16,8 @@ import org.rocksdb.ReadTier;
 /// Threads: reads may run concurrently, but [#close] must not run concurrently with a read. The
 /// reference count of views ensures that.
 final class RocksSnapshot implements Snapshot {
+    private static final int READ_AHEAD_BYTES = 128 << 10;
+
     private final RocksBackend backend;
     private final org.rocksdb.Snapshot snapshot;
     private final CacheAdmission admission;
@@ -27,7 +29,8 @@ final class RocksSnapshot implements Snapshot {
     private enum Access {
         WITH_FILL(0),
         WITHOUT_FILL(1),
-        IN_MEMORY(2);
+        IN_MEMORY(2),
+        SCAN(3);
 
         private final int number;
 
@@ -61,6 +64,11 @@ final class RocksSnapshot implements Snapshot {
     }
 
     @Override
+    public Cursor scan(Table table, Bytes from, @Nullable Bytes until) {
+        return backend.cursor(table, from, until, options(Access.SCAN));
+    }
+
+    @Override
     public Cursor reverseCursor(Table table, Bytes from, Bytes until) {
         return backend.cursor(
                 table, new RocksCursor.Bounds(from, until, true), options(Access.WITH_FILL));
@@ -85,7 +93,8 @@ final class RocksSnapshot implements Snapshot {
             current =
                     new ReadOptions()
                             .setSnapshot(snapshot)
-                            .setFillCache(access != Access.WITHOUT_FILL)
+                            .setFillCache(access != Access.WITHOUT_FILL && access != Access.SCAN)
+                            .setReadaheadSize(access == Access.SCAN ? READ_AHEAD_BYTES : 0)
                             .setReadTier(
                                     access == Access.IN_MEMORY
                                             ? ReadTier.BLOCK_CACHE_TIER
