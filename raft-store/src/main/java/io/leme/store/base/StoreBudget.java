@@ -50,6 +50,11 @@ public record StoreBudget(long totalBytes) {
         return part(16, 4, 256);
     }
 
+    /// For the events that each of two ranges at old revisions keeps for its further pages.
+    public long eventIndexBytes() {
+        return part(10, 1, 32);
+    }
+
     /// For each pool of buffers that are kept for the next response.
     public long bufferPoolBytes() {
         return part(24, 1, 32);

@@ -17,7 +17,7 @@ import io.leme.store.mvcc.range.KeyHistogram;
 import io.leme.store.mvcc.range.KeyReader;
 import io.leme.store.mvcc.range.MemoryLimit;
 import io.leme.store.mvcc.range.RangeQuery;
-import io.leme.store.mvcc.range.RemainingCounts;
+import io.leme.store.mvcc.range.RecentPages;
 import io.leme.store.mvcc.revision.RevisionWindow;
 import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.mvcc.txn.TxnCheck;
@@ -36,7 +36,7 @@ final class KeySpaceSnapshot {
     private final Snapshot snapshot;
     private final StatePosition position;
     private final KeyHistogram histogram;
-    private final RemainingCounts remaining;
+    private final RecentPages pages;
     private final AtomicBoolean withdrawn;
     private final Reader published;
     private final KeyReader keys;
@@ -46,12 +46,12 @@ final class KeySpaceSnapshot {
             Snapshot snapshot,
             StatePosition position,
             KeyHistogram histogram,
-            RemainingCounts remaining,
+            RecentPages pages,
             AtomicBoolean withdrawn) {
         this.snapshot = snapshot;
         this.position = position;
         this.histogram = histogram;
-        this.remaining = remaining;
+        this.pages = pages;
         this.withdrawn = withdrawn;
         this.published = new CancellableReader(snapshot, () -> requireNot(withdrawn));
         this.keys = new KeyReader(published, histogram);
@@ -59,7 +59,7 @@ final class KeySpaceSnapshot {
 
     /// The same state, read from another snapshot that holds the same rows.
     KeySpaceSnapshot withSnapshot(Snapshot other) {
-        return new KeySpaceSnapshot(other, position, histogram, remaining, withdrawn);
+        return new KeySpaceSnapshot(other, position, histogram, pages, withdrawn);
     }
 
     StatePosition position() {
@@ -72,7 +72,7 @@ final class KeySpaceSnapshot {
     RangeQuery range(Range range, boolean mayWait) {
         revisions().requireReadable(range.revision());
         KeyReader reader = mayWait ? keys : new KeyReader(snapshot.inMemory(), histogram);
-        return new RangeQuery(reader, range, position.revision(), remaining);
+        return new RangeQuery(reader, range, position.revision(), pages);
     }
 
     Result.TxnDone readOnly(Transaction txn) {

@@ -3,7 +3,7 @@ package io.leme.store.mvcc;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.mvcc.range.KeyCounter;
-import io.leme.store.mvcc.range.RemainingCounts;
+import io.leme.store.mvcc.range.RecentPages;
 import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.storage.Snapshot;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -22,7 +22,7 @@ public final class SnapshotPublisher implements ReadViewSource {
     /// Shared by all snapshots of the same state.
     private volatile AtomicBoolean withdrawn = new AtomicBoolean();
 
-    private volatile RemainingCounts remaining = new RemainingCounts();
+    private volatile RecentPages pages = new RecentPages();
 
     private boolean isClosed;
 
@@ -32,7 +32,7 @@ public final class SnapshotPublisher implements ReadViewSource {
         replaceLatest(
                 new RefCountedSnapshot(
                         new KeySpaceSnapshot(
-                                snapshot, position, counter.histogram(), remaining, withdrawn)));
+                                snapshot, position, counter.histogram(), pages, withdrawn)));
     }
 
     /// Publishes the latest state again from a newer snapshot with the same content. Must not be
@@ -50,7 +50,7 @@ public final class SnapshotPublisher implements ReadViewSource {
     /// done. Long reads are cancelled with STOPPED.
     public void withdraw() {
         replaceLatest(null);
-        remaining = new RemainingCounts();
+        pages = new RecentPages();
         withdrawn.set(true);
         withdrawn = new AtomicBoolean();
     }

@@ -96,10 +96,11 @@ public final class KeyReader {
     /// The same, from the lifetimes of keys where the state has them.
     ///
     /// @param current the latest revision
-    KeyCursor at(KeyInterval range, long revision, long current) {
+    /// @param pages null if nothing is kept for further pages
+    KeyCursor at(KeyInterval range, long revision, long current, @Nullable RecentPages pages) {
         // A reader of rows that change meanwhile does not see the lifetimes of its own batch.
         return cache == null && LifetimeRow.areCompleteAfter(revision, rows)
-                ? new LifetimeCursor(rows, range, revision, current)
+                ? new LifetimeCursor(rows, range, revision, current, pages)
                 : at(range, revision);
     }
 

@@ -10,22 +10,32 @@ import io.leme.store.mvcc.revision.StoredVersion;
 import io.leme.store.storage.Cursor;
 import io.leme.store.storage.Reader;
 import io.leme.store.storage.Table;
+import java.nio.ByteBuffer;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Iterates over the keys that are visible at an older revision, at a cost that does not grow with
 /// the history. They are the keys of `live` that were created by then, and the [DeletedKeys]. A
-/// version that was superseded since takes one seek in `past`, and only when it is asked for, so a
-/// count takes none.
+/// version that was superseded since is read only when it is asked for, so a count reads none. It
+/// comes from the [EventIndex], or else takes one seek in `past`.
 final class LifetimeCursor implements KeyCursor {
+    /// An index is built once this many more versions were superseded than unchanged, because at a
+    /// recent revision it would be filled with keys that are read from `live`.
+    private static final int EXCESS_FOR_INDEX = 32;
+
     private final Reader rows;
     private final KeyInterval range;
     private final long revision;
     private final long current;
     private final Cursor live;
     private final DeletedKeys deleted;
+    private final @Nullable RecentPages pages;
+    private @Nullable EventIndex index;
 
-    /// Opened for the first superseded version.
+    /// The superseded versions that were read, minus the unchanged ones.
+    private long excess;
+
+    /// Opened for the first seek.
     private @Nullable Cursor past;
 
     /// The keys at which `live` and `past` stand.
@@ -43,11 +53,19 @@ final class LifetimeCursor implements KeyCursor {
 
     /// @param rows must have all [LifetimeRow]s after `revision`
     /// @param current the revision of `rows`
-    LifetimeCursor(Reader rows, KeyInterval range, long revision, long current) {
+    /// @param pages null to use no index
+    LifetimeCursor(
+            Reader rows,
+            KeyInterval range,
+            long revision,
+            long current,
+            @Nullable RecentPages pages) {
         this.rows = rows;
         this.range = range;
         this.revision = revision;
         this.current = current;
+        this.pages = pages;
+        this.index = pages == null ? null : pages.index(range, revision);
         this.deleted = new DeletedKeys(revision);
         this.live = rows.cursor(Table.LIVE, range.from(), range.upperBound().orElse(null));
     }
@@ -100,13 +118,13 @@ final class LifetimeCursor implements KeyCursor {
 
     @Override
     public StoredVersion version() {
-        return isUnchanged() ? StoredVersion.of(live.value(), rows) : superseded();
+        return isUnchanged() ? StoredVersion.of(unchanged(), rows) : superseded();
     }
 
     @Override
     public void passTo(KeySink sink) {
         if (isUnchanged()) {
-            StoredVersion.passTo(key(), live.value(), rows, sink);
+            StoredVersion.passTo(key(), unchanged(), rows, sink);
         } else {
             sink.take(key(), superseded());
         }
@@ -116,7 +134,20 @@ final class LifetimeCursor implements KeyCursor {
         return source == Source.LIVE && StoredVersion.modOf(live.value()) <= revision;
     }
 
+    private ByteBuffer unchanged() {
+        excess--;
+        return live.value();
+    }
+
     private StoredVersion superseded() {
+        if (++excess >= EXCESS_FOR_INDEX && index == null && pages != null) {
+            index = pages.buildIndex(range, revision, rows);
+        }
+        StoredVersion indexed = index == null ? null : index.find(key(), rows);
+        return indexed == null ? seekInPast() : indexed;
+    }
+
+    private StoredVersion seekInPast() {
         Bytes key = key();
         Bytes target = new PastKey(key, revision + 1).toRow();
         boolean found;

@@ -29,15 +29,14 @@ public final class RangeQuery {
     private final long current;
 
     /// Null unless the state is that of a published revision.
-    private final @Nullable RemainingCounts remaining;
+    private final @Nullable RecentPages pages;
 
     public RangeQuery(KeyReader keys, Range request, long current) {
         this(keys, request, current, null);
     }
 
-    public RangeQuery(
-            KeyReader keys, Range request, long current, @Nullable RemainingCounts remaining) {
-        this.remaining = remaining;
+    public RangeQuery(KeyReader keys, Range request, long current, @Nullable RecentPages pages) {
+        this.pages = pages;
         this.keys = keys;
         this.request = request;
         this.current = current;
@@ -123,6 +122,9 @@ public final class RangeQuery {
                 cursor.passTo(selection);
                 passed++;
             }
+            if (!selection.more && pages != null && !isLatest()) {
+                pages.finish(request.range(), revision());
+            }
             if (!withCount) {
                 return result(selection.passed, selection.more);
             }
@@ -130,9 +132,9 @@ public final class RangeQuery {
                 return result(passed, false);
             }
             long count = count(passed, cursor);
-            if (remaining != null) {
+            if (pages != null) {
                 var rest = new KeyInterval(selection.lastKey.successor(), request.range().end());
-                remaining.put(rest, revision(), count - selection.seenUpToLastKey);
+                pages.putCount(rest, revision(), count - selection.seenUpToLastKey);
             }
             return result(count, true);
         }
@@ -169,9 +171,7 @@ public final class RangeQuery {
     /// @param passed the number of keys that `cursor` has already passed
     private long count(long passed, KeyCursor cursor) {
         OptionalLong known =
-                remaining == null
-                        ? OptionalLong.empty()
-                        : remaining.get(request.range(), revision());
+                pages == null ? OptionalLong.empty() : pages.count(request.range(), revision());
         if (known.isPresent()) {
             return known.getAsLong();
         }
@@ -186,7 +186,7 @@ public final class RangeQuery {
     }
 
     private KeyCursor cursor(KeyInterval range) {
-        return isLatest() ? keys.latest(range) : keys.at(range, request.revision(), current);
+        return isLatest() ? keys.latest(range) : keys.at(range, request.revision(), current, pages);
     }
 
     private long revision() {

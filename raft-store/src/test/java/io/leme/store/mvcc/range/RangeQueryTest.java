@@ -61,21 +61,18 @@ final class RangeQueryTest {
                 CompactionSweepTest.change(backend, keys -> keys.put(StateUnderTest.put(key, "1")));
             }
             var keys = new KeyReader(new Noted(backend));
-            var remaining = new RemainingCounts();
+            var pages = new RecentPages();
             var all = new KeyInterval(Bytes.utf8("a"), Bytes.utf8("z"));
             var rest = new KeyInterval(Bytes.utf8("a").successor(), all.end());
             var shorter = new KeyInterval(rest.from(), Bytes.utf8("e"));
 
-            assertThat(new RangeQuery(keys, page(all, 10), 11, remaining).run().count())
-                    .isEqualTo(6);
+            assertThat(new RangeQuery(keys, page(all, 10), 11, pages).run().count()).isEqualTo(6);
             steps.clear();
-            assertThat(new RangeQuery(keys, page(rest, 10), 11, remaining).run().count())
-                    .isEqualTo(5);
+            assertThat(new RangeQuery(keys, page(rest, 10), 11, pages).run().count()).isEqualTo(5);
 
             assertThat(steps).as("the look for a stamp, b, c and the first past row").hasSize(4);
-            assertThat(new RangeQuery(keys, page(rest, 5), 11, remaining).run().count())
-                    .isEqualTo(3);
-            assertThat(new RangeQuery(keys, page(shorter, 10), 11, remaining).run().count())
+            assertThat(new RangeQuery(keys, page(rest, 5), 11, pages).run().count()).isEqualTo(3);
+            assertThat(new RangeQuery(keys, page(shorter, 10), 11, pages).run().count())
                     .isEqualTo(3);
         }
     }
