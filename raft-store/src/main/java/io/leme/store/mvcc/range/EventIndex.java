@@ -12,7 +12,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Holds the last events up to a revision for keys of a range.
+/// Maps the keys of a range to their newest events at or before a revision. It may lack keys.
 ///
 /// In a long history, finding a version through `past` takes a random read in each sorted run of
 /// that table, and one more for its event. But keys that change often were last written shortly
@@ -22,10 +22,11 @@ import org.jspecify.annotations.Nullable;
 final class EventIndex {
     private static final int REVISIONS_PER_STEP = 1024;
 
-    /// Finding this many keys through `past` takes about as long as a step.
+    /// The scan ends after a step that finds fewer keys, because seeks in the table `past` would
+    /// find them faster.
     private static final int MIN_KEYS_PER_STEP = 32;
 
-    /// Bounds what a client pays that reads only one page.
+    /// Limits the scan, because a client may read only the first page.
     private static final int MAX_EVENTS = 32 * REVISIONS_PER_STEP;
 
     /// About what an entry takes on the heap besides the bytes of its key and its row.
@@ -56,9 +57,8 @@ final class EventIndex {
                 && range.contains(page.from());
     }
 
-    /// Goes back from the revision in steps, until one finds few keys or a limit is reached. A
-    /// key's last event can't be missing while an older one is there: compactions remove the
-    /// oldest.
+    /// Scans ever older batches of revisions, until one has few new keys or a limit is reached. A
+    /// compaction cannot make it return an outdated event, because it removes the oldest first.
     void fill(Reader rows, long maxBytes) {
         var scan = new Scan(rows, maxBytes);
         long until = revision + 1;
@@ -100,9 +100,9 @@ final class EventIndex {
             this.freeBytes = maxBytes;
         }
 
-        /// Reads forwards, because only then does RocksDB read ahead. So a step that reaches a
-        /// limit adds nothing: the events that it has left out are newer than those that it has
-        /// read.
+        /// Scans the batch of revisions below `until`, oldest first, because RocksDB reads ahead
+        /// only in that order. Adds nothing if it reaches a limit, because the unread events may
+        /// supersede those that it has read.
         ///
         /// @return the number of existing keys that were added
         long step(long until) {

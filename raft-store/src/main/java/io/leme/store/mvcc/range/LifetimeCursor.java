@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 /// version that was superseded since is read only when it is asked for, so a count reads none. It
 /// comes from the [EventIndex], or else takes one seek in `past`.
 final class LifetimeCursor implements KeyCursor {
-    /// An index is built once this many more versions were superseded than unchanged, because at a
-    /// recent revision it would be filled with keys that are read from `live`.
+    /// The cursor builds an index when `excess` reaches this value, because an index helps only if
+    /// most keys have changed since the revision.
     private static final int EXCESS_FOR_INDEX = 32;
 
     private final Reader rows;
@@ -32,7 +32,8 @@ final class LifetimeCursor implements KeyCursor {
     private final @Nullable RecentPages pages;
     private @Nullable EventIndex index;
 
-    /// The superseded versions that were read, minus the unchanged ones.
+    /// Of the keys read so far, the number that have changed since the revision minus the number
+    /// that have not.
     private long excess;
 
     /// Opened for the first seek.

@@ -10,8 +10,8 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
-/// What recent pages leave for the next ones: the number of keys in the rest of their range, and
-/// its [EventIndex]. A client asks for the next page from just after its last key and at the same
+/// Caches what the next page of a range needs: the number of keys in the rest of the range, and its
+/// [EventIndex]. A client asks for the next page from just after its last key and at the same
 /// revision, where keys could only be counted one by one. Both stay true, because a revision never
 /// changes.
 ///
