@@ -7,6 +7,7 @@ import io.leme.common.top.SpaceUsage;
 import io.leme.store.base.Bytes;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.revision.EventRow;
+import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.mvcc.revision.StoredVersion;
 import io.leme.store.storage.Cursor;
 import io.leme.store.storage.Reader;
@@ -27,10 +28,14 @@ import org.jspecify.annotations.Nullable;
 final class SpaceScan {
     private static final int PREFIXES = 512;
 
+    /// Writes of this part of the bytes that were found make a result outdated.
+    private static final double OUTDATING_GROWTH = 0.1;
+
     private final KeyGrouping grouping;
     private final Limits limits;
     private final HeavyHitters<String> live = new HeavyHitters<>(PREFIXES);
     private final HeavyHitters<String> history = new HeavyHitters<>(PREFIXES);
+    private final StatePosition start;
     private final long lastRevision;
 
     /// One in this many runs of revisions is read.
@@ -57,6 +62,7 @@ final class SpaceScan {
         this.grouping = grouping;
         this.limits = limits;
         this.nextKey = Bytes.wrap(KeyGrouping.bytes(grouping.prefix()));
+        this.start = positionOf(view);
         this.lastRevision = view.revision();
         this.runStart = Math.max(view.compactRevision(), 1) + 1;
         this.nextEvent = EventRow.firstOf(runStart);
@@ -65,6 +71,20 @@ final class SpaceScan {
 
     boolean isDone() {
         return nextKey == null && runStart > lastRevision;
+    }
+
+    /// Whether the store was compacted, or much was written, since this scan began. Always true in
+    /// a store without stamps, which does not count the bytes that are written.
+    boolean isOutdatedIn(ReadView view) {
+        StatePosition now = positionOf(view);
+        double foundBytes = live.total().bytes() + history.total().bytes();
+        return !start.hasTime()
+                || now.compactRevision() != start.compactRevision()
+                || now.historyBytes() - start.historyBytes() > OUTDATING_GROWTH * foundBytes;
+    }
+
+    private static StatePosition positionOf(ReadView view) {
+        return StatePosition.of(view.rows().get(Table.META, StatePosition.KEY));
     }
 
     void step(Reader rows) {

@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
@@ -32,8 +31,12 @@ public final class SpaceScans {
     /// A result is kept for this time, and longer by the work of its scan.
     private static final long FRESH_NANOS = Duration.ofSeconds(10).toNanos();
 
-    /// On average, the repeated scans of all groupings take a hundredth of one thread's time.
+    /// On average, the repeated scans of all groupings take at most a hundredth of one thread's
+    /// time.
     private static final long FRESH_PER_WORK = 100;
+
+    /// They take a thousandth while the store changes little.
+    private static final long USABLE_PER_WORK = 1000;
 
     private final ReadViewSource views;
     private final Steps steps;
@@ -62,7 +65,10 @@ public final class SpaceScans {
         long steppedNanos;
         long staleNanos;
 
-        /// Belongs to the step that runs.
+        /// From `staleNanos` until this time, only a scan that is outdated is repeated.
+        long expiryNanos;
+
+        /// The scan in progress, or the last one. Belongs to the step that runs.
         @Nullable SpaceScan scan;
 
         Slot(KeyGrouping grouping, long now) {
@@ -118,13 +124,19 @@ public final class SpaceScans {
         }
         int restPerWork = slot.hasFinished ? REST_PER_WORK : FIRST_REST_PER_WORK;
         try (ReadView view = views.open()) {
-            SpaceScan scan =
-                    Objects.requireNonNullElseGet(
-                            slot.scan,
-                            () -> new SpaceScan(slot.grouping, view, SpaceScan.Limits.STANDARD));
-            slot.scan = scan;
-            scan.step(view.rows());
-            stepped(slot, scan, began);
+            SpaceScan scan = slot.scan;
+            if (scan == null
+                    || (scan.isDone()
+                            && (began - slot.expiryNanos >= 0 || scan.isOutdatedIn(view)))) {
+                scan = new SpaceScan(slot.grouping, view, SpaceScan.Limits.STANDARD);
+                slot.scan = scan;
+            }
+            if (scan.isDone()) {
+                keepResult(slot, began);
+            } else {
+                scan.step(view.rows());
+                stepped(slot, scan, began);
+            }
         }
         schedule(Duration.ofNanos(restPerWork * (ticker.nanos() - began)));
     }
@@ -153,7 +165,9 @@ public final class SpaceScans {
         }
         if (scan.isDone()) {
             slot.hasFinished = true;
-            end(slot, now + FRESH_NANOS + FRESH_PER_WORK * slots.size() * slot.workNanos);
+            long workNanos = slots.size() * slot.workNanos;
+            slot.expiryNanos = now + USABLE_PER_WORK * workNanos;
+            keepResult(slot, now + FRESH_PER_WORK * workNanos);
         }
     }
 
@@ -164,12 +178,15 @@ public final class SpaceScans {
             LOG.warn("the scan of the space has failed", cause);
         }
         stepping = false;
-        slots.values().forEach(slot -> end(slot, ticker.nanos() + FRESH_NANOS));
+        for (Slot slot : slots.values()) {
+            slot.scan = null;
+            keepResult(slot, ticker.nanos());
+        }
     }
 
-    private static void end(Slot slot, long staleNanos) {
+    /// No scan of the slot begins until [#FRESH_NANOS] after `fromNanos`.
+    private synchronized void keepResult(Slot slot, long fromNanos) {
         slot.scanning = false;
-        slot.scan = null;
-        slot.staleNanos = staleNanos;
+        slot.staleNanos = fromNanos + FRESH_NANOS;
     }
 }

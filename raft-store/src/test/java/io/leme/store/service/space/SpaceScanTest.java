@@ -9,6 +9,7 @@ import io.leme.common.top.SpaceUsage.Size;
 import io.leme.store.apply.BackendKind;
 import io.leme.store.apply.StateUnderTest;
 import io.leme.store.base.Bytes;
+import io.leme.store.command.Author;
 import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
 import io.leme.store.error.StoreError;
@@ -137,6 +138,34 @@ class SpaceScanTest {
     }
 
     @Test
+    void afterASmallChangeAScanWaitsTenTimesAsLong() {
+        SpaceScans scans = afterAScanOf100Millis();
+        state.applyAt(1, Author.NONE, put("/b/1", "1"));
+
+        assertThat(readAfter(scans, 21)).containsOnlyKeys("/a/");
+        assertThat(readAfter(scans, 70)).containsOnlyKeys("/a/");
+        assertThat(readAfter(scans, 11)).containsOnlyKeys("/a/", "/b/");
+    }
+
+    @Test
+    void growthByATenthIsShownWithoutThatWait() {
+        SpaceScans scans = afterAScanOf100Millis();
+        state.applyAt(1, Author.NONE, put("/b/1", "x".repeat(600)));
+        assertThat(readAfter(scans, 21)).containsOnlyKeys("/a/");
+
+        state.applyAt(1, Author.NONE, put("/b/2", "x".repeat(600)));
+        assertThat(readAfter(scans, 11)).containsOnlyKeys("/a/", "/b/");
+    }
+
+    @Test
+    void aCompactionIsShownWithoutThatWait() {
+        SpaceScans scans = afterAScanOf100Millis();
+        state.applyAt(1, Author.NONE, new Compact(2));
+
+        assertThat(readAfter(scans, 21)).isEqualTo(Map.of("/a/", new Size(1, 5004, 0)));
+    }
+
+    @Test
     void aScanThatWasRefusedBeginsAgainLater() {
         SpaceScans scans = scans();
         overloaded = true;
@@ -148,6 +177,23 @@ class SpaceScanTest {
         runSteps();
 
         assertThat(scans.read(ALL)).isPresent();
+    }
+
+    /// The scan has two steps, and finds 10 KB.
+    private SpaceScans afterAScanOf100Millis() {
+        state.applyAt(1, Author.NONE, put("/a/1", "x".repeat(5000)));
+        stepNanos = Duration.ofMillis(50).toNanos();
+        SpaceScans scans = scans();
+        scans.read(ALL);
+        runSteps();
+        return scans;
+    }
+
+    private Map<String, Size> readAfter(SpaceScans scans, int seconds) {
+        nanos += Duration.ofSeconds(seconds).toNanos();
+        scans.read(ALL);
+        runSteps();
+        return scans.read(ALL).orElseThrow().prefixes();
     }
 
     private SpaceScans scans() {
