@@ -6,7 +6,8 @@ import java.util.List;
 /// The entries that this member has applied, for a reader that follows the log. Reading takes no
 /// lock of the log, and costs the apply thread nothing. Used by one thread.
 public interface CommittedLog {
-    /// Reads consecutive entries from disk, beginning with `first`.
+    /// Reads consecutive entries from disk, beginning with `first`. Their bytes are valid until the
+    /// next call.
     ///
     /// @param last must be applied
     /// @param maxBytes no further entry is read when so many are reached

@@ -2,20 +2,15 @@ package io.leme.store.ratis.log;
 
 import io.leme.store.consensus.CommittedEntry;
 import io.leme.store.consensus.StoredEntry;
-import io.leme.store.ratis.config.RatisSettings;
-import java.io.BufferedInputStream;
-import java.io.DataInputStream;
 import java.io.EOFException;
-import java.io.FileInputStream;
-import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
+import java.nio.channels.FileChannel;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,7 +22,6 @@ import org.slf4j.LoggerFactory;
 public final class LogTail {
     private static final Logger LOG = LoggerFactory.getLogger(LogTail.class);
     private static final int HEADER_BYTES = 8;
-    private static final int BUFFER_BYTES = 64 << 10;
 
     /// About what an entry takes on the heap besides its bytes.
     private static final int ENTRY_OVERHEAD_BYTES = 128;
@@ -37,6 +31,10 @@ public final class LogTail {
 
     private final Path directory;
     private Place next = new Place(-1, -1, 0);
+
+    /// Holds the entries of the last read. On the heap, they would be copied several times more, by
+    /// the read and by the garbage collector.
+    private ByteBuffer buffer = ByteBuffer.allocate(0);
 
     /// Entry `index` is at `offset` of the segment that begins with `segmentFirst`.
     private record Place(long segmentFirst, long index, long offset) {}
@@ -48,6 +46,8 @@ public final class LogTail {
 
     /// As [io.leme.store.consensus.CommittedLog#read]. A damaged entry counts as absent.
     public List<CommittedEntry> read(long first, long last, int maxBytes) throws IOException {
+        buffer =
+                buffer.capacity() < maxBytes ? ByteBuffer.allocateDirect(maxBytes) : buffer.clear();
         List<CommittedEntry> entries = new ArrayList<>();
         long room = maxBytes;
         for (int misses = 0; misses < ATTEMPTS && room > 0 && first + entries.size() <= last; ) {
@@ -76,9 +76,8 @@ public final class LogTail {
         }
         long end = Math.min(last, segment.last().orElse(last));
         long left = room;
-        try (var file = new FileInputStream(segment.file().toFile())) {
-            file.skipNBytes(next.offset);
-            var records = new DataInputStream(new BufferedInputStream(file, BUFFER_BYTES));
+        try (FileChannel file = FileChannel.open(segment.file())) {
+            var records = new RecordReader(file, next.offset, buffer);
             while (next.index <= end && left > 0) {
                 CommittedEntry entry = nextEntry(segment, records);
                 if (entry.position().index() >= first) {
@@ -86,44 +85,18 @@ public final class LogTail {
                     left -= entry.envelopes().remaining() + ENTRY_OVERHEAD_BYTES;
                 }
             }
-        } catch (FileNotFoundException unopened) {
-            if (Files.exists(segment.file())) {
-                throw unopened;
-            }
-        } catch (EOFException | UnusableLogException ended) {
+        } catch (NoSuchFileException | EOFException | UnusableLogException ended) {
             LOG.debug("{} has no entry {}: {}", segment.file(), next.index, ended.toString());
         }
         return left;
     }
 
-    private CommittedEntry nextEntry(Segment segment, DataInputStream records) throws IOException {
-        var checksum = new CRC32C();
-        long length = 0;
-        int lengthBytes = 0;
-        for (int octet = 0x80; octet >= 0x80 && lengthBytes < Long.BYTES; lengthBytes++) {
-            octet = records.readUnsignedByte();
-            checksum.update(octet);
-            length |= (octet & 0x7fL) << (7 * lengthBytes);
-        }
-        if (length == 0 || length > RatisSettings.MAX_ENTRY_BYTES) {
-            throw new UnusableLogException("no record begins at byte " + next.offset);
-        }
-        byte[] bytes = new byte[(int) length];
-        records.readFully(bytes);
-        checksum.update(bytes);
-        if (records.readInt() != (int) checksum.getValue()) {
-            throw new UnusableLogException(
-                    "the record at byte %d is damaged".formatted(next.offset));
-        }
-        StoredEntry entry = LogReader.parse(segment, next.index, ByteBuffer.wrap(bytes));
+    private CommittedEntry nextEntry(Segment segment, RecordReader records) throws IOException {
+        StoredEntry entry = LogReader.parse(segment, next.index, records.next().entry());
         if (entry.position().index() != next.index) {
             throw new UnusableLogException("found " + entry.position());
         }
-        next =
-                new Place(
-                        next.segmentFirst,
-                        next.index + 1,
-                        next.offset + lengthBytes + length + Integer.BYTES);
+        next = new Place(next.segmentFirst, next.index + 1, records.offset());
         return new CommittedEntry(
                 entry.position(),
                 switch (entry) {

@@ -11,11 +11,14 @@ import io.leme.store.ratis.Cluster;
 import io.leme.store.ratis.config.RatisSettings.Retention;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -52,14 +55,11 @@ final class CommittedLogTest {
             while (entries.size() <= applied()) {
                 List<CommittedEntry> more = log.read(entries.size(), applied(), 1000);
                 assertThat(more).hasSizeBetween(1, 6);
-                entries.addAll(more);
+                more.forEach(entry -> entries.add(copyOf(entry)));
             }
         }
 
-        assertThat(entries)
-                .filteredOn(entry -> entry.envelopes().hasRemaining())
-                .map(entry -> UTF_8.decode(entry.envelopes().duplicate()).toString())
-                .isEqualTo(cluster.leader().state().lines());
+        assertAreTheAppliedLines(entries);
         assertThat(log.read(70, 70, 1)).containsExactly(entries.get(70));
 
         log.keepAfter(100);
@@ -93,6 +93,58 @@ final class CommittedLogTest {
 
         assertThat(intact).isBetween(5, 30);
         assertThat(readsNothingAt(intact)).isTrue();
+    }
+
+    @Test
+    void entriesAreWholeWhereverTheBufferAndTheFilesEnd() throws IOException {
+        var random = new SplittableRandom(1);
+        for (int i = 0; i < 60; i++) {
+            int repeats = 1 + random.nextInt(1 << random.nextInt(17));
+            Cluster.get(cluster.leader().submit((i + ",").repeat(repeats)));
+        }
+        for (int maxBytes = 1; maxBytes < 4 << 20; maxBytes *= 3) {
+            var tail = new LogTail(cluster.settings(1).segments());
+            List<CommittedEntry> entries = new ArrayList<>();
+            while (entries.size() <= applied()) {
+                List<CommittedEntry> more = tail.read(entries.size(), applied(), maxBytes);
+                assertThat(more).isNotEmpty();
+                more.forEach(entry -> entries.add(copyOf(entry)));
+            }
+            assertAreTheAppliedLines(entries);
+        }
+    }
+
+    @Test
+    void entriesThatFitAreNotCopiedToTheHeap() throws IOException {
+        write(40);
+
+        assertThat(cluster.leader().log().committedLog().read(0, applied(), 1 << 20))
+                .filteredOn(entry -> entry.envelopes().isDirect())
+                .hasSize(40);
+    }
+
+    @Test
+    void aFileThatWasCutEndsTheRead() throws IOException {
+        write(40);
+        Segment first = Segment.in(cluster.settings(1).segments()).getFirst();
+        byte[] bytes = Files.readAllBytes(first.file());
+        Files.write(first.file(), Arrays.copyOf(bytes, bytes.length - 1));
+
+        assertThat(cluster.leader().log().committedLog().read(0, applied(), 1 << 20))
+                .hasSize((int) first.last().orElseThrow());
+    }
+
+    private void assertAreTheAppliedLines(List<CommittedEntry> entries) {
+        assertThat(entries)
+                .filteredOn(entry -> entry.envelopes().hasRemaining())
+                .map(entry -> UTF_8.decode(entry.envelopes().duplicate()).toString())
+                .isEqualTo(cluster.leader().state().lines());
+    }
+
+    private static CommittedEntry copyOf(CommittedEntry entry) {
+        ByteBuffer bytes = entry.envelopes().duplicate();
+        return new CommittedEntry(
+                entry.position(), ByteBuffer.allocate(bytes.remaining()).put(bytes).flip());
     }
 
     private boolean readsNothingAt(long index) {
