@@ -32,8 +32,8 @@ public final class LogTail {
     private final Path directory;
     private Place next = new Place(-1, -1, 0);
 
-    /// Holds the entries of the last read. On the heap, they would be copied several times more, by
-    /// the read and by the garbage collector.
+    /// Holds the entries of the last read. It is direct and reused, so that neither the JDK's file
+    /// I/O nor the garbage collector copies them.
     private ByteBuffer buffer = ByteBuffer.allocate(0);
 
     /// Entry `index` is at `offset` of the segment that begins with `segmentFirst`.

@@ -11,7 +11,7 @@ import java.nio.channels.FileChannel;
 final class RecordReader {
     private static final int READ_BYTES = 64 << 10;
 
-    /// No length takes more, and no record less.
+    /// The longest varint of a length. Every record has at least this many bytes.
     private static final int LENGTH_BYTES = 5;
 
     private final FileChannel file;

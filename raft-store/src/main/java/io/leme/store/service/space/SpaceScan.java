@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class SpaceScan {
     private static final int PREFIXES = 512;
 
-    /// Writes of this part of the bytes that were found make a result outdated.
+    /// A result is outdated when the bytes written since exceed this fraction of its total.
     private static final double OUTDATING_GROWTH = 0.1;
 
     private final KeyGrouping grouping;

@@ -35,7 +35,7 @@ public final class SpaceScans {
     /// time.
     private static final long FRESH_PER_WORK = 100;
 
-    /// They take a thousandth while the store changes little.
+    /// While the store changes little, the scans take a thousandth of that time.
     private static final long USABLE_PER_WORK = 1000;
 
     private final ReadViewSource views;
