@@ -68,7 +68,7 @@ public final class KeyReader {
         Bytes until = PastKey.firstOf(key.successor());
         try (Cursor past = rows.cursor(Table.PAST, from, until)) {
             if (past.next() && PastRow.modOf(past.value()) <= revision) {
-                return PastRow.version(past.value(), rows);
+                return PastRow.versionAt(past, rows);
             }
             return null;
         }

@@ -99,7 +99,7 @@ final class RevisionCursor implements KeyCursor {
 
     @Override
     public StoredVersion version() {
-        return onLive ? StoredVersion.of(live.value(), rows) : PastRow.version(past.value(), rows);
+        return onLive ? StoredVersion.of(live.value(), rows) : PastRow.versionAt(past, rows);
     }
 
     @Override

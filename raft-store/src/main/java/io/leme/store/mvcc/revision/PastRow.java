@@ -4,9 +4,12 @@ import io.leme.store.base.ArrayOutput;
 import io.leme.store.base.ByteInput;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.MalformedBytesException;
+import io.leme.store.storage.Cursor;
 import io.leme.store.storage.Reader;
 import io.leme.store.storage.Table;
 import java.nio.ByteBuffer;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// The value of a row in the table `past`: a superseded version, stored under its [PastKey]. The
 /// value of a version is also in the event that created it, so the row can omit it as long as that
@@ -63,26 +66,47 @@ public final class PastRow {
         return input.varint();
     }
 
-    /// Decodes the version with its value, which may have to be read from `rows`.
+    /// Decodes the version with its value, which may have to be read from `rows`. No sweep may have
+    /// changed `rows` since `row` was read.
     public static StoredVersion version(ByteBuffer row, Reader rows) {
+        StoredVersion version = decode(row.duplicate(), rows);
+        if (version == null) {
+            throw new IllegalStateException(
+                    "the event at %d.%d is gone, but a past version needs it"
+                            .formatted(modOf(row), subOf(row)));
+        }
+        return version;
+    }
+
+    /// Decodes the version at a cursor, also if `rows` is not a snapshot. A sweep may then have
+    /// removed the event since the cursor was opened. It copies the value into the row first, so
+    /// the row is read again.
+    public static StoredVersion versionAt(Cursor past, Reader rows) {
+        StoredVersion version = decode(past.value(), rows);
+        if (version != null) {
+            return version;
+        }
+        Bytes row = rows.get(Table.PAST, past.key());
+        return version(Objects.requireNonNull(row, "a past version is gone").toBuffer(), rows);
+    }
+
+    /// Null if the value is in an event that `rows` does not have.
+    private static @Nullable StoredVersion decode(ByteBuffer row, Reader rows) {
         var input = new ByteInput(row);
         int kind = input.octet();
         StoredVersion version = StoredVersion.read(input, kind == SEPARATE, rows);
         return switch (kind) {
-            case IN_EVENT -> version.withValue(valueOfEvent(version, rows));
+            case IN_EVENT -> withValueOfEvent(version, rows);
             case IN_ROW, SEPARATE -> version;
             default -> throw new MalformedBytesException("unknown kind of past version " + kind);
         };
     }
 
-    private static Bytes valueOfEvent(StoredVersion version, Reader rows) {
+    private static @Nullable StoredVersion withValueOfEvent(StoredVersion version, Reader rows) {
         Bytes key = EventRow.key(version.mod(), version.sub());
         Bytes event = rows.get(Table.REVISIONS, key);
-        if (event == null) {
-            throw new IllegalStateException(
-                    "the event at %d.%d is gone, but a past version needs it"
-                            .formatted(version.mod(), version.sub()));
-        }
-        return EventRow.version(key, event.toBuffer(), rows).value();
+        return event == null
+                ? null
+                : version.withValue(EventRow.version(key, event.toBuffer(), rows).value());
     }
 }

@@ -14,6 +14,7 @@ import io.leme.store.mvcc.cache.LatestVersionCache;
 import io.leme.store.mvcc.hash.StateHash;
 import io.leme.store.mvcc.hash.StateHashCalculator;
 import io.leme.store.mvcc.range.KeyCounter;
+import io.leme.store.mvcc.range.KeyCursor;
 import io.leme.store.mvcc.range.KeyReader;
 import io.leme.store.mvcc.revision.EventRow;
 import io.leme.store.mvcc.revision.PastKey;
@@ -25,6 +26,7 @@ import io.leme.store.storage.Backend;
 import io.leme.store.storage.Batch;
 import io.leme.store.storage.Cursor;
 import io.leme.store.storage.IndexedBatch;
+import io.leme.store.storage.Reader;
 import io.leme.store.storage.StateFormat;
 import io.leme.store.storage.Table;
 import java.nio.file.Path;
@@ -32,9 +34,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("slow")
@@ -85,6 +89,51 @@ public final class CompactionSweepTest {
 
             assertThat(revisions(backend)).containsExactly(5L, 6L);
             assertThat(valueAt(backend, "c", 5)).isEqualTo("superseded after it");
+        }
+    }
+
+    /// A transaction in the log reads without a snapshot, while the sweep runs on another thread.
+    @ParameterizedTest
+    @CsvSource({
+        "HEAP, true",
+        "HEAP, false",
+        "ROCKSDB, true",
+        "ROCKSDB, false",
+        "MEMTABLE, true",
+        "MEMTABLE, false"
+    })
+    void aSweepBetweenTheReadsOfAVersionAndItsEventLosesNoValue(BackendKind kind, boolean oneKey) {
+        try (Backend backend = kind.factory().open(root)) {
+            change(backend, keys -> keys.put(put("a", "old")));
+            change(backend, keys -> keys.put(put("b", "1")));
+            change(backend, keys -> keys.put(put("a", "new")));
+            change(backend, keys -> keys.compact(new Compact(3)));
+            var keys = new KeyReader(new SweepBeforeEvent(backend));
+
+            try (KeyCursor all = keys.at(KeyInterval.EVERYTHING, 3)) {
+                assertThat(all.next()).isTrue();
+                StoredVersion old = oneKey ? keys.at(Bytes.utf8("a"), 3) : all.version();
+
+                assertThat(old).extracting(StoredVersion::value).isEqualTo(Bytes.utf8("old"));
+            }
+            assertThat(revisions(backend)).containsExactly(3L, 4L);
+        }
+    }
+
+    private record SweepBeforeEvent(Backend backend) implements Reader {
+        @Override
+        public @Nullable Bytes get(Table table, Bytes key) {
+            if (table == Table.REVISIONS) {
+                sweep(backend.drainToEngine());
+                // Lets readers of a memtable see the changes in its engine.
+                backend.flush();
+            }
+            return backend.get(table, key);
+        }
+
+        @Override
+        public Cursor cursor(Table table, Bytes from, @Nullable Bytes until) {
+            return backend.cursor(table, from, until);
         }
     }
 
