@@ -25,12 +25,11 @@ class FollowerCommitTest {
     @Test
     void anEntryThatOnlyAFollowerKnowsToBeCommittedIsReadEverywhereAndCommittedInTheEnd() {
         try (Cluster cluster = Cluster.start(directory, 3)) {
+            eventually("flush notices come", () -> followersGetFlushNotices(cluster));
             Node leader = cluster.leader();
             Node quick = cluster.node(cluster.others(leader.member()).getFirst());
             Node late = cluster.node(cluster.others(leader.member()).getLast());
             leader.log().peerCalls().serve(ECHO, CompletableFuture::completedFuture);
-            eventually(
-                    "flush notices come", () -> commits(leader) && quick.log().commitsAsFollower());
             get(late.log().readIndex().await());
             long term = leader.log().leadership().term();
             Relay toQuick = cluster.relay(leader.member(), quick.member());
@@ -76,6 +75,14 @@ class FollowerCommitTest {
             assertThat(cluster.members())
                     .noneMatch(member -> cluster.node(member).log().commitsAsFollower());
         }
+    }
+
+    /// Looks the leader up each time, because a new cluster may hold a second election.
+    private static boolean followersGetFlushNotices(Cluster cluster) {
+        Node leader = cluster.leader();
+        return commits(leader)
+                && cluster.others(leader.member()).stream()
+                        .allMatch(member -> cluster.node(member).log().commitsAsFollower());
     }
 
     private static boolean commits(Node node) {
