@@ -7,7 +7,6 @@ import io.leme.client.kv.ByteSequence;
 import io.leme.common.lifecycle.Closer;
 import io.leme.fixtures.Eventually;
 import io.leme.fixtures.FreePorts;
-import io.leme.fixtures.LongTests;
 import io.leme.launcher.process.RawClient;
 import io.leme.store.rpc.SnapshotDownload;
 import java.net.InetAddress;
@@ -177,7 +176,6 @@ class BackupTest {
 
     @Test
     void flagsLetControllersRunAndWebhooksBeCalled() throws Exception {
-        LongTests.require();
         RawClient client =
                 up(
                         closer,
@@ -199,7 +197,6 @@ class BackupTest {
 
     @Test
     void aReadOnlyGatewayAsksTheKubeletForLogs() throws Exception {
-        LongTests.require();
         RawClient client =
                 up(
                         closer,

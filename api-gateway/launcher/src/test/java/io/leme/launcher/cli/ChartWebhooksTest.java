@@ -4,7 +4,6 @@ import static io.leme.fixtures.Eventually.assertEventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.common.lifecycle.Closer;
-import io.leme.fixtures.LongTests;
 import io.leme.launcher.process.RawClient;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -46,7 +45,6 @@ class ChartWebhooksTest {
     @Test
     void theSimulationAnswersUntilAnAdministratorNamesAProgram(@TempDir Path folder)
             throws Exception {
-        LongTests.require();
         var operator = closer.add(new LocalOperator(folder.resolve("operator")));
         start(folder.resolve("data"));
         installWorkload();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.client.kv.ByteSequence;
 import io.leme.common.lifecycle.Closer;
 import io.leme.fixtures.Eventually;
-import io.leme.fixtures.LongTests;
 import io.leme.gateway.config.EncryptionSettings;
 import io.leme.gateway.encryption.Encryption;
 import io.leme.gateway.encryption.GeneratedKeyFile;
@@ -120,7 +119,6 @@ class EncryptionAtRestTest {
 
     @Test
     void aReloadMakesValuesReadableAndUpdatesThenUseTheFirstKey() throws Exception {
-        LongTests.require();
         TestStore store = closer.add(new TestStore(folder.resolve("store")));
         Path file = folder.resolve("encryption.yaml");
         String old = "aescbc: {keys: [{name: old, secret: " + base64(PUBLIC) + "}]}";

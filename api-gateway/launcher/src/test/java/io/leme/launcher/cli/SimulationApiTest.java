@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.common.lifecycle.Closer;
 import io.leme.fixtures.Eventually;
-import io.leme.fixtures.LongTests;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.launcher.process.RawClient;
 import java.io.ByteArrayOutputStream;
@@ -43,7 +42,6 @@ class SimulationApiTest {
 
     @Test
     void onlyAClusterAdministratorMakesRules(@TempDir Path data) throws Exception {
-        LongTests.require();
         try (var closer = new Closer()) {
             var out = new PrintStream(new ByteArrayOutputStream());
             new UpCommand(out, out, closer::add)

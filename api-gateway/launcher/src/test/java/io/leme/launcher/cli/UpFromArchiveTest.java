@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.fixtures.Eventually;
-import io.leme.fixtures.LongTests;
 import io.leme.launcher.process.RawClient;
 import io.leme.store.archive.bucket.FolderBucket;
 import io.leme.store.archive.format.Catalog;
@@ -29,7 +28,6 @@ final class UpFromArchiveTest {
 
     @Test
     void bothShowTheClusterOfThatMoment() throws Exception {
-        LongTests.require();
         Path data = folder.resolve("data");
         Path archive = folder.resolve("archive");
         String at = "--at=" + archiveTwoObjects(data, archive);

@@ -13,7 +13,6 @@ import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.Operation;
 import io.leme.client.kv.Txn;
 import io.leme.fixtures.Eventually;
-import io.leme.fixtures.LongTests;
 import io.leme.gateway.registry.HumanDuration;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -328,7 +327,6 @@ class HistoryApiTest extends HistoryAccessContract {
     @Test
     @Order(Integer.MAX_VALUE)
     void aLongHistoryIsReadInBoundedPagesAndManyKeysAreComparedInChunks() throws Exception {
-        LongTests.require();
         long from = putParts(0, 17_000, "old");
         putParts(4_998, 5_002, "new");
         putParts(16_999, 17_001, "new");

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.fixtures.LongTests;
 import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.controller.SystemObjectsBootstrap;
 import io.leme.gateway.kind.BuiltInKinds;
@@ -44,6 +43,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Applies and patches skip the parts of an object that they are known to leave as they are. A
@@ -129,8 +129,8 @@ class WriteShortcutsTest {
     }
 
     @Test
+    @Tag("slow")
     void pods() {
-        LongTests.require();
         skipping.servePods();
         parsing.servePods();
         ObjectNode pod =

@@ -2,7 +2,6 @@ package io.leme.gateway.storage.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.fixtures.LongTests;
 import io.leme.gateway.storage.ReadVersion;
 import io.leme.gateway.storage.WatchQuery;
 import io.leme.gateway.storage.WatchSignal;
@@ -19,6 +18,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Random writes, selectors, speeds of readers, trims, new lists and compactions. Each reader has
@@ -62,8 +62,8 @@ class CursorWatchModelTest {
     }
 
     @Test
+    @Tag("slow")
     void alsoWithManySeeds() {
-        LongTests.require();
         IntStream.range(5, Integer.getInteger("leme.watch.seeds", 20))
                 .forEach(CursorWatchModelTest::run);
     }
