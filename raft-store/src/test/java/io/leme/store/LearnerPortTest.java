@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The client port of a member without a vote.
-@Tag("server")
+@Tag("cluster")
 class LearnerPortTest {
     private static final Duration BOUND = Duration.ofMinutes(2);
     private static final String REFUSED = "etcdserver: rpc not supported for learner";

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The real state on the real log: a member that was away for longer than the log reaches back.
-@Tag("server")
+@Tag("cluster")
 class RocksCheckpointTest {
     private static final Retention SHORT = new Retention(50, 20, 8 << 10);
 

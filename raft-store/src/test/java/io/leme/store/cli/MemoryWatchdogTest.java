@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -57,6 +58,7 @@ class MemoryWatchdogTest {
     }
 
     @Test
+    @Tag("process")
     void aThreadWithoutDirectMemoryEndsTheProcess() throws Exception {
         Process process =
                 new ProcessBuilder(

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// One of three members is away while the others write more than their logs keep.
-@Tag("server")
+@Tag("cluster")
 class CheckpointTest {
     private static final Retention SHORT = new Retention(50, 20, 8 << 10);
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Votes of members that are new, have lost their data, or are far behind.
-@Tag("server")
+@Tag("cluster")
 class EmptyLogTest {
     private static final TermIndex FAR_AHEAD = TermIndex.valueOf(999, 999);
 

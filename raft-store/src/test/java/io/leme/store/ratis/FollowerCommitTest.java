@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Followers that commit entries before their leader does.
-@Tag("server")
+@Tag("cluster")
 class FollowerCommitTest {
     private static final byte ECHO = 99;
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A leader that is cut off from the others without being told.
-@Tag("server")
+@Tag("cluster")
 class IsolationTest {
     @TempDir Path directory;
 
@@ -87,6 +87,23 @@ class IsolationTest {
                                     == 1);
             assertThat(old.state().lines()).contains("before", "after");
             assertThat(old.halts()).isEmpty();
+        }
+    }
+
+    @Test
+    void aMemberWithoutAQuorumDoesNotStall() {
+        try (Cluster cluster = Cluster.start(directory, 2)) {
+            Cluster.Node node = cluster.leader();
+            cluster.isolate(node.member());
+            long next = node.division().getRaftLog().getNextIndex();
+            var _ = node.submit("never committed");
+            eventually(
+                    "it is in the log", () -> node.division().getRaftLog().getNextIndex() > next);
+
+            var _ = node.log().stall();
+
+            eventually("nothing hangs", () -> node.log().stall().isEmpty());
+            cluster.heal(node.member());
         }
     }
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Entries above the usual size, of which only one member has been told.
-@Tag("server")
+@Tag("cluster")
 class LargeEntryTest {
     private static final int MEBIBYTE = 1 << 20;
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A member that has missed the leader's messages asks whether the others would vote for it.
-@Tag("server")
+@Tag("cluster")
 class LeaderPreVoteTest {
     @TempDir Path directory;
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// When a learner, the third member, is told that it is taken in, and that nobody waits for it.
-@Tag("server")
+@Tag("cluster")
 class LearnerJoinTest {
     private static final Duration PATIENT = Duration.ofMinutes(2);
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A member that was removed from the cluster and is still one of the log.
-@Tag("server")
+@Tag("cluster")
 class LeavingTest {
     @TempDir Path directory;
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A leader that is about to send an entry when the connection to a follower is lost.
-@Tag("server")
+@Tag("cluster")
 class LostConnectionsTest {
     private static final int LOSSES = 100;
     private static final int WRITERS = 8;

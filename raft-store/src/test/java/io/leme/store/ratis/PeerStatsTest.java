@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What members say of their peers.
-@Tag("server")
+@Tag("cluster")
 class PeerStatsTest {
     private static final String LINE = "x".repeat(10_000);
 

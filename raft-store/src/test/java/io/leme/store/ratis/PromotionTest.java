@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A leader that ends while a learner is being promoted.
-@Tag("server")
+@Tag("cluster")
 class PromotionTest {
     @TempDir Path directory;
 

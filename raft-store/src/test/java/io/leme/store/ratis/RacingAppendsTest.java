@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A follower whose leader sends the same entries by two streams, as one does that lost its
 /// connection, or entries that cannot be taken in.
-@Tag("server")
+@Tag("cluster")
 class RacingAppendsTest {
     private static final int ROUNDS = 100;
     private static final int ENTRIES = 20;

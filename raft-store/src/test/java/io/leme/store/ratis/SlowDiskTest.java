@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A follower that gets entries faster than its disk takes them.
-@Tag("server")
+@Tag("cluster")
 class SlowDiskTest {
     private static final Duration SYNC = Duration.ofMillis(50);
 

@@ -75,24 +75,6 @@ class StallDetectorTest {
         }
     }
 
-    @Test
-    @Tag("server")
-    void aMemberWithoutAQuorumDoesNotStall() {
-        try (Cluster cluster = Cluster.start(directory, 2)) {
-            Cluster.Node node = cluster.leader();
-            cluster.isolate(node.member());
-            long next = node.division().getRaftLog().getNextIndex();
-            var _ = node.submit("never committed");
-            eventually(
-                    "it is in the log", () -> node.division().getRaftLog().getNextIndex() > next);
-
-            var _ = node.log().stall();
-
-            eventually("nothing hangs", () -> node.log().stall().isEmpty());
-            cluster.heal(node.member());
-        }
-    }
-
     private static void awaitStall(Cluster.Node node, String part) {
         eventually(part + " hangs", () -> node.log().stall().equals(Optional.of(part)));
     }

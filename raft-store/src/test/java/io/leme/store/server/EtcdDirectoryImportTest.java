@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The logs are those of etcd 3.7: one of a restore for three members, and one after a put.
+@Tag("cluster")
 class EtcdDirectoryImportTest {
     private static final String LOG = "0000000000000000-0000000000000000.wal";
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("server")
+@Tag("cluster")
 class ForcedNewClusterTest {
     private static final String FORCE = "--force-new-cluster";
 

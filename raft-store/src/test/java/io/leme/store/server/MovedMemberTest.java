@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `member update`, and a restart of the member on its new peer URL.
-@Tag("server")
+@Tag("cluster")
 class MovedMemberTest {
     private static final String EXISTING = "--initial-cluster-state=existing";
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
-import io.leme.fixtures.LongTests;
 import io.leme.store.RunningStore;
 import io.leme.store.rpc.SnapshotDownload;
 import io.leme.wire.rpc.DeleteRangeRequest;
@@ -48,7 +47,6 @@ final class RestoreCommandTest {
 
     @BeforeAll
     static void archiveKeys() throws Exception {
-        LongTests.require();
         folder = ArchiveFolder.in(directory);
         store =
                 RunningStore.start(

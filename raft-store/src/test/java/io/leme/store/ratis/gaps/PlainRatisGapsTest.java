@@ -33,6 +33,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The gaps in the safety of an unpatched Ratis, which docs/internals/ratis-gaps.md describes. Each
 /// test asserts the *wrong* behaviour, so it fails when a release closes the gap and its patch can
 /// go.
+@Tag("server")
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class PlainRatisGapsTest {
     private static final List<FutureTask<?>> CLOSING = new ArrayList<>();

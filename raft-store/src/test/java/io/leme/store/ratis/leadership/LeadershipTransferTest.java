@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A leader is asked to give its part to another member.
-@Tag("server")
+@Tag("cluster")
 class LeadershipTransferTest {
     private static final Duration PATIENT = Duration.ofSeconds(20);
     private static final Duration ENDLESS = Duration.ofDays(1);

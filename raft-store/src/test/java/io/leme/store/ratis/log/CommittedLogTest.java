@@ -4,7 +4,6 @@ import static io.leme.store.ratis.Cluster.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.fixtures.LongTests;
 import io.leme.store.consensus.CommittedEntry;
 import io.leme.store.consensus.CommittedLog;
 import io.leme.store.ratis.Cluster;
@@ -70,7 +69,6 @@ final class CommittedLogTest {
 
     @Test
     void restartsDoNotLetTheLogGrowBeyondItsBound() {
-        LongTests.require();
         write(200);
         cluster.stop(1);
         cluster.start(1);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What a leader of three makes of the question of a member that wants to read.
-@Tag("server")
+@Tag("cluster")
 class ReadIndexRequestTest {
     private static final long STRANGER = 99;
 

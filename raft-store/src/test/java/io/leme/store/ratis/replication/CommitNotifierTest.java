@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What a follower does when it is told that an entry is committed.
-@Tag("server")
+@Tag("cluster")
 class CommitNotifierTest {
     @TempDir Path directory;
 

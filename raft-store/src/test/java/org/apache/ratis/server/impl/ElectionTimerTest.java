@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Timers of a member whose own timer goes on, with a clock that the test moves.
-@Tag("server")
+@Tag("cluster")
 class ElectionTimerTest {
     @TempDir Path directory;
 
