@@ -16,6 +16,14 @@ public interface LemeClient extends AutoCloseable {
         return new LemeClientBuilder();
     }
 
+    /// Builds a client from the variables that `leme env` sets: see
+    /// [LemeClientBuilder#environment].
+    ///
+    /// @throws IllegalArgumentException if `ETCDCTL_ENDPOINTS` is not set, or a variable is invalid
+    static LemeClient fromEnvironment() {
+        return builder().environment(System.getenv()).build();
+    }
+
     /// Reads and changes keys.
     Kv kv();
 

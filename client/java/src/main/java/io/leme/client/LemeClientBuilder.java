@@ -12,6 +12,7 @@ import io.leme.client.grpc.Connection;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -28,8 +29,24 @@ public final class LemeClientBuilder {
     private @Nullable Executor executor;
     private @Nullable UserPassword user;
     private @Nullable CallObserver observer;
+    private boolean environmentRead;
 
     LemeClientBuilder() {}
+
+    /// Takes settings from the variables of etcdctl: `ETCDCTL_ENDPOINTS`; `ETCDCTL_CACERT`,
+    /// `ETCDCTL_CERT` and `ETCDCTL_KEY`; `ETCDCTL_USER` and `ETCDCTL_PASSWORD`. Each of these three
+    /// groups replaces an earlier setting, unless its variables are missing or empty.
+    ///
+    /// @param variables usually `System.getenv()`
+    /// @throws IllegalArgumentException if a variable is invalid
+    public LemeClientBuilder environment(Map<String, String> variables) {
+        var etcdctl = new EtcdctlVariables(variables);
+        endpoints = etcdctl.endpoints().orElse(endpoints);
+        tls = etcdctl.tls().orElse(tls);
+        user = etcdctl.user().orElse(user);
+        environmentRead = true;
+        return this;
+    }
 
     /// Sets the addresses of the members, in the format of [Endpoint#parse].
     public LemeClientBuilder endpoints(String... addresses) {
@@ -111,6 +128,10 @@ public final class LemeClientBuilder {
     ///
     /// @throws IllegalArgumentException if there is no endpoint, or TLS files can't be read
     public LemeClient build() {
+        if (environmentRead && endpoints.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "ETCDCTL_ENDPOINTS is not set; for `leme up`, run: eval \"$(leme env)\"");
+        }
         return new ConnectedClient(
                 Connection.open(
                         new ClientSettings(

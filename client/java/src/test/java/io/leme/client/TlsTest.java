@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -110,5 +111,24 @@ final class TlsTest {
     void aCertificateWithoutItsKeyIsRejected() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new TlsMaterial(null, folder.resolve("x.crt"), null));
+    }
+
+    @Test
+    void theVariablesOfEtcdctlAreEnoughToConnect() {
+        Certificates.Identity own = authority.issue("client", "gateway");
+        Map<String, String> variables =
+                Map.of(
+                        "ETCDCTL_ENDPOINTS", etcd.endpoint().replace("http://", ""),
+                        "ETCDCTL_CACERT", authority.authority().toString(),
+                        "ETCDCTL_CERT", own.certificate().toString(),
+                        "ETCDCTL_KEY", own.key().toString());
+
+        try (LemeClient client =
+                LemeClient.builder()
+                        .environment(variables)
+                        .requestTimeout(Duration.ofMinutes(4))
+                        .build()) {
+            assertThat(client.kv().put(A, A).revision()).isEqualTo(2);
+        }
     }
 }

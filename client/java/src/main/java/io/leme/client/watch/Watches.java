@@ -1,7 +1,26 @@
 package io.leme.client.watch;
 
+import io.leme.client.error.StoreException;
+import io.leme.client.kv.KeyRange;
+import java.util.function.Consumer;
+
 /// Starts watchers.
 public interface Watches {
     /// Starts a watcher, and returns before the store has created it: see [Watcher#created].
     Watcher watch(WatchRequest request, WatchListener listener);
+
+    /// Passes each change of these keys to a function, from [Watcher#created] on. An error that
+    /// ends the watcher is logged.
+    default Watcher watch(KeyRange keys, Consumer<WatchEvent> onEvent) {
+        return watch(WatchRequest.of(keys), LambdaListener.loggingErrors(keys, onEvent));
+    }
+
+    /// Passes each event to a function, which may block. A [WatchBatch] that has begun is passed on
+    /// to its end, also if the watcher is closed meanwhile.
+    ///
+    /// @param onError receives the error that ends the watcher, such as `COMPACTED`
+    default Watcher watch(
+            WatchRequest request, Consumer<WatchEvent> onEvent, Consumer<StoreException> onError) {
+        return watch(request, new LambdaListener(request.keys(), onEvent, onError));
+    }
 }

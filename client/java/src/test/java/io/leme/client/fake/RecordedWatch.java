@@ -21,7 +21,11 @@ public final class RecordedWatch implements WatchListener {
 
     @Override
     public void onEvents(WatchBatch batch) {
-        batch.events().forEach(event -> lines.add(line(event)));
+        batch.events().forEach(this::onEvent);
+    }
+
+    public void onEvent(WatchEvent event) {
+        lines.add(line(event));
     }
 
     private static String line(WatchEvent event) {
