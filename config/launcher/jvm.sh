@@ -41,6 +41,9 @@ jvm() {
     *GatewayMain | *LemeMain) add_server_options "$main" 64 gateway ;;
     *TerminalMain) words+=("@$parts/terminal.options") ;;
   esac
+  # The JVM refuses two collectors.
+  local collector='-XX:[+]Use(Serial|Parallel|G1|Z|Shenandoah)GC'
+  [[ ! ${LEME_JAVA_OPTS:-} =~ $collector ]] || words+=(-XX:-UseSerialGC -XX:-UseParallelGC)
   # shellcheck disable=SC2206 # options are words
   words+=("$@" ${LEME_JAVA_OPTS:-})
   words+=(-cp "$(class_path_of "$module")" "$main")

@@ -119,7 +119,7 @@ is_musl() {
 copy_launcher() {
   cp "$home/leme" "$1/bin/leme"
   ln -s leme "$1/bin/kubectl-leme"
-  cp "$parts"/{installed,jvm,memory}.sh "$parts"/*.options "$1/lib/launcher/"
+  cp "$parts"/{environment,installed,jvm,memory}.sh "$parts"/*.options "$1/lib/launcher/"
   cp -R "$home/config/release/." "$1/"
   cp "$home/LICENSE" "$1/LICENSE"
   version >"$1/lib/version"

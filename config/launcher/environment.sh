@@ -1,0 +1,55 @@
+# shellcheck shell=bash
+# Keeps settings that are meant for other programs from changing what Leme does. It holds for all that
+# `leme` starts: servers, commands, the build and the tests.
+
+# Java reads arguments and the names of files in the character set of the locale, and in ASCII if any
+# part of the locale is not installed. The user's locale stays on a system that has neither of these.
+use_utf8() {
+  local name
+  for name in C.UTF-8 en_US.UTF-8; do
+    if is_utf8 "$name" 2>/dev/null; then
+      export LC_ALL=$name
+      return
+    fi
+  done
+}
+
+# The shell stays in its previous locale if the new one is not installed.
+is_utf8() {
+  local LC_ALL=C letter=$'\303\251'
+  LC_ALL=$1
+  ((${#letter} == 1))
+}
+
+# filter_java_options VARIABLE: removes the options that contradict Leme's own: a collector, an archive of
+# classes, a security manager, a locale. All others stay, such as proxies, agents and the size of the heap.
+filter_java_options() {
+  local rest=${!1:-} kept='' option
+  local first="^[[:space:]]*(([^[:space:]\"']|\"[^\"]*\"|'[^']*')+)(.*)"
+  while [[ $rest =~ $first ]]; do
+    option=${BASH_REMATCH[1]} rest=${BASH_REMATCH[3]}
+    case ${option#[\"\']} in
+      -XX:[+-]UseSerialGC* | -XX:[+-]UseParallelGC* | -XX:+UseG1GC* | -XX:+UseZGC*) ;;
+      -XX:+UseShenandoahGC* | -XX:+UseEpsilonGC* | -XX:+AggressiveHeap*) ;;
+      -Xshare:* | -XX:*SharedArchive* | -XX:SharedClassListFile=* | -XX:ArchiveClassesAtExit=* | -XX:AOT*) ;;
+      -Djava.security.manager*) ;;
+      -Duser.language* | -Duser.country* | -Duser.region* | -Dfile.encoding=* | -Dstd???.encoding=*) ;;
+      *) kept+=${kept:+ }$option ;;
+    esac
+  done
+  # They may be meant for an older Java, whose options this one has lost.
+  [[ $kept != *-XX:* || $kept == *IgnoreUnrecognizedVMOptions* ]] || kept="-XX:+IgnoreUnrecognizedVMOptions $kept"
+  [[ $rest != *[![:space:]]* ]] || die "$1 has a quote that is not closed"
+  # The JVM announces also a variable that is empty.
+  if [[ -n $kept ]]; then
+    export "$1=$kept"
+  else
+    unset "$1"
+  fi
+}
+
+use_utf8
+filter_java_options JAVA_TOOL_OPTIONS
+filter_java_options JDK_JAVA_OPTIONS
+filter_java_options _JAVA_OPTIONS
+[[ $home != *:* ]] || die "Java can't load classes from $home, because the path has a colon; move or rename the folder"
