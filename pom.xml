@@ -193,7 +193,7 @@
       </dependency>
       <dependency>
         <groupId>io.leme</groupId>
-        <artifactId>leme-client</artifactId>
+        <artifactId>leme-client-core</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -860,6 +860,18 @@
   </build>
 
   <profiles>
+    <!-- What only other projects use, and a start of the servers should not wait for. -->
+    <profile>
+      <id>libraries</id>
+      <activation>
+        <property>
+          <name>!leme.servers-only</name>
+        </property>
+      </activation>
+      <modules>
+        <module>client/shaded</module>
+      </modules>
+    </profile>
     <!-- -Dleme.fuzz.seconds=N runs each fuzz test for N seconds under Jazzer; see docs/internals/correctness.md. -->
     <profile>
       <id>fuzz</id>

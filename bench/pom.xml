@@ -25,7 +25,7 @@
   <dependencies>
     <dependency>
       <groupId>io.leme</groupId>
-      <artifactId>leme-client</artifactId>
+      <artifactId>leme-client-core</artifactId>
     </dependency>
     <dependency>
       <groupId>io.leme</groupId>

@@ -28,7 +28,7 @@
     </dependency>
     <dependency>
       <groupId>io.leme</groupId>
-      <artifactId>leme-client</artifactId>
+      <artifactId>leme-client-core</artifactId>
     </dependency>
     <dependency>
       <groupId>com.linecorp.armeria</groupId>

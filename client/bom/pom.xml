@@ -31,6 +31,11 @@
       </dependency>
       <dependency>
         <groupId>io.leme</groupId>
+        <artifactId>leme-client-core</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.leme</groupId>
         <artifactId>leme-wire</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -11,10 +11,10 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>leme-client</artifactId>
+  <artifactId>leme-client-core</artifactId>
 
-  <name>Leme client</name>
-  <description>The Java client: keys, watches and leases over the etcd v3 API.</description>
+  <name>Leme client core</name>
+  <description>The Java client: keys, watches and leases over the etcd v3 API, on the gRPC, Netty and protobuf of the class path.</description>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
@@ -66,12 +66,6 @@
     <plugins>
       <plugin>
         <artifactId>maven-source-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <artifactId>maven-javadoc-plugin</artifactId>
-        <configuration>
-          <excludePackageNames>io.leme.client.grpc*</excludePackageNames>
-        </configuration>
       </plugin>
     </plugins>
   </build>

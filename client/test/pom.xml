@@ -33,7 +33,7 @@
     </dependency>
     <dependency>
       <groupId>io.leme</groupId>
-      <artifactId>leme-client</artifactId>
+      <artifactId>leme-client-core</artifactId>
       <optional>true</optional>
     </dependency>
     <dependency>
