@@ -11,5 +11,6 @@
   <allow pkg="org.jetbrains.lincheck"/>
   <allow pkg="org.jspecify"/>
   <allow pkg="org.junit.jupiter.api"/>
+  <allow pkg="org.junit.platform"/>
   <allow pkg="io.leme.fixtures"/>
 </import-control>
