@@ -41,6 +41,7 @@ jvm() {
     *GatewayMain | *LemeMain) add_server_options "$main" 64 gateway ;;
     *TerminalMain) words+=("@$parts/terminal.options") ;;
   esac
+  [[ ! -r $JAVA_HOME/release || $(<"$JAVA_HOME/release") == *'JAVA_VERSION="25'* ]] || words+=("@$parts/later-jdk.options")
   # The JVM refuses two collectors.
   local collector='-XX:[+]Use(Serial|Parallel|G1|Z|Shenandoah)GC'
   [[ ! ${LEME_JAVA_OPTS:-} =~ $collector ]] || words+=(-XX:-UseSerialGC -XX:-UseParallelGC)
