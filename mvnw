@@ -108,6 +108,10 @@ trim() {
 scriptDir="$(dirname "$0")"
 scriptName="$(basename "$0")"
 
+# Leme's addition to the wrapper: the build needs a JDK 25, also for the libraries that run on Java 17.
+JAVA_HOME=$("$scriptDir/leme" jdk)
+export JAVA_HOME
+
 # parse distributionUrl and optional distributionSha256Sum, requires .mvn/wrapper/maven-wrapper.properties
 while IFS="=" read -r key value; do
   case "${key-}" in

@@ -78,6 +78,7 @@
     <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <fabric8.version>8.0.0</fabric8.version>
+    <jacoco.version>0.8.16</jacoco.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jetcd.version>0.8.7</jetcd.version>
     <junit.version>6.1.3</junit.version>
@@ -99,7 +100,7 @@
       and what is noise in code that is neither serialized nor meant to be subclassed (serial, this-escape, overloads, try).
     -->
     <leme.lint>-Xlint:all,-classfile,-options,-overloads,-path,-processing,-serial,-this-escape,-try</leme.lint>
-    <leme.errorprone.common>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated.* -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF</leme.errorprone.common>
+    <leme.errorprone.common>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF</leme.errorprone.common>
     <leme.errorprone>${leme.errorprone.common} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</leme.errorprone>
     <!-- Nullness is a promise between packages of the product; tests may hand in nulls to see them refused. -->
     <leme.errorprone.tests>${leme.errorprone.common} -Xep:NullAway:OFF</leme.errorprone.tests>
@@ -114,17 +115,17 @@
     <!-- Each module names its own import law; the root has no code, and any file serves. -->
     <leme.import-control>import-control-client.xml</leme.import-control>
     <leme.root>${maven.multiModuleProjectDirectory}</leme.root>
-    <!-- Tests run each piece of code a few times: the optimizing compiler would take half of all processor time, and save less.
-         Loading classes is much of the rest: they are not verified, cause no full collections, and Netty starts no Flight Recorder.
-         Without that compiler the code cache would have 48 MB, and each seventh of it that fills would cause a full collection.
-         .mvn/jvm.config, which can't have comments, does the same for Maven. Only Linux knows the option for huge pages. -->
-    <leme.test.jvm>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -ea -Xms512m -Xmx2g -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=512m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dio.netty.jfr.enabled=false -Dorg.apache.ratis.thirdparty.io.netty.jfr.enabled=false</leme.test.jvm>
+    <!-- `leme check` builds in a folder of its own. -->
+    <leme.target>target</leme.target>
+    <!-- A step in the phase "none" does not run, and Maven neither downloads nor loads its plugin. -->
+    <leme.phase.checks>validate</leme.phase.checks>
+    <leme.phase.flatten>none</leme.phase.flatten>
+    <leme.phase.documents>package</leme.phase.documents>
+    <leme.phase.tests>none</leme.phase.tests>
     <!-- Extra arguments for the JVM of the tests, from the command line. -->
     <argLine/>
     <!-- Tags of tests to leave out, from the command line. -->
     <excludedGroups/>
-    <!-- Test JVMs at once. More where tests mostly wait for elections, timeouts and starts. -->
-    <leme.test.forks>1</leme.test.forks>
     <!-- How long the tests of a module may take together, on a machine of a fifth of the usual speed; a soak wants more. -->
     <leme.test.fork-seconds>7200</leme.test.fork-seconds>
   </properties>
@@ -478,6 +479,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
@@ -495,6 +501,7 @@
   </dependencies>
 
   <build>
+    <directory>${project.basedir}/${leme.target}</directory>
     <resources>
       <resource>
         <directory>${project.basedir}/src/main/resources</directory>
@@ -535,9 +542,15 @@
           <version>3.16.0</version>
           <configuration>
             <parameters>true</parameters>
+            <!-- Error Prone is a plugin. With processors, javac would keep all comments. -->
+            <proc>none</proc>
             <failOnWarning>${leme.warnings-fail}</failOnWarning>
             <showWarnings>true</showWarnings>
             <compilerArgs>
+              <!-- Keeps javac's default table of names. Maven chooses a slower one unless it finds the second word, and javac
+                   does so if it reads that word as an option. So it names the folder for JNI headers, of which there are none. -->
+              <arg>-h</arg>
+              <arg>-XDuseUnsharedTable=false</arg>
               <arg>${leme.lint}</arg>
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
@@ -580,6 +593,8 @@
           <version>3.5.1</version>
           <configuration>
             <archive>
+              <!-- Only some builds flatten the POM, and a jar must not change while a server runs from it. -->
+              <addMavenDescriptor>false</addMavenDescriptor>
               <manifest>
                 <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
               </manifest>
@@ -597,6 +612,7 @@
           <executions>
             <execution>
               <id>sources</id>
+              <phase>${leme.phase.documents}</phase>
               <goals>
                 <goal>jar-no-fork</goal>
               </goals>
@@ -616,6 +632,7 @@
           <executions>
             <execution>
               <id>javadoc</id>
+              <phase>${leme.phase.documents}</phase>
               <goals>
                 <goal>jar</goal>
               </goals>
@@ -627,23 +644,10 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.7.0</version>
           <configuration>
-            <!--
-              Tests tagged "process" drive foreign programs (etcd, etcdctl, kubectl, ip) or start Leme as processes. They run
-              with all others. Where a program is missing they are skipped by an assumption that names it, and `leme test`
-              prints what was skipped; with LEME_REQUIRE_PROGRAMS=true in the environment a missing program fails instead.
-              Tests tagged "server" start members of the store in their own JVM. docs/internals/contributing.md has a command without both.
-            -->
-            <argLine>@{argLine} ${leme.test.jvm}</argLine>
-            <forkCount>${leme.test.forks}</forkCount>
+            <!-- `leme test` has a runner of its own, which schedules tests across modules. -->
+            <argLine>@{argLine} "@${leme.root}/config/launcher/test.options"</argLine>
+            <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <forkedProcessTimeoutInSeconds>${leme.test.fork-seconds}</forkedProcessTimeoutInSeconds>
-            <properties>
-              <configurationParameters>
-                junit.jupiter.extensions.autodetection.enabled = true
-                junit.jupiter.extensions.autodetection.include = io.leme.*
-                junit.jupiter.execution.timeout.testable.method.default = 10 m
-                junit.jupiter.execution.timeout.lifecycle.method.default = 10 m
-              </configurationParameters>
-            </properties>
             <trimStackTrace>false</trimStackTrace>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <systemPropertyVariables>
@@ -657,6 +661,7 @@
           <executions>
             <execution>
               <id>default-test</id>
+              <phase>${leme.phase.tests}</phase>
               <configuration>
                 <excludedGroups>interleavings,${excludedGroups}</excludedGroups>
               </configuration>
@@ -664,6 +669,7 @@
             <!-- In a JVM of their own, because Lincheck's agent rewrites threads, locks and class loaders of the JDK. -->
             <execution>
               <id>interleavings</id>
+              <phase>${leme.phase.tests}</phase>
               <goals>
                 <goal>test</goal>
               </goals>
@@ -672,8 +678,7 @@
                   <include>**/*InterleavingTest.java</include>
                 </includes>
                 <groups>interleavings</groups>
-                <forkCount>1</forkCount>
-                <argLine>@{argLine} ${leme.test.jvm} -XX:+EnableDynamicAgentLoading -XX:-PrintWarnings --add-opens=java.base/java.util=ALL-UNNAMED -Dlincheck.logLevel=ERROR</argLine>
+                <argLine>@{argLine} "@${leme.root}/config/launcher/test.options" "@${leme.root}/config/launcher/test-interleavings.options"</argLine>
               </configuration>
             </execution>
           </executions>
@@ -693,6 +698,32 @@
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.11.0</version>
+          <executions>
+            <!-- `leme test` asks for it by name, to report coverage. -->
+            <execution>
+              <id>jacoco</id>
+              <configuration>
+                <artifactItems>
+                  <artifactItem>
+                    <groupId>org.jacoco</groupId>
+                    <artifactId>org.jacoco.agent</artifactId>
+                    <version>${jacoco.version}</version>
+                    <classifier>runtime</classifier>
+                    <destFileName>agent.jar</destFileName>
+                  </artifactItem>
+                  <artifactItem>
+                    <groupId>org.jacoco</groupId>
+                    <artifactId>org.jacoco.cli</artifactId>
+                    <version>${jacoco.version}</version>
+                    <classifier>nodeps</classifier>
+                    <destFileName>cli.jar</destFileName>
+                  </artifactItem>
+                </artifactItems>
+                <outputDirectory>${project.build.directory}/jacoco</outputDirectory>
+                <overWriteReleases>true</overWriteReleases>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
 
         <plugin>
@@ -777,7 +808,7 @@
         <executions>
           <execution>
             <id>law</id>
-            <phase>validate</phase>
+            <phase>${leme.phase.checks}</phase>
             <goals>
               <goal>enforce</goal>
             </goals>
@@ -788,8 +819,8 @@
                   <message>Build with ./mvnw: it brings the right Maven.</message>
                 </requireMavenVersion>
                 <requireJavaVersion>
-                  <version>[25,26)</version>
-                  <message>Leme is built on JDK 25: set JAVA_HOME, or start the build with ./leme, which looks for one.</message>
+                  <version>[25,)</version>
+                  <message>Leme is built on JDK 25 or later: set JAVA_HOME, or build with ./mvnw, which looks for one.</message>
                 </requireJavaVersion>
                 <requirePluginVersions/>
                 <banDuplicatePomDependencyVersions/>
@@ -811,7 +842,7 @@
         <executions>
           <execution>
             <id>flatten</id>
-            <phase>process-resources</phase>
+            <phase>${leme.phase.flatten}</phase>
             <goals>
               <goal>flatten</goal>
             </goals>
@@ -836,7 +867,7 @@
         <executions>
           <execution>
             <id>format</id>
-            <phase>validate</phase>
+            <phase>${leme.phase.checks}</phase>
             <goals>
               <goal>check</goal>
             </goals>
@@ -849,7 +880,7 @@
         <executions>
           <execution>
             <id>style</id>
-            <phase>validate</phase>
+            <phase>${leme.phase.checks}</phase>
             <goals>
               <goal>check</goal>
             </goals>
@@ -871,6 +902,40 @@
       <modules>
         <module>client/shaded</module>
       </modules>
+      <properties>
+        <leme.phase.flatten>process-resources</leme.phase.flatten>
+      </properties>
+    </profile>
+    <!-- Modules name what their tests need in a profile like this, so that a start neither downloads nor builds it. -->
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <properties>
+        <leme.phase.tests>test</leme.phase.tests>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>test-class-path</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>build-classpath</goal>
+                </goals>
+                <configuration>
+                  <outputFile>${project.build.directory}/test-classpath</outputFile>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- -Dleme.fuzz.seconds=N runs each fuzz test for N seconds under Jazzer; see docs/internals/correctness.md. -->
     <profile>
@@ -889,7 +954,7 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- For the inner loop only: compiles and tests without Error Prone, NullAway and the style checks. -->
+    <!-- Builds without the static checks, as all commands of `leme` do but `leme check`. -->
     <profile>
       <id>quick</id>
       <properties>
@@ -897,12 +962,25 @@
         <leme.errorprone.tests>-parameters</leme.errorprone.tests>
         <leme.lint>-Xlint:none</leme.lint>
         <leme.warnings-fail>false</leme.warnings-fail>
-        <checkstyle.skip>true</checkstyle.skip>
-        <enforcer.skip>true</enforcer.skip>
-        <spotless.check.skip>true</spotless.check.skip>
-        <maven.javadoc.skip>true</maven.javadoc.skip>
-        <maven.source.skip>true</maven.source.skip>
+        <leme.phase.checks>none</leme.phase.checks>
+        <leme.phase.documents>none</leme.phase.documents>
       </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <compilerArgs combine.self="override">
+                  <arg>-h</arg>
+                  <arg>-XDuseUnsharedTable=false</arg>
+                </compilerArgs>
+                <annotationProcessorPaths combine.self="override"/>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
     </profile>
   </profiles>
 </project>

@@ -1,12 +1,14 @@
 # shellcheck shell=bash
 # Leme as `leme dist` packs it: everything is there, and nothing is written into its folder.
 # One of two layouts, beside checkout.sh. A layout defines `prepare`, `class_path_of`, `cache_of`,
-# `native_folder`, `has_cache`, `version` and `layout_usage`.
+# `native_folder`, `has_cache`, `version`, `layout_usage` and `before_command`.
 
 JAVA_HOME=$home/runtime
 export JAVA_HOME
 
 layout_usage() { :; }
+
+before_command() { :; }
 
 version() {
   printf '%s' "$(<"$home/lib/version")"

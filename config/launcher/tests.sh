@@ -1,41 +1,105 @@
 # shellcheck shell=bash
-# The reasons of skipped tests, each with how often it was met, from reports newer than $1.
-skipped_since() {
-  find "$home" -path '*/target/surefire-reports/TEST-*.xml' -newer "$1" -print0 \
-    | xargs -0 -r grep -hoE '<skipped[^>]*( message="[^"]*"|><!\[CDATA\[.*)' \
-    | sed -E 's/.*( message="|CDATA\[)//; s/"$//; s/^[A-Za-z0-9.]*TestAbortedException: //; s/^Assumption failed: //
-              s/&quot;/"/g; s/&apos;/'"'"'/g; s/&lt;/</g; s/&gt;/>/g; s/&#10;.*//; s/&amp;/\&/g' \
-    | sort | uniq -c | sort -rn
+# `leme test` and `leme check`. The package io.leme.fixtures.runner schedules the tests.
+
+test_usage() {
+  cat <<'TEXT'
+Usage: leme test [OPTION]... [MODULE | CLASS | CLASS#METHOD]...
+Runs the unit, property and contract tests of all modules, and a few stories with real servers.
+They need nothing but a JDK. Logs and the time of each test go to target/test-results.
+
+  leme test raft-store          the tests of the modules in this folder
+  leme test 'Watch*Test'        these classes, whatever their tier
+
+      --all           Also run what starts servers, clusters and other programs, or is slow.
+      --rest          Run only what --all adds.
+      --quick         Leave out the stories.
+      --without=TAG   Leave out the tests with this tag.
+      --coverage      Report the lines and branches that the tests reach.
+  -Dleme.NAME=VALUE   Set a system property for the tests.
+  -h, --help          Print this text.
+
+With any other option, such as -pl or -Dtest, Maven runs the tests and gets all options.
+TEXT
 }
 
 run_tests() {
+  local word own=() others=() tier='' coverage='' by_maven=''
+  for word in "$@"; do
+    case $word in
+      -h | --help) test_usage && return ;;
+      --all | --rest | --quick) tier=$word ;;
+      --coverage) coverage=yes ;;
+      --without=*) own+=("$word") ;;
+      # The runner does both anyway.
+      -B | --batch-mode | -fae | --fail-at-end) ;;
+      # Jazzer is on Maven's class path only.
+      -Dleme.fuzz.seconds=*) by_maven=yes others+=("$word") ;;
+      -Dleme.* | -Dtranscript.* | [!-]*) others+=("$word") ;;
+      *) by_maven=yes others+=("$word") ;;
+    esac
+  done
+  [[ -n $tier || ${LEME_LONG_TESTS:-} != true ]] || tier=--all
   find_jdk
-  mkdir -p "$home/target"
-  local before skipped goal=(verify) given=$# rc=0
-  if [[ ${1:-} == --quick ]]; then
-    shift
-    # The phase of `leme build`: another one has other class paths, and would compile all again.
-    goal=(-Pquick '-DexcludedGroups=process|server|slow|fuzz|interleavings' -Dleme.test.forks=1 package)
-  elif [[ ${1:-} == --all ]]; then
-    shift
-    export LEME_LONG_TESTS=true
+  hide_server_settings
+  # After `leme env`, the clients that tests start would take these.
+  for word in ${!ETCDCTL_@} KUBECONFIG; do
+    unset "$word"
+  done
+  if [[ -n $by_maven ]]; then
+    [[ $tier != --rest && -z $coverage${own[*]:-} ]] || die "test: --rest, --without and --coverage don't go with options of Maven"
+    [[ $tier != --quick ]] || others+=('-DexcludedGroups=process|server|cluster|story|slow|interleavings')
+    exec_maven -Pquick "${others[@]}" package
   fi
-  before=$(mktemp "$home/target/leme-test.XXXXXX")
-  (cd "$home" && ./mvnw --threads 3 "$@" "${goal[@]}") || rc=$?
-  skipped=$(skipped_since "$before") || true
-  # What passed is built, and need not be built again for a start.
-  if ((rc == 0 && given == 0)); then
-    mv "$before" "$stamp"
-  else
-    rm -f "$before"
+  ensure_built tests
+  if [[ -n $coverage ]]; then
+    maven "fetching JaCoCo" "$home/target/jacoco/maven.log" --non-recursive dependency:copy@jacoco
+    own+=("--coverage=$home/target/jacoco")
   fi
-  if [[ -n $skipped ]]; then
-    say "skipped tests, and why:"
-    printf '%s\n' "$skipped" >&2
-  elif ((rc == 0)); then
-    say "no test was skipped"
-  fi
-  ((rc == 0)) || say "the build or a test failed; see the lines with ERROR above"
-  return "$rc"
+  exec "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp "$home/client/fixtures/target/classes" \
+    io.leme.fixtures.runner.TestRun "$home" ${tier:+"$tier"} ${own[@]+"${own[@]}"} ${others[@]+"${others[@]}"}
 }
 
+check_usage() {
+  cat <<'TEXT'
+Usage: leme check [OPTION OF MAVEN]...
+Runs the static checks: format, Checkstyle, javac's warnings, Error Prone, NullAway, Javadoc and the
+rules for dependencies. Without options, it also checks the scripts (shellcheck), the console (npm)
+and the generator of tables (go), where these programs are installed.
+
+  leme check -pl raft-store -am    one module, and those that it needs
+  ./mvnw spotless:apply            formats the code
+TEXT
+}
+
+run_checks() {
+  [[ ${1:-} != -h && ${1:-} != --help ]] || { check_usage && return; }
+  local tables=api-gateway/machinery/src/build/tables
+  find_jdk
+  cd "$home" || exit
+  say "checking the Java code"
+  # It builds in folders of its own, because the compiler would skip the classes of an unchecked build.
+  maven checking "$home/target/leme-check.log" --threads 2 --fail-at-end -Dleme.target=target/check -DskipTests "$@" verify
+  if (($# == 0)); then
+    if can_check "the scripts" shellcheck; then
+      shellcheck --external-sources --check-sourced leme mvnw .ci/* config/release/kubebuilder/* config/image/bin/*
+    fi
+    if can_check "the console" npm; then
+      [[ -d api-gateway/console/node_modules ]] || npm --prefix api-gateway/console ci --no-audit --no-fund --loglevel=error
+      npm --prefix api-gateway/console run --silent check
+    fi
+    if can_check "$tables" go; then
+      [[ -z $(gofmt -l "$tables") ]] || die "$tables is not formatted; run gofmt -w on it"
+      go vet -C "$tables" .
+    fi
+  fi
+  say "the checks passed"
+}
+
+# can_check SUBJECT PROGRAM
+can_check() {
+  if ! command -v "$2" >/dev/null; then
+    say "skipped: the checks of $1, because $2 is not on the path"
+    return 1
+  fi
+  say "checking $1"
+}

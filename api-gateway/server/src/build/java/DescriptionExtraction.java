@@ -111,7 +111,10 @@ final class DescriptionExtraction {
         List<String> lines = new ArrayList<>();
         descriptions.forEach((name, text) ->
                 lines.add(name + "=" + text.replace("\\", "\\\\").replace("\n", "\\n")));
-        Files.createDirectories(target.toAbsolutePath().getParent());
-        Files.write(target, lines);
+        // A newer file would make a new jar, which outdates the AOT cache and the other modules.
+        if (!Files.exists(target) || !Files.readAllLines(target).equals(lines)) {
+            Files.createDirectories(target.toAbsolutePath().getParent());
+            Files.write(target, lines);
+        }
     }
 }

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The script `leme` in the environments that service managers and test frameworks give it: in a
@@ -32,7 +33,7 @@ class LauncherTest {
 
     @BeforeEach
     void makeTree() throws IOException {
-        tree = Files.createDirectory(folder.resolve("tree"));
+        tree = Files.createDirectory(folder.resolve("a tree"));
         Files.copy(REPOSITORY.resolve("leme"), tree.resolve("leme"));
         LinkedRelease.copyFolder(
                 REPOSITORY.resolve("config/launcher"), tree.resolve("config/launcher"));
@@ -54,13 +55,55 @@ class LauncherTest {
     @ParameterizedTest
     @ValueSource(strings = {"up", "gateway", "env"})
     void commandsRunWithoutHome(String command) throws Exception {
-        assertThat(run(folder, List.of(), tree + "/leme", command, "--help"))
-                .contains("leme " + command);
+        assertThat(run(folder, List.of(), tree + "/leme", command, "--unknown"))
+                .contains("Try: leme " + command + " --help");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "up --nodes 3 --help, --in-memory",
+        "help store, --initial-cluster",
+        "snapshot restore -h, Usage: leme snapshot restore",
+        "bench compare --help, Usage: leme bench compare",
+        "test --help, Usage: leme test",
+        "check --help, Usage: leme check",
+        "build --help, train the caches",
+        "stoer, there is no command 'stoer'",
+        "snapshot svae, there is no command 'snapshot svae'"
+    })
+    void helpAndMistypedCommandsNeedNoBuild(String words, String answer) throws Exception {
+        assertThat(run(tree, List.of("LEME_AOT=on"), ("./leme " + words).split(" ")))
+                .contains(answer);
+        assertThat(tree.resolve("target")).doesNotExist();
+    }
+
+    @Test
+    void aStartBuildsOnlyWhatItRunsAndTrainsNothing() throws Exception {
+        Files.writeString(
+                tree.resolve("mvnw"),
+                "#!/bin/sh\necho \"$@\"\necho '[INFO] Building Leme wire 1.0   [3/10]'\n");
+
+        assertThat(run(tree, List.of("LEME_AOT=on"), "./leme", "up", "--unknown"))
+                .contains("[3/10] wire", "'./leme build' trains one")
+                .doesNotContain("training");
+        assertThat(tree.resolve("target/leme-build.log"))
+                .content()
+                .contains("-Dmaven.test.skip=true", "--projects api-gateway/launcher");
+    }
+
+    @Test
+    void aFailedBuildShowsItsErrorsAndStartsNothing() throws Exception {
+        Files.writeString(tree.resolve("mvnw"), "#!/bin/sh\necho '[ERROR] A.java:1'\nexit 1\n");
+
+        assertThat(run(tree, List.of(), "./leme", "env"))
+                .contains("[ERROR] A.java:1", "building failed")
+                .doesNotContain(NO_DATA);
+        assertThat(tree.resolve("api-gateway/launcher/target/leme-built")).doesNotExist();
     }
 
     @Test
     void aTreeIsBuiltWithoutHome() throws Exception {
-        assertThat(run(folder, List.of(), tree + "/leme", "build")).isEmpty();
+        assertThat(run(folder, List.of(), tree + "/leme", "build")).contains("leme: built in");
         assertThat(tree.resolve("target/leme-built")).exists();
     }
 
@@ -71,7 +114,7 @@ class LauncherTest {
         String script =
                 """
                 say() { :; }
-                home=$0 && . "$home/config/launcher/checkout.sh"
+                home=$0 parts=$0/config/launcher && . "$parts/checkout.sh"
                 prepare bench && sh -c "$1"
                 """;
         List<String> settings = List.of("NOTIFY_SOCKET=@n", "WATCHDOG_USEC=5", "ETCD_WAL_DIR=w");
@@ -95,10 +138,10 @@ class LauncherTest {
     void theTreeIsFoundThroughLinksAndFromAnyFolder() throws Exception {
         Path bin = Files.createDirectory(folder.resolve("bin"));
         Files.createSymbolicLink(bin.resolve("leme"), Path.of("../link"));
-        Files.createSymbolicLink(folder.resolve("link"), Path.of("tree/leme"));
+        Files.createSymbolicLink(folder.resolve("link"), Path.of("a tree/leme"));
 
         assertThat(run(bin, List.of(), "./leme", "version")).startsWith("leme ");
-        assertThat(run(folder, List.of("CDPATH=" + folder), "tree/leme", "version"))
+        assertThat(run(folder, List.of("CDPATH=" + folder), "a tree/leme", "version"))
                 .startsWith("leme ");
     }
 
@@ -129,6 +172,8 @@ class LauncherTest {
 
         assertThat(run(folder, List.of(), link, "undo", "--help"))
                 .contains("Usage: kubectl leme undo", "  kubectl leme undo deploy/web");
+        assertThat(run(folder, List.of(), link, "undo", "--unknown"))
+                .contains("Try: kubectl leme undo --help");
         assertThat(run(folder, List.of(), link, "up")).contains("'kubectl leme help' lists them");
     }
 
