@@ -1,13 +1,13 @@
 package io.leme.store.rpc.http;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import com.google.protobuf.util.JsonFormat;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 
 /// The RPC that a request to the JSON gateway asks for, with the token of its client.
 record GatewayCall<ReqT, RespT>(
@@ -37,7 +38,11 @@ record GatewayCall<ReqT, RespT>(
                                             .build())
                             .build());
 
-    private static final JsonFormat.Parser PARSER = JsonFormat.parser().ignoringUnknownFields();
+    /// Where a message of Jackson goes on about its own classes and settings.
+    private static final Pattern PARSER_DETAILS =
+            Pattern.compile(
+                    " \\((start marker|for \\w+ starting|not recognized|consider enabling).*"
+                            + "|: enable `.*|, from `[^`]*`");
 
     /// The requests of a body are parsed and queued at once. A body full of `{}` would have two
     /// million, which take many times its size in memory.
@@ -74,6 +79,8 @@ record GatewayCall<ReqT, RespT>(
                 }
                 messages.add(message(texts.nextValue()));
             }
+        } catch (JsonProcessingException malformed) {
+            throw new IOException(describe(malformed), malformed);
         }
         if (messages.isEmpty()) {
             messages.add(message(JSON.createObjectNode()));
@@ -81,16 +88,21 @@ record GatewayCall<ReqT, RespT>(
         return messages;
     }
 
+    private static String describe(JsonProcessingException malformed) {
+        JsonLocation at = malformed.getLocation();
+        String place =
+                at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr();
+        String reason = PARSER_DETAILS.matcher(malformed.getOriginalMessage()).replaceAll("");
+        return "invalid JSON" + place + ": " + reason;
+    }
+
     @SuppressWarnings("unchecked") // the prototype's builder builds its type
-    private ReqT message(JsonNode json) throws InvalidProtocolBufferException {
+    private ReqT message(JsonNode json) throws IOException {
         if (!(method.getRequestMarshaller() instanceof PrototypeMarshaller<ReqT> marshaller)
                 || !(marshaller.getMessagePrototype() instanceof Message prototype)) {
             throw new IllegalStateException("not a generated method: " + method);
         }
-        Message.Builder builder = prototype.newBuilderForType();
-        JsonNumberCheck.check(json, prototype.getDescriptorForType());
-        PARSER.merge(json.toString(), builder);
-        return (ReqT) builder.build();
+        return (ReqT) JsonMessageParser.parse(json, prototype);
     }
 
     /// Calls a unary method. Cancelling the future cancels the call.
