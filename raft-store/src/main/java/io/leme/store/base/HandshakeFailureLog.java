@@ -74,6 +74,8 @@ public final class HandshakeFailureLog {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             text = cause.getMessage() == null ? text : cause.getMessage();
         }
+        // Netty appends the bytes, and those of an HTTP request may have a token or a password.
+        text = text.replaceFirst("(not an SSL/TLS record): .*", "$1");
         return text.substring(0, Math.min(text.length(), MAX_CAUSE_CHARACTERS))
                 .replaceAll("\\p{Cntrl}", "?");
     }

@@ -44,6 +44,13 @@ class HandshakeFailureLogTest {
     }
 
     @Test
+    void aRequestWithoutTlsIsNotQuoted() {
+        log.failed("peer", new IOException("not an SSL/TLS record: 474554202f"));
+
+        assertThat(lines).singleElement().asString().endsWith(": not an SSL/TLS record");
+    }
+
+    @Test
     void aCauseIsOneShortLine() {
         log.failed("peer", new IOException("a\nb".repeat(1000)));
 

@@ -1,9 +1,12 @@
 package io.leme.store.ratis.transport;
 
+import io.leme.common.tls.PlainHttp;
 import io.leme.store.base.HandshakeFailureLog;
 import io.leme.store.base.Ticker;
 import io.leme.store.ratis.config.RatisSettings.Address;
 import io.leme.store.ratis.config.RatisSettings.PeerTls;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -123,7 +126,8 @@ public final class PeerTlsHandlers {
     }
 
     /// Has failures reported from the first bytes on. A connection without any is no failure:
-    /// members and load balancers open such to find out whether a port is open.
+    /// members and load balancers open such to find out whether a port is open. An HTTP request
+    /// without TLS is answered before it fails.
     private static final class FirstBytes extends ChannelInboundHandlerAdapter {
         private final SslHandler tls;
         private final Consumer<Throwable> report;
@@ -135,6 +139,10 @@ public final class PeerTlsHandlers {
 
         @Override
         public void channelRead(ChannelHandlerContext context, Object bytes) {
+            Optional<byte[]> response = PlainHttp.responseTo(((ByteBuf) bytes).nioBuffer());
+            if (response.isPresent() && !tls.engine().getUseClientMode()) {
+                var _ = context.writeAndFlush(Unpooled.wrappedBuffer(response.get()));
+            }
             ChannelPipeline pipeline = context.pipeline();
             pipeline.addAfter(pipeline.context(tls).name(), null, new FirstFailure(report))
                     .remove(this);

@@ -1,7 +1,10 @@
 package io.leme.gateway.http.engine;
 
 import com.linecorp.armeria.common.RequestContext;
+import io.leme.common.tls.PlainHttp;
 import io.leme.gateway.config.serving.TlsPolicy;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -19,6 +22,7 @@ import java.net.InetSocketAddress;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -58,6 +62,7 @@ final class TlsTermination {
     /// ready. They are encrypted and sent together, when the event loop has written all of them.
     void install(ChannelPipeline pipeline) {
         pipeline.addFirst(
+                new PlainHttpResponder(),
                 handler(pipeline.channel()),
                 new HandshakeFailureHandler(),
                 new FlushConsolidationHandler(
@@ -109,6 +114,19 @@ final class TlsTermination {
             } else {
                 context.fireExceptionCaught(cause);
             }
+        }
+    }
+
+    /// Answers a request without TLS. The handshake then fails, which closes the connection.
+    private static final class PlainHttpResponder extends ChannelInboundHandlerAdapter {
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object bytes) {
+            Optional<byte[]> response = PlainHttp.responseTo(((ByteBuf) bytes).nioBuffer());
+            if (response.isPresent()) {
+                var _ = context.writeAndFlush(Unpooled.wrappedBuffer(response.get()));
+            }
+            context.pipeline().remove(this);
+            context.fireChannelRead(bytes);
         }
     }
 }
