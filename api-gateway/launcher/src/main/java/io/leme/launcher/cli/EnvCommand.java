@@ -8,7 +8,8 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 
-/// `leme env`: prints shell settings that make `kubectl` and `etcdctl` reach a running `leme up`.
+/// `leme env`: prints shell settings that make `kubectl`, `etcdctl` and `curl` reach a running
+/// `leme up`.
 public final class EnvCommand implements CommandRunner.Command {
     private final PrintStream out;
 
@@ -33,6 +34,8 @@ public final class EnvCommand implements CommandRunner.Command {
         export("ETCDCTL_CACERT", keys.resolve("ca.crt"));
         export("ETCDCTL_CERT", admin.certificate());
         export("ETCDCTL_KEY", admin.key());
+        export("LEME_URL", endpoints.gateway());
+        export("LEME_CURL", data.curlConfig());
     }
 
     private void export(String name, Object value) {

@@ -31,6 +31,7 @@ final class UpBanner {
 
         In another shell:
           eval "$(%s env%s)"
+          curl -K "$LEME_CURL" "$LEME_URL/version"
           kubectl get %s
           etcdctl get /registry/ --prefix --keys-only
 

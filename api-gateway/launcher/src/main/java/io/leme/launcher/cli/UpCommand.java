@@ -121,6 +121,8 @@ public final class UpCommand implements CommandRunner.Command {
                             }));
             owner.accept(closer);
             serve(gateway, settings, progress);
+            new CurlConfig(AdvertisedAddress.of(settings.host()), keys.authority(), keys.admin())
+                    .writeTo(settings.data().curlConfig());
             // Scripts take a new kubeconfig as the sign that requests are served.
             endpoints.writeTo(settings.data());
             kubeconfig.writeTo(settings.data().kubeconfig());

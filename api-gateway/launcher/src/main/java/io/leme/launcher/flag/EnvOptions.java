@@ -25,6 +25,8 @@ final class EnvOptions {
                 """
                 Prints the shell settings that reach a running `leme up`. Use it as
                   eval "$(leme env)"
+                It sets KUBECONFIG for kubectl, ETCDCTL_* for etcdctl, and two variables for
+                  curl -K "$LEME_CURL" "$LEME_URL/version"
                 """,
                 ALL);
     }

@@ -43,6 +43,11 @@ public record UpDataDirectory(Path root) {
         return root.resolve("kubeconfig");
     }
 
+    /// Options for `curl -K`.
+    public Path curlConfig() {
+        return root.resolve("curlrc");
+    }
+
     /// Addresses of the last start, for `leme env`.
     public Path endpoints() {
         return root.resolve("endpoints.properties");
