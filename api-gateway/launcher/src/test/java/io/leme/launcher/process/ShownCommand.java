@@ -12,8 +12,9 @@ import java.util.regex.Pattern;
 
 /// A command in a `console` block of a page, with the output that the page shows below it.
 ///
-/// In the output, `...` stands for anything. A last line `^C` says that the command runs until it
-/// is interrupted. Ages may differ from those shown.
+/// Indented lines directly below a command continue it. In the output, `...` stands for anything. A
+/// last line `^C` says that the command runs until it is interrupted. Ages may differ from those
+/// shown.
 record ShownCommand(String line, List<String> output) {
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```console\n(.*?)^```$");
     private static final Pattern PROMPT = Pattern.compile("(?m)^\\$ ");
@@ -27,8 +28,14 @@ record ShownCommand(String line, List<String> output) {
                 .results()
                 .flatMap(block -> PROMPT.splitAsStream(block.group(1)).skip(1))
                 .map(text -> text.lines().filter(line -> !line.isBlank()).toList())
-                .map(lines -> new ShownCommand(lines.getFirst(), lines.subList(1, lines.size())))
+                .map(ShownCommand::of)
                 .toList();
+    }
+
+    private static ShownCommand of(List<String> lines) {
+        int end = 1 + (int) lines.stream().skip(1).takeWhile(line -> line.startsWith(" ")).count();
+        return new ShownCommand(
+                String.join("\n", lines.subList(0, end)), lines.subList(end, lines.size()));
     }
 
     boolean startsServer() {

@@ -14,15 +14,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/// Runs command lines with bash in one folder, and keeps exported variables from one to the next.
+/// Runs command lines with bash in one folder, and keeps variables from one to the next.
 ///
 /// `./leme` in that folder starts the classes of this test run, so nothing is built. Its servers
-/// listen on free ports, which appear in the output as the default ports that they stand for.
+/// listen on free ports, which appear in commands and output as the default ports that they stand
+/// for.
 final class TutorialShell implements AutoCloseable {
     private static final long LONGEST_MINUTES = 4;
 
     private static final String RUN =
-            ". ./variables; eval \"$1\"; code=$?; export -p > \"$2\"; exit $code";
+            ". ./variables; set -a; eval \"$1\"; code=$?; export -p > \"$2\"; exit $code";
 
     private final int gatewayPort = FreePorts.take();
     private final int clientPort = FreePorts.take();
@@ -78,7 +79,7 @@ final class TutorialShell implements AutoCloseable {
         }
     }
 
-    /// Starts a command whose exported variables later commands get.
+    /// Starts a command whose variables later commands get.
     Job start(String line) throws IOException {
         return start(line, "variables");
     }
@@ -90,7 +91,9 @@ final class TutorialShell implements AutoCloseable {
 
     private Job start(String line, String variablesTo) throws IOException {
         Path output = Files.createTempFile(folder, "command", ".out");
-        var builder = new ProcessBuilder("bash", "-c", RUN, "bash", line, variablesTo);
+        String onOwnPorts =
+                line.replace(":6443", ":" + gatewayPort).replace(":2379", ":" + clientPort);
+        var builder = new ProcessBuilder("bash", "-c", RUN, "bash", onOwnPorts, variablesTo);
         Map<String, String> environment = builder.environment();
         environment.keySet().retainAll(List.of("PATH"));
         environment.put("HOME", folder.toString());

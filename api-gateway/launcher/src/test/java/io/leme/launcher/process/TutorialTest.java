@@ -4,23 +4,70 @@ import static io.leme.fixtures.Eventually.assertEventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.fixtures.Programs;
+import io.leme.launcher.cli.TestStore;
 import io.leme.launcher.process.TutorialShell.Job;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs the commands of `docs/tutorial.md`, and compares what they print with the page.
-@Tag("process")
+/// Runs the examples of the README, the tutorial and the page on REST, and compares what they print
+/// with the page.
 class TutorialTest {
     private static final String TUTORIAL = "docs/tutorial.md";
+    private static final String REST = "docs/rest.md";
 
     @Test
+    @Tag("process")
     void everyCommandPrintsWhatThePageShows(@TempDir Path folder) throws Exception {
         Programs.require("kubectl", "etcdctl");
-        List<ShownCommand> commands = ShownCommand.allOn(TUTORIAL);
+        runPage(TUTORIAL, folder);
+    }
+
+    /// The folder's name has characters that curl's options have to escape.
+    @Test
+    @Tag("process")
+    void everyCallOfCurlPrintsWhatThePageShows(@TempDir Path folder) throws Exception {
+        Programs.require("curl");
+        runPage(REST, Files.createDirectory(folder.resolve("my \"work\":1")));
+    }
+
+    /// So the runs of those pages cover the README too.
+    @Test
+    void theReadmeShowsOnlyCommandsAndOutputOfTheTutorial() throws IOException {
+        List<ShownCommand> tested = new ArrayList<>(ShownCommand.allOn(TUTORIAL));
+        tested.addAll(ShownCommand.allOn(REST));
+
+        assertThat(ShownCommand.allOn("README.md")).isNotEmpty().isSubsetOf(tested);
+    }
+
+    @Test
+    @Tag("server")
+    void theJavaOfTheReadmePrintsWhatItsCommentsSay(@TempDir Path folder) throws Exception {
+        ShownJava example = ShownJava.firstOn("README.md");
+
+        try (var store = new TestStore(folder.resolve("store"))) {
+            assertThat(example.run(store.endpoint(), folder))
+                    .isNotEmpty()
+                    .isEqualTo(example.comments());
+        }
+    }
+
+    @Test
+    void onlyAgesAndOmittedOutputMayDiffer() {
+        var command = new ShownCommand("kubectl get all", List.of("...", "web   3/3   9s", "^C"));
+
+        assertThat(command.shows("NAME\nweb  3/3  2m5s\n")).isTrue();
+        assertThat(command.shows("NAME\nweb  2/3  9s\n")).isFalse();
+        assertThat(command.shows("NAME\nweb  3/3  9s\nWarning: more\n")).isFalse();
+    }
+
+    private static void runPage(String page, Path folder) throws Exception {
+        List<ShownCommand> commands = ShownCommand.allOn(page);
         assertThat(commands).hasSizeGreaterThan(20);
 
         try (var shell = new TutorialShell(folder)) {
@@ -34,23 +81,6 @@ class TutorialTest {
                 }
             }
         }
-    }
-
-    /// So the run of the tutorial covers the README too.
-    @Test
-    void theReadmeShowsOnlyCommandsAndOutputOfTheTutorial() throws IOException {
-        assertThat(ShownCommand.allOn("README.md"))
-                .isNotEmpty()
-                .isSubsetOf(ShownCommand.allOn(TUTORIAL));
-    }
-
-    @Test
-    void onlyAgesAndOmittedOutputMayDiffer() {
-        var command = new ShownCommand("kubectl get all", List.of("...", "web   3/3   9s", "^C"));
-
-        assertThat(command.shows("NAME\nweb  3/3  2m5s\n")).isTrue();
-        assertThat(command.shows("NAME\nweb  2/3  9s\n")).isFalse();
-        assertThat(command.shows("NAME\nweb  3/3  9s\nWarning: more\n")).isFalse();
     }
 
     private static void runClient(TutorialShell shell, ShownCommand command) throws Exception {
