@@ -15,16 +15,10 @@ import io.leme.fixtures.FreePorts;
 import io.leme.launcher.GatewayMain;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.IdentityFiles;
-import io.leme.machinery.pki.PemFiles;
 import io.leme.machinery.pki.PkiDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
-import java.security.SecureRandom;
-import java.time.Clock;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -47,10 +41,10 @@ class KubeApiserverArgumentsTest {
     void prepare() throws IOException {
         etcd = EtcdProcess.start(folder);
         certificates = folder.resolve("pki");
-        PkiDirectory keys = PkiDirectory.open(certificates, Clock.systemUTC(), new SecureRandom());
+        PkiDirectory keys = SharedKeys.in(certificates);
         keys.identity("apiserver", CertificateProfile.server("api", List.of("127.0.0.1")));
         keys.identity("sa-signer", CertificateProfile.client("accounts"));
-        admin = keys.identity("admin", CertificateProfile.person("admin", "system:masters"));
+        admin = keys.identity("admin", SharedKeys.ADMIN);
     }
 
     @AfterEach
@@ -195,12 +189,11 @@ class KubeApiserverArgumentsTest {
                         .start();
     }
 
-    private void writeAccountKeys() throws IOException, GeneralSecurityException {
-        KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
-        generator.initialize(2048);
-        KeyPair pair = generator.generateKeyPair();
-        Files.writeString(file("sa.key"), PemFiles.text(pair.getPrivate()));
-        String encoded = Base64.getMimeEncoder().encodeToString(pair.getPublic().getEncoded());
+    /// Any RSA key will do.
+    private void writeAccountKeys() throws IOException {
+        Files.copy(admin.key(), file("sa.key"));
+        byte[] publicKey = admin.read().certificate().getPublicKey().getEncoded();
+        String encoded = Base64.getMimeEncoder().encodeToString(publicKey);
         Files.writeString(
                 file("sa.pub"),
                 "-----BEGIN PUBLIC KEY-----\n" + encoded + "\n-----END PUBLIC KEY-----\n");

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -55,17 +56,24 @@ class RecordedAnswersTest {
                             "10\\.96\\.\\d+\\.\\d+",
                             "(?<=:)3[0-2]\\d{3}\\b"));
 
-    @Test
-    void theGatewayAnswersAsKubeApiserverDid(TestGateway gateway) throws Exception {
-        compare(FOLDER.resolve("recorded-answers.txt"), gateway);
+    private static TestGateway gateway;
+
+    @BeforeAll
+    static void start(TestGateway own) {
+        gateway = own;
     }
 
     @Test
-    void theGatewayDecodesBodiesAsKubeApiserverDid(TestGateway gateway) throws Exception {
-        compare(FOLDER.resolve("recorded-bodies.txt"), gateway);
+    void theGatewayAnswersAsKubeApiserverDid() throws Exception {
+        compare(FOLDER.resolve("recorded-answers.txt"));
     }
 
-    private static void compare(Path file, TestGateway gateway) throws Exception {
+    @Test
+    void theGatewayDecodesBodiesAsKubeApiserverDid() throws Exception {
+        compare(FOLDER.resolve("recorded-bodies.txt"));
+    }
+
+    private static void compare(Path file) throws Exception {
         String reference = System.getProperty("leme.reference");
         if (reference != null) {
             Files.write(file, answered(file, Files.readString(Path.of(reference))));

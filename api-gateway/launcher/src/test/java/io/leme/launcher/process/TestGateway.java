@@ -26,8 +26,6 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Clock;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -44,8 +42,7 @@ public final class TestGateway implements AutoCloseable {
     private TestGateway(EtcdProcess etcd, PkiDirectory keys, int port, ApiSettings api)
             throws IOException {
         this.etcd = etcd;
-        this.admin =
-                keys.identity("admin", CertificateProfile.person("leme-admin", "system:masters"));
+        this.admin = keys.identity("admin", SharedKeys.ADMIN);
         this.authority = keys.authorityCertificate();
         IdentityFiles identity =
                 keys.identity(
@@ -84,8 +81,7 @@ public final class TestGateway implements AutoCloseable {
     /// @param folder for everything; empty
     /// @param port 0 for any; a restart takes another one then
     public static TestGateway start(Path folder, int port, ApiSettings api) throws IOException {
-        PkiDirectory keys =
-                PkiDirectory.open(folder.resolve("pki"), Clock.systemUTC(), new SecureRandom());
+        PkiDirectory keys = SharedKeys.in(folder.resolve("pki"));
         return new TestGateway(EtcdProcess.start(folder), keys, port, api);
     }
 

@@ -1,6 +1,7 @@
 package io.leme.launcher.process;
 
 import static io.leme.fixtures.Eventually.assertEventually;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
@@ -8,7 +9,12 @@ import io.leme.fixtures.FreePorts;
 import io.leme.fixtures.NotifySocket;
 import io.leme.fixtures.Programs;
 import io.leme.launcher.LemeMain;
+import io.leme.launcher.cli.CommandRunner;
+import io.leme.launcher.cli.EnvCommand;
+import io.leme.launcher.cli.UpCommand;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,13 +23,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `leme up` and `leme env` as processes. [TutorialTest] starts `leme up` again on its data.
-@Tag("process")
+/// `leme up` as a process, and `leme env`. [TutorialTest] starts `leme up` again on its data.
 class UpTest {
     private static final long LONGEST_SECONDS = 240;
 
@@ -35,13 +39,9 @@ class UpTest {
                     "--client-port=" + FreePorts.take(),
                     "--peer-port=" + FreePorts.take());
 
+    private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    private final PrintStream out = new PrintStream(printed, true, UTF_8);
     private NotifySocket systemd;
-
-    @BeforeEach
-    void require() throws IOException {
-        Programs.require("kubectl", "etcdctl");
-        systemd = NotifySocket.open();
-    }
 
     @AfterEach
     void stop() {
@@ -52,7 +52,10 @@ class UpTest {
     }
 
     @Test
+    @Tag("process")
     void oneCommandGivesAStoreAndAGateway() throws Exception {
+        Programs.require("kubectl", "etcdctl");
+        systemd = NotifySocket.open();
         Process first = up("first");
         assertThat(Files.readString(folder.resolve("first.out")))
                 .contains("Leme is ready", "Kubernetes API  https://localhost:", "etcd API")
@@ -89,11 +92,15 @@ class UpTest {
     }
 
     @Test
-    void everythingWrongIsSaidAtOnce() throws Exception {
-        Process process = leme("wrong", "up", "--colour=red", "--client-port=70000", "now");
+    void everythingWrongIsSaidAtOnce() {
+        int code =
+                new CommandRunner("leme up", out)
+                        .run(
+                                new UpCommand(out, out),
+                                List.of("--colour=red", "--client-port=70000", "now"));
 
-        assertThat(process.waitFor()).isEqualTo(2);
-        assertThat(Files.readString(folder.resolve("wrong.err")))
+        assertThat(code).isEqualTo(2);
+        assertThat(printed.toString(UTF_8))
                 .isEqualTo(
                         """
                         leme up: 3 problems:
@@ -105,10 +112,9 @@ class UpTest {
     }
 
     @Test
-    void envNeedsADataDirectory() throws Exception {
-        assertThat(leme("nothing", "env", "--data-dir=" + data()).waitFor()).isEqualTo(1);
-
-        assertThat(Files.readString(folder.resolve("nothing.err")))
+    void envNeedsADataDirectory() {
+        assertThat(runEnv()).isEqualTo(1);
+        assertThat(printed.toString(UTF_8))
                 .startsWith("leme env: " + data() + " is not a data directory of 'leme up'");
     }
 
@@ -131,10 +137,15 @@ class UpTest {
                 .toList();
     }
 
-    private Map<String, String> env() throws Exception {
-        assertThat(leme("env", "env", "--data-dir=" + data()).waitFor()).isZero();
+    private int runEnv() {
+        return new CommandRunner("leme env", out)
+                .run(new EnvCommand(out), List.of("--data-dir=" + data()));
+    }
+
+    private Map<String, String> env() {
+        assertThat(runEnv()).isZero();
         Map<String, String> settings = new HashMap<>();
-        for (String line : Files.readAllLines(folder.resolve("env.out"))) {
+        for (String line : printed.toString(UTF_8).lines().toList()) {
             assertThat(line).matches("export [A-Z_]+='[^']+'");
             String[] parts = line.substring("export ".length()).split("=", 2);
             settings.put(parts[0], parts[1].substring(1, parts[1].length() - 1));

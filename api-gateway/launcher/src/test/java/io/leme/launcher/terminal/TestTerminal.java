@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /// Runs commands in this process, with a home and a working directory of their own.
-final class TestTerminal {
+public final class TestTerminal {
     private final Path folder;
     private final Map<String, String> environment = new HashMap<>();
     private Optional<BufferedReader> keyboard = Optional.empty();
@@ -26,12 +26,12 @@ final class TestTerminal {
     /// What a command printed.
     record Printed(int code, String out, String err) {}
 
-    TestTerminal(Path folder) {
+    public TestTerminal(Path folder) {
         this.folder = folder;
         environment.put("HOME", folder.toString());
     }
 
-    TestTerminal with(String variable, Object value) {
+    public TestTerminal with(String variable, Object value) {
         environment.put(variable, value.toString());
         return this;
     }
@@ -71,7 +71,7 @@ final class TestTerminal {
     }
 
     /// The output of a command that has to succeed.
-    String output(String line) {
+    public String output(String line) {
         Printed printed = run(line);
         assertThat(printed.code()).as("leme %s: %s", line, printed).isZero();
         return printed.out();

@@ -21,13 +21,13 @@ import io.leme.client.watch.WatchListener;
 import io.leme.client.watch.WatchRequest;
 import io.leme.client.watch.Watcher;
 import io.leme.fixtures.FreePorts;
-import io.leme.fixtures.LongTests;
 import io.leme.launcher.LemeMain;
 import io.leme.launcher.process.JavaCommand;
+import io.leme.launcher.process.LemeProcess;
+import io.leme.launcher.process.SharedKeys;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +35,6 @@ import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,18 +78,13 @@ class ClusterCrashTest {
 
     private final int storePort = FreePorts.take();
 
-    private Process server;
+    private LemeProcess server;
     private KubernetesClient client;
     private LemeClient store;
 
-    @BeforeAll
-    static void isLong() {
-        LongTests.require();
-    }
-
     @AfterEach
-    void kill() throws InterruptedException {
-        server.destroyForcibly().waitFor();
+    void kill() {
+        server.kill();
         if (client != null) {
             client.close();
             store.close();
@@ -101,6 +95,7 @@ class ClusterCrashTest {
     @Test
     void noPodIsDoubledAndNoJobRunsTwice() throws Exception {
         var random = new Random(SEED);
+        SharedKeys.in(folder.resolve("data/pki"));
         start();
         client.resource(HOURLY).create();
         for (int life = 0; life < KILLS; life++) {
@@ -209,7 +204,6 @@ class ClusterCrashTest {
 
     private void start() throws IOException {
         Path data = folder.resolve("data");
-        Path output = Files.createTempFile(folder, "up", ".out");
         var builder =
                 new ProcessBuilder(
                         JavaCommand.of(
@@ -221,10 +215,8 @@ class ClusterCrashTest {
                                 "--gateway-port=0",
                                 "--peer-port=0",
                                 "--client-port=" + storePort));
-        // RocksDB unpacks its library there, and a killed process leaves it.
-        builder.environment().put("ROCKSDB_SHAREDLIB_DIR", folder.toString());
-        server = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
-        assertEventually(() -> assertThat(Files.readString(output)).contains("Stop with Ctrl-C."));
+        server = new LemeProcess(builder, folder);
+        server.awaitLog("Stop with Ctrl-C.");
         client =
                 new KubernetesClientBuilder()
                         .withConfig(Config.fromKubeconfig(data.resolve("kubeconfig").toFile()))

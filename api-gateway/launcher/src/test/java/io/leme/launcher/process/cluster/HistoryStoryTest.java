@@ -3,10 +3,10 @@ package io.leme.launcher.process.cluster;
 import static io.leme.fixtures.Eventually.assertEventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.fixtures.LongTests;
 import io.leme.fixtures.Programs;
 import io.leme.launcher.process.Kubectl;
 import io.leme.launcher.process.LinkedRelease;
+import io.leme.launcher.terminal.TestTerminal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// An app is deployed, broken by a second change, found in the history, and brought back, with the
-/// real `kubectl` and the script `leme` as its plugin.
+/// real `kubectl` and the script `leme` as its plugin. The commands that only read run in this JVM.
 @Tag("process")
 class HistoryStoryTest {
     private static final String IMAGE = "spec.template.spec.containers[web].image: ";
@@ -30,10 +30,10 @@ class HistoryStoryTest {
 
     @Test
     void aBrokenDeploymentIsFoundAndUndone(@TempDir Path folder) throws Exception {
-        LongTests.require();
         Programs.require("kubectl");
         LinkedRelease.make(release);
         try (var cluster = UpWithNodes.start(folder)) {
+            var leme = new TestTerminal(folder).with("KUBECONFIG", folder.resolve("kubeconfig"));
             cluster.kubectl("create deployment web --image=web:1 --replicas=2");
             cluster.kubectl("patch deployment web --type=merge -p " + RECREATE);
             cluster.kubectl("rollout status deployment/web");
@@ -51,15 +51,15 @@ class HistoryStoryTest {
                                     "(\\d+)\\.0  Modified  deployment.apps/web  by \\S+"
                                             + " \\(kubectl patch\\)\n +"
                                             + Pattern.quote(IMAGE + "web:1 -> Web:2"))
-                            .matcher(leme(cluster, "log deploy/web"));
+                            .matcher(leme.output("log deploy/web"));
             assertThat(change.find()).isTrue();
             long before = Long.parseLong(change.group(1)) - 1;
 
-            assertThat(leme(cluster, "get pods --at " + before))
+            assertThat(leme.output("get pods --at " + before))
                     .matches("NAME +READY +STATUS .*\n(web-\\S+ +1/1 +Running .*\n){2}");
-            assertThat(leme(cluster, "diff deploy --from " + before))
+            assertThat(leme.output("diff deploy --from " + before))
                     .contains(IMAGE + "web:1 -> Web:2", "status.availableReplicas: 2 -> <none>");
-            assertThat(leme(cluster, "undo deploy/web --yes"))
+            assertThat(plugin(cluster, "undo deploy/web --yes"))
                     .contains(IMAGE + "Web:2 -> web:1")
                     .endsWith("deployment.apps/web reverted\n");
 
@@ -70,7 +70,7 @@ class HistoryStoryTest {
         }
     }
 
-    private String leme(UpWithNodes cluster, String line) throws Exception {
+    private String plugin(UpWithNodes cluster, String line) throws Exception {
         Kubectl.Result result =
                 cluster.client("kubectl")
                         .run(

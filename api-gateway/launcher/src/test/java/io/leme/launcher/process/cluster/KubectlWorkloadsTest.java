@@ -2,7 +2,6 @@ package io.leme.launcher.process.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.fixtures.LongTests;
 import io.leme.fixtures.Programs;
 import java.nio.file.Path;
 import java.util.Map;
@@ -15,7 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 class KubectlWorkloadsTest {
     @Test
     void workloadsOfEachKindEndAsOnARealCluster(@TempDir Path folder) throws Exception {
-        LongTests.require();
         Programs.require("kubectl");
         try (var cluster = UpWithNodes.start(folder)) {
             cluster.tell("workloads.txt", Map.of("schedule", "0 3 * * *", "time-scale", "86400"));

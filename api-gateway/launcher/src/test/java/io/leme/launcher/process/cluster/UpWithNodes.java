@@ -1,6 +1,5 @@
 package io.leme.launcher.process.cluster;
 
-import static io.leme.fixtures.Eventually.eventually;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -10,9 +9,10 @@ import io.leme.launcher.LemeMain;
 import io.leme.launcher.process.JavaCommand;
 import io.leme.launcher.process.Kubectl;
 import io.leme.launcher.process.KubectlStory;
+import io.leme.launcher.process.LemeProcess;
+import io.leme.launcher.process.SharedKeys;
 import io.leme.launcher.process.Transcript;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,11 +26,11 @@ final class UpWithNodes implements AutoCloseable {
             List.of("kube-controller-manager", "kube-scheduler");
 
     private final Path folder;
-    private final Process leme;
+    private final LemeProcess leme;
     private final Kubectl kubectl;
     private final List<Process> real = new ArrayList<>();
 
-    private UpWithNodes(Path folder, Process leme) {
+    private UpWithNodes(Path folder, LemeProcess leme) {
         this.folder = folder;
         this.leme = leme;
         this.kubectl = client(System.getProperty("leme.kubectl", "kubectl"));
@@ -47,13 +47,10 @@ final class UpWithNodes implements AutoCloseable {
                         "--gateway-port=0",
                         "--client-port=0",
                         "--peer-port=0");
-        ProcessBuilder builder = logged(command, folder.resolve("leme.log"));
-        // RocksDB unpacks its library there, and a killed process leaves it.
-        builder.environment()
-                .put("ROCKSDB_SHAREDLIB_DIR", Files.createDirectories(folder).toString());
-        var cluster = new UpWithNodes(folder, builder.start());
+        SharedKeys.in(folder.resolve("data/pki"));
+        var cluster = new UpWithNodes(folder, new LemeProcess(new ProcessBuilder(command), folder));
         try {
-            cluster.awaitLog("Stop with Ctrl-C.");
+            cluster.leme.awaitLog("Stop with Ctrl-C.");
             Files.copy(folder.resolve("data/kubeconfig"), folder.resolve("kubeconfig"));
             return cluster;
         } catch (IOException | AssertionError failure) {
@@ -105,18 +102,21 @@ final class UpWithNodes implements AutoCloseable {
                 "--flex-volume-plugin-dir=" + folder.resolve("plugins"),
                 "--horizontal-pod-autoscaler-sync-period=2s");
         startReal("kube-scheduler");
-        REAL_COMPONENTS.forEach(name -> awaitLog("The built-in " + name + " stands by"));
+        REAL_COMPONENTS.forEach(name -> leme.awaitLog("The built-in " + name + " stands by"));
     }
 
     /// Returns when the leases have expired, and the built-in components work again.
     void killRealComponents() {
         real.forEach(UpWithNodes::kill);
-        REAL_COMPONENTS.forEach(name -> awaitLog("The built-in " + name + " takes over"));
+        REAL_COMPONENTS.forEach(name -> leme.awaitLog("The built-in " + name + " takes over"));
     }
 
     /// The errors and stack traces in the log. Other warnings may only mean a slow machine.
     List<String> complaints() throws IOException {
-        return log().lines().filter(line -> line.matches(".*(ERROR|\tat |Exception).*")).toList();
+        return leme.log()
+                .lines()
+                .filter(line -> line.matches(".*(ERROR|\tat |Exception).*"))
+                .toList();
     }
 
     private void startReal(String program, String... flags) throws IOException {
@@ -124,19 +124,6 @@ final class UpWithNodes implements AutoCloseable {
         command.add("--kubeconfig=" + folder.resolve("data/kubeconfig"));
         command.addAll(List.of(flags));
         real.add(logged(command, folder.resolve(program + ".log")).start());
-    }
-
-    private void awaitLog(String text) {
-        eventually(() -> log().contains(text) || !leme.isAlive());
-        assertThat(log()).contains(text);
-    }
-
-    private String log() {
-        try {
-            return Files.readString(folder.resolve("leme.log"));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     private static ProcessBuilder logged(List<String> command, Path log) {
@@ -150,6 +137,6 @@ final class UpWithNodes implements AutoCloseable {
     @Override
     public void close() {
         real.forEach(UpWithNodes::kill);
-        kill(leme);
+        leme.kill();
     }
 }

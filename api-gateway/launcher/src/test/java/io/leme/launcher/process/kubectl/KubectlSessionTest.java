@@ -3,7 +3,6 @@ package io.leme.launcher.process.kubectl;
 import static io.leme.fixtures.Eventually.assertEventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.fixtures.LongTests;
 import io.leme.fixtures.Programs;
 import io.leme.launcher.process.ApplicationManifest;
 import io.leme.launcher.process.Kubectl;
@@ -47,7 +46,6 @@ class KubectlSessionTest {
 
     @BeforeEach
     void start() throws IOException {
-        LongTests.require();
         Programs.require("etcd", "kubectl");
         for (String program : KubectlVersions.ends()) {
             Path place = folder.resolve(Path.of(program).getFileName() + ".session");
