@@ -2,6 +2,8 @@ package io.leme.store.ratis.config;
 
 import io.leme.store.base.StoreBudget;
 import io.leme.store.ratis.config.RatisSettings.Retention;
+import java.io.File;
+import java.util.List;
 import java.util.Map;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.server.RaftServerConfigKeys;
@@ -73,7 +75,7 @@ public final class RatisProperties {
     /// @param entryBytes the largest entry that Ratis can read and write, until a larger one comes
     ///   ([org.apache.ratis.server.impl.EntrySizeLimits])
     public static RaftProperties of(RatisSettings settings, Retention retention, int entryBytes) {
-        RaftProperties properties = new RaftProperties();
+        RaftProperties properties = new WithDirectory(settings.directory().toFile());
         FIXED.forEach(properties::set);
         properties.setInt(Log.Appender.BUFFER_BYTE_LIMIT_KEY, entryBytes);
         // With what Ratis adds to an entry. The whole buffer is allocated at the start.
@@ -84,7 +86,6 @@ public final class RatisProperties {
                 Math.max(StoreBudget.ofHeap().logQueueBytes(), 2L * entryBytes));
         int election = settings.timing().electionMillis();
         Map.of(
-                        RaftServerConfigKeys.STORAGE_DIR_KEY, settings.directory().toString(),
                         Rpc.TIMEOUT_MIN_KEY, election + "ms",
                         Rpc.TIMEOUT_MAX_KEY, election * 3 / 2 + "ms",
                         Rpc.REQUEST_TIMEOUT_KEY, 2 * election + "ms",
@@ -93,5 +94,21 @@ public final class RatisProperties {
                 .forEach(properties::set);
         properties.set(Log.SEGMENT_SIZE_MAX_KEY, Integer.toString(retention.segmentBytes()));
         return properties;
+    }
+
+    /// Passes the directory as it is. Ratis would split its text at commas, and expand `${name}`.
+    private static final class WithDirectory extends RaftProperties {
+        private final File directory;
+
+        WithDirectory(File directory) {
+            this.directory = directory;
+        }
+
+        @Override
+        public List<File> getFiles(String name, List<File> defaults) {
+            return name.equals(RaftServerConfigKeys.STORAGE_DIR_KEY)
+                    ? List.of(directory)
+                    : super.getFiles(name, defaults);
+        }
     }
 }

@@ -12,6 +12,7 @@ import io.leme.store.storage.Table;
 import io.leme.store.storage.UnknownFormatException;
 import io.leme.store.storage.files.DurableFiles;
 import io.leme.store.storage.rocksdb.ColumnFamilies.Family;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,6 +71,14 @@ public final class RocksBackend implements Backend {
 
     /// Opens the database in the same way, and reports latencies to `latencies`.
     public static RocksBackend open(Path directory, RocksLatencyMetrics latencies) {
+        // JNI has an encoding of its own for these, so RocksDB would look for another directory.
+        if (directory.toString().codePoints().anyMatch(Character::isSupplementaryCodePoint)) {
+            throw new StorageException(
+                    "cannot open the database in " + directory,
+                    new IOException(
+                            "RocksDB takes no character above U+FFFF, such as an emoji;"
+                                    + " name the directory by a symbolic link"));
+        }
         DurableFiles.createDirectories(directory);
         boolean compactsAtOpen = CompactionGuard.hasRoomForAnyCompaction(directory);
         var options = new RocksOptions(RocksSettings.DEFAULT, compactsAtOpen);
