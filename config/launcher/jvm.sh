@@ -32,7 +32,7 @@ add_server_options() {
 
 # jvm MODULE MAIN-CLASS [OPTIONS]: puts the words that start a main class into `words`.
 jvm() {
-  local module=$1 main=$2
+  local module=$1 main=$2 processor_limit='' name
   shift 2
   words=("$JAVA_HOME/bin/java" "@$parts/common.options")
   case $main in
@@ -42,11 +42,19 @@ jvm() {
     *TerminalMain) words+=("@$parts/terminal.options") ;;
   esac
   [[ ! -r $JAVA_HOME/release || $(<"$JAVA_HOME/release") == *'JAVA_VERSION="25'* ]] || words+=("@$parts/later-jdk.options")
+  # Native libraries that are still in their jars are unpacked to be loaded. The folder for temporary
+  # files may forbid that (noexec), but not the one that this script runs from.
+  if [[ -w $home/target ]]; then
+    for name in leme.native.workdir io.netty.native.workdir ZstdTempFolder; do
+      words+=("-D$name=$home/target")
+    done
+  fi
   # The JVM refuses two collectors.
   local collector='-XX:[+]Use(Serial|Parallel|G1|Z|Shenandoah)GC'
   [[ ! ${LEME_JAVA_OPTS:-} =~ $collector ]] || words+=(-XX:-UseSerialGC -XX:-UseParallelGC)
   # shellcheck disable=SC2206 # options are words
   words+=("$@" ${LEME_JAVA_OPTS:-})
+  [[ -z $processor_limit ]] || words+=("-XX:ActiveProcessorCount=$processor_limit")
   words+=(-cp "$(class_path_of "$module")" "$main")
   # glibc would otherwise keep one arena per thread for RocksDB's allocations.
   export MALLOC_ARENA_MAX=${MALLOC_ARENA_MAX:-2}

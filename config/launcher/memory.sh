@@ -1,35 +1,67 @@
 # shellcheck shell=bash
 # Divides the memory of the machine or container among the heap of a server, its network buffers and
-# RocksDB. All sizes are in MB.
+# RocksDB, and bounds its threads. All sizes are in MB.
 
-# find_memory [ROOT]: puts the memory that this process may use into `memory`: that of the machine, or
-# the smallest limit of its control groups (v1 or v2). Where neither can be read, it is plenty.
-# memory.high counts as a limit, because the kernel throttles a group above it until it stands still.
-find_memory() {
-  local root=${1:-} value controllers path folder files file
-  memory=1048576
-  { read -r _ value _ <"$root/proc/meminfo"; } 2>/dev/null || return 0
-  memory=$((value / 1024))
-  [[ -r $root/proc/self/cgroup ]] || return 0
+# for_control_groups ROOT CONTROLLER FUNCTION: calls the function with the folder of this process's control
+# group (v1 or v2), and of each group above it.
+for_control_groups() {
+  local controllers path folder
+  [[ -r $1/proc/self/cgroup ]] || return 0
   while IFS=: read -r _ controllers path; do
     case ,$controllers, in
-      ,,) folder=$root/sys/fs/cgroup files=(memory.max memory.high) ;;
-      *,memory,*) folder=$root/sys/fs/cgroup/memory files=(memory.limit_in_bytes) ;;
+      ,,) folder=$1/sys/fs/cgroup ;;
+      *,"$2",*) folder=$1/sys/fs/cgroup/$2 ;;
       *) continue ;;
     esac
     # A container may know the path of its group on the host only, and sees the group as the root.
     path=${path%/}
     [[ -d $folder$path ]] || path=
     while true; do
-      for file in "${files[@]}"; do
-        value=max
-        { read -r value <"$folder$path/$file"; } 2>/dev/null || true
-        [[ $value == max ]] || ((value / 1048576 >= memory)) || memory=$((value / 1048576))
-      done
+      "$3" "$folder$path"
       [[ -n $path ]] || break
       path=${path%/*}
     done
-  done <"$root/proc/self/cgroup"
+  done <"$1/proc/self/cgroup"
+}
+
+# find_memory [ROOT]: puts the memory that this process may use into `memory`: that of the machine, or
+# the smallest limit of its control groups. Where neither can be read, it is plenty.
+find_memory() {
+  local root=${1:-} value
+  memory=1048576
+  { read -r _ value _ <"$root/proc/meminfo"; } 2>/dev/null || return 0
+  memory=$((value / 1024))
+  for_control_groups "$root" memory apply_memory_limit
+}
+
+# memory.high counts as a limit, because the kernel throttles a group above it until it stands still.
+apply_memory_limit() {
+  local file value
+  for file in memory.max memory.high memory.limit_in_bytes; do
+    value=max
+    { read -r value <"$1/$file"; } 2>/dev/null || true
+    [[ $value == max ]] || ((value / 1048576 >= memory)) || memory=$((value / 1048576))
+  done
+}
+
+# find_processors [ROOT]: puts the number of processors that the JVM would count into `processors`.
+find_processors() {
+  local option
+  processors=$({ OMP_NUM_THREADS='' OMP_THREAD_LIMIT='' nproc || getconf _NPROCESSORS_ONLN; } 2>/dev/null) \
+    || processors=1
+  for_control_groups "${1:-}" cpu apply_processor_quota
+  for option in ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${LEME_JAVA_OPTS:-}; do
+    [[ ! $option =~ ^-XX:ActiveProcessorCount=([1-9][0-9]*)$ ]] || processors=${BASH_REMATCH[1]}
+  done
+}
+
+apply_processor_quota() {
+  local quota=max period=100000
+  {
+    read -r quota period <"$1/cpu.max" \
+      || { read -r quota <"$1/cpu.cfs_quota_us" && read -r period <"$1/cpu.cfs_period_us"; }
+  } 2>/dev/null || true
+  [[ $quota != [1-9]* ]] || ((quota >= processors * period)) || processors=$(((quota + period - 1) / period))
 }
 
 # megabytes NAME SIZE: assigns a size of the JVM's options, such as 2g. Leaves others to the JVM.
@@ -72,9 +104,9 @@ find_own_heap() {
 }
 
 # size_server MAIN-CLASS YOUNG: adds to `words` the sizes that fit into `memory`. YOUNG is the usual
-# limit of the young generation.
+# limit of the young generation. Sets `processor_limit` if there are more processors than fit.
 size_server() {
-  local young=$2 own_heap own_initial own_young heap half rest
+  local young=$2 own_heap own_initial own_young heap half rest processors most
   # Classes, compiled code, compilers, threads, and the pages of programs that are in use.
   local jvm_itself=160
   heap=$((memory * 7 / 16 < 1280 ? memory * 7 / 16 : 1280))
@@ -110,6 +142,13 @@ size_server() {
   if ((gateway && own_initial == 0 && own_young == 0 && heap >= 80)); then
     words+=("-XX:NewSize=$((young / 2))m" -XX:InitialSurvivorRatio=3)
   fi
+
+  # The collector, the compilers, Netty and Leme's own pools all have threads for each processor, whose
+  # stacks and buffers take 8 MB outside the heap.
+  find_processors ''
+  most=$((heap / 160 > 4 ? heap / 160 : 4))
+  ((processors <= most)) || processors=$most processor_limit=$most
+  ((processors <= 2)) || jvm_itself=$((jvm_itself + 8 * (processors - 2)))
 
   # NativeBudget divides the rest among network buffers and RocksDB.
   rest=$((memory - heap - jvm_itself))

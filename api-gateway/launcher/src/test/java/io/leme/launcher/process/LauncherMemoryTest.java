@@ -129,6 +129,41 @@ class LauncherMemoryTest {
         assertThat(bash("find_memory \"$1\" && echo $memory")).isEqualTo(memory);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "8192, machine=64, 8, 6704",
+        "512, machine=64, 4, 112",
+        "8192, machine=64 LEME_JAVA_OPTS=-Xmx4g, 25, 3752",
+        "8192, LEME_JAVA_OPTS=-XX:ActiveProcessorCount=64, 8, 6704",
+        "8192, machine=64 LEME_JAVA_OPTS=-XX:ActiveProcessorCount=2, 2, 6752"
+    })
+    void aServerUsesNoMoreProcessorsThanItsMemoryAffords(
+            int memory, String variables, int processors, int rest) throws Exception {
+        assertThat(words("Leme", memory, variables).lines())
+                .contains("-Dleme.store.nativeMegabytes=" + rest)
+                .filteredOn(word -> word.contains("ActiveProcessorCount"))
+                .endsWith("-XX:ActiveProcessorCount=" + processors);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0::/, cpu.max, 250000 100000, 3",
+        "0::/, cpu.max, max 100000, 64",
+        "'3:cpu,cpuacct:/', cpu/cpu.cfs_quota_us, 100000, 2",
+        "'3:cpu,cpuacct:/', cpu/cpu.cfs_quota_us, -1, 64"
+    })
+    void theProcessorsAreThoseOfTheMachineOrOfTheQuota(
+            String group, String file, String quota, String processors) throws Exception {
+        Files.createDirectories(root.resolve("sys/fs/cgroup/cpu"));
+        Files.createDirectories(root.resolve("proc/self"));
+        Files.writeString(root.resolve("proc/self/cgroup"), group + "\n");
+        Files.writeString(root.resolve("sys/fs/cgroup/cpu/cpu.cfs_period_us"), "50000\n");
+        Files.writeString(root.resolve("sys/fs/cgroup").resolve(file), quota + "\n");
+
+        assertThat(bash("nproc() { echo 64; }; find_processors \"$1\" && echo $processors"))
+                .isEqualTo(processors);
+    }
+
     private String sizes(String main, int memory, String variables) throws Exception {
         return words(main, memory, variables)
                 .lines()
@@ -143,6 +178,8 @@ class LauncherMemoryTest {
                 """
                 say() { echo "$*"; }
                 find_memory() { memory=%d; }
+                nproc() { echo "${machine:-2}"; }
+                for_control_groups() { :; }
                 class_path_of() { :; }
                 home= %s
                 jvm module %sMain

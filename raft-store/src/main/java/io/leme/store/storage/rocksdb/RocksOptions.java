@@ -14,7 +14,6 @@ import org.rocksdb.DBOptions;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.RateLimiter;
-import org.rocksdb.RocksDB;
 import org.rocksdb.WriteBufferManager;
 import org.rocksdb.WriteOptions;
 
@@ -95,7 +94,7 @@ final class RocksOptions implements AutoCloseable {
     /// @param compactsAtOpen false to leave it to the [CompactionGuard] to start compactions
     RocksOptions(RocksSettings settings, boolean compactsAtOpen) {
         this.compactsAtOpen = compactsAtOpen;
-        RocksDB.loadLibrary();
+        RocksLibrary.load();
         writeRate = new RateLimiter(INITIAL_BYTES_PER_SECOND, RATE_PERIOD_MICROS);
         cache = new LRUCache(settings.cacheBytes(), DEFAULT_SHARDS, false, INDEX_CACHE_FRACTION);
         memtables = new WriteBufferManager(settings.memtableBytes(), cache);

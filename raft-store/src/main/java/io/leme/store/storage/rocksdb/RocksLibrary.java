@@ -1,0 +1,68 @@
+package io.leme.store.storage.rocksdb;
+
+import io.leme.store.storage.StorageException;
+import io.leme.store.storage.files.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.rocksdb.NativeLibraryLoader;
+import org.rocksdb.RocksDB;
+import org.rocksdb.util.Environment;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Loads RocksDB's native library. By itself, RocksDB would unpack it into the folder for temporary
+/// files, which may be mounted with `noexec`, and a killed process would leave it there.
+final class RocksLibrary {
+    /// The system property with the folder into which the library is unpacked.
+    private static final String WORK_DIRECTORY = "leme.native.workdir";
+
+    private static final Logger LOG = LoggerFactory.getLogger(RocksLibrary.class);
+
+    private RocksLibrary() {}
+
+    /// @throws StorageException when the library cannot be unpacked or loaded
+    @SuppressWarnings("restricted")
+    static synchronized void load() {
+        if (RocksDB.rocksdbVersion() != null) {
+            return;
+        }
+        if (System.getenv("ROCKSDB_SHAREDLIB_DIR") == null) {
+            try {
+                System.loadLibrary(Environment.getJniLibraryName("rocksdb"));
+            } catch (UnsatisfiedLinkError notUnpacked) {
+                loadFromJar();
+            }
+        }
+        RocksDB.loadLibrary();
+    }
+
+    private static void loadFromJar() {
+        String parent = System.getProperty(WORK_DIRECTORY, System.getProperty("java.io.tmpdir"));
+        try {
+            Path directory = Files.createTempDirectory(Path.of(parent), "leme-native-");
+            try {
+                NativeLibraryLoader.getInstance().loadLibrary(directory.toString());
+            } finally {
+                delete(directory);
+            }
+        } catch (IOException | UnsatisfiedLinkError failure) {
+            throw new StorageException(
+                    """
+                    cannot load RocksDB from %s; if that folder is full, read-only or mounted with \
+                    noexec, name another with LEME_JAVA_OPTS=-D%s=DIR\
+                    """
+                            .formatted(parent, WORK_DIRECTORY),
+                    failure);
+        }
+    }
+
+    private static void delete(Path directory) {
+        try {
+            DurableFiles.deleteTree(directory);
+        } catch (StorageException inUse) {
+            // NFS keeps a file while it is in use.
+            LOG.debug("{} is left as it is", directory, inUse);
+        }
+    }
+}
