@@ -29,6 +29,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The port has no method, so a call that reaches it is answered with UNIMPLEMENTED.
@@ -74,6 +76,7 @@ class PeerTlsHandlersTest {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "listens on 127.0.0.2")
     void aCertificateForAnotherHostIsLogged() throws Exception {
         Address second =
                 listen(
