@@ -53,6 +53,7 @@
     <allow pkg="io.leme.store.tls"/>
     <allow class="io.leme.store.storage.StorageException"/>
     <allow class="io.leme.store.storage.files.DurableFiles"/>
+    <allow class="io.leme.store.storage.files.LogDirectory"/>
     <allow pkg="io.leme.store.config"/>
   </subpackage>
 

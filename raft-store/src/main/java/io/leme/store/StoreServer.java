@@ -29,6 +29,7 @@ import io.leme.store.server.MembershipTasks;
 import io.leme.store.server.PeriodicTasks;
 import io.leme.store.server.RatisSettingsFactory;
 import io.leme.store.server.ServiceFactory;
+import io.leme.store.server.StartCheck;
 import io.leme.store.server.StoreExecutors;
 import io.leme.store.server.archive.MemberArchive;
 import io.leme.store.server.metrics.OperationMetrics;
@@ -36,6 +37,7 @@ import io.leme.store.server.metrics.PeerMetrics;
 import io.leme.store.server.metrics.StoreMetrics;
 import io.leme.store.service.cluster.FormatUpgrade;
 import io.leme.store.service.cluster.RevisionClock;
+import io.leme.store.storage.StorageException;
 import io.leme.store.storage.UnknownFormatException;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import io.leme.store.storage.rocksdb.RocksLatencyMetrics;
@@ -75,6 +77,10 @@ public final class StoreServer implements AutoCloseable {
     private final MemberPorts ports;
     private Supplier<Optional<String>> stalls = Optional::empty;
 
+    /// The data directory, until the peer port is open. A member without data neither stands nor
+    /// votes before that.
+    private Optional<MemberDirectory> beforePeers = Optional.empty();
+
     private StoreServer(StoreSettings settings) {
         this.settings = settings;
         this.tokens =
@@ -93,6 +99,7 @@ public final class StoreServer implements AutoCloseable {
     /// @throws IOException when the log cannot be opened
     public static StoreServer start(StoreSettings settings, FatalErrorHandler halt)
             throws IOException {
+        StartCheck.run(settings);
         StoreServer server = new StoreServer(ClusterBootstrap.resolve(settings));
         try {
             server.open(halt, server.openArchive());
@@ -102,10 +109,19 @@ public final class StoreServer implements AutoCloseable {
             throw new InvalidSettingsException(
                     "--data-dir: %s: %s"
                             .formatted(settings.member().dataDirectory(), later.getMessage()));
+        } catch (StorageException failure) {
+            server.abort();
+            String cause = failure.getCause() == null ? "" : ": " + failure.getCause();
+            throw new IOException(failure.getMessage() + cause, failure);
         } catch (IOException | RuntimeException failure) {
-            server.close();
+            server.abort();
             throw failure;
         }
+    }
+
+    private void abort() {
+        beforePeers.ifPresent(MemberDirectory::discardIfNew);
+        close();
     }
 
     /// Completes when the member accepts clients and was published to the cluster.
@@ -147,25 +163,19 @@ public final class StoreServer implements AutoCloseable {
     private void open(FatalErrorHandler halt, Optional<MemberArchive> archive) throws IOException {
         MemberDirectory directory =
                 resources.add("data directory", MemberDirectory.claim(settings));
+        beforePeers = Optional.of(directory);
         Path root = directory.path();
         MemberDisks disks = MemberDisks.open(root, settings.member().walDirectory());
         ports.forgetEarlierListeners();
         resources.add("threads", threads);
         StoreMetrics storeMetrics = new StoreMetrics(metrics);
-        Applier state = resources.add("state", state(root.resolve("state"), storeMetrics.disk()));
+        Applier state = resources.add("state", state(directory.state(), storeMetrics.disk()));
         WatchHub hub = resources.add("watches", watches(state, halt));
         MemberLeases leases = new MemberLeases(state, settings.cluster().electionTimeout());
         events.join(hub, leases.clock(), leases::load);
         hub.start();
 
-        RatisNode node =
-                resources.add(
-                        "log",
-                        RatisNode.open(
-                                RatisSettingsFactory.of(settings, disks.log()),
-                                state,
-                                halt,
-                                RatisSettingsFactory.retention(settings)));
+        RatisNode node = openLog(disks, state, halt);
         var clock =
                 new RevisionClock(
                         InstantSource.system(),
@@ -203,6 +213,20 @@ public final class StoreServer implements AutoCloseable {
         ports.open(services, node, state);
         publish(membership, proposals, node, upgrade);
         stalls = node::stall;
+    }
+
+    private RatisNode openLog(MemberDisks disks, Applier state, FatalErrorHandler halt)
+            throws IOException {
+        RatisNode node =
+                resources.add(
+                        "log",
+                        RatisNode.open(
+                                RatisSettingsFactory.of(settings, disks.log()),
+                                state,
+                                halt,
+                                RatisSettingsFactory.retention(settings)));
+        beforePeers = Optional.empty();
+        return node;
     }
 
     private Optional<MemberArchive> openArchive() {

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import io.leme.store.config.ClusterSettings.MemberAddress;
 import io.leme.store.storage.StorageException;
 import io.leme.store.storage.files.DurableFiles;
+import io.leme.store.storage.files.LogDirectory;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,6 +14,7 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
@@ -34,13 +36,17 @@ public final class MemberDirectory implements AutoCloseable {
     private static final String MARK = "member.properties";
     private static final String FOUNDER = "founder-";
     private static final String LOCK = "lock";
+    private static final String STATE = "state";
 
     private final Path path;
     private final FileChannel channel;
+    private final boolean isNew;
+    private volatile boolean discarded;
 
-    private MemberDirectory(Path path, FileChannel channel) {
+    private MemberDirectory(Path path, FileChannel channel, boolean isNew) {
         this.path = path;
         this.channel = channel;
+        this.isNew = isNew;
     }
 
     /// Creates or opens the directory of the settings, and locks it.
@@ -51,12 +57,15 @@ public final class MemberDirectory implements AutoCloseable {
         try {
             DurableFiles.createDirectories(path);
             FileChannel channel = lock(path);
+            boolean isNew =
+                    Stream.of(path.resolve(MARK), path.resolve(STATE), LogDirectory.in(path))
+                            .allMatch(file -> Files.notExists(file, LinkOption.NOFOLLOW_LINKS));
             if (!Files.exists(path.resolve(MARK))) {
                 mark(path, settings);
             } else {
                 checkMark(path, settings);
             }
-            return new MemberDirectory(path, channel);
+            return new MemberDirectory(path, channel, isNew);
         } catch (StorageException failure) {
             throw problem("cannot use " + path + ": " + failure.getCause());
         } catch (IOException failure) {
@@ -90,12 +99,35 @@ public final class MemberDirectory implements AutoCloseable {
         return path;
     }
 
+    public Path state() {
+        return path.resolve(STATE);
+    }
+
+    /// Makes [#close] delete the marker, the log and the state, if none of them was there before
+    /// this start. The next start may then have other flags. Must not be called once other members
+    /// could reach this one, because it may have voted or acknowledged entries.
+    public void discardIfNew() {
+        discarded = isNew;
+    }
+
     @Override
     public void close() {
-        try {
-            channel.close();
+        try (channel) {
+            if (discarded && channel.isOpen()) {
+                LogDirectory.delete(path);
+                DurableFiles.deleteTree(state());
+                Files.delete(path.resolve(MARK));
+                DurableFiles.sync(path);
+            }
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
+        }
+    }
+
+    /// @throws InvalidSettingsException when a member runs in the directory, which need not exist
+    public static void requireUnused(Path path) throws IOException {
+        if (Files.isWritable(path.resolve(LOCK))) {
+            lock(path.toAbsolutePath().normalize()).close();
         }
     }
 

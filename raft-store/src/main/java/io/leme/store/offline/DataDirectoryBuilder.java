@@ -22,8 +22,9 @@ public final class DataDirectoryBuilder {
     private static final String RAFT = "raft";
     private static final String PARTIAL = "restore.partial";
 
-    /// The entries that a directory may hold and still count as empty.
-    private static final Set<String> IGNORED = Set.of(PARTIAL, "lost+found");
+    /// The entries that a directory may hold and still count as empty. A start that failed may
+    /// leave its lock file and self-signed certificates.
+    private static final Set<String> IGNORED = Set.of(PARTIAL, "lost+found", "lock", "fixtures");
 
     private final StoreSettings settings;
     private final BackendFactory backends;
@@ -88,6 +89,7 @@ public final class DataDirectoryBuilder {
         } else if (Files.exists(state)) {
             throw new IOException("data-dir \"" + target + "\" has a state already");
         }
+        boolean hadLog = Files.exists(target.resolve(RAFT));
         try {
             StateHash hash = buildState(partial, source, restore);
             DurableFiles.syncTree(partial);
@@ -97,7 +99,11 @@ public final class DataDirectoryBuilder {
             Files.delete(partial);
             return hash;
         } finally {
-            if (!Files.exists(state)) {
+            if (MemberDirectory.owner(target).isEmpty()) {
+                if (!hadLog) {
+                    DurableFiles.deleteTree(target.resolve(RAFT));
+                }
+                DurableFiles.deleteTree(state);
                 DurableFiles.deleteTree(partial);
             }
         }

@@ -1,5 +1,6 @@
 package io.leme.store.rpc;
 
+import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.config.SocketUrl;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
@@ -42,5 +43,11 @@ record ListenSocket(SocketAddress address, List<URI> urls) {
 
     boolean takesPlaintext() {
         return urls.stream().anyMatch(url -> !new SocketUrl(url).isSecure());
+    }
+
+    /// The error for a socket of this flag on which the member cannot listen.
+    InvalidSettingsException unavailable(String flag, Throwable cause) {
+        return new InvalidSettingsException(
+                "%s: cannot listen on %s: %s".formatted(flag, urls, cause.getMessage()));
     }
 }

@@ -2,7 +2,6 @@ package io.leme.store.rpc;
 
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
-import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.config.MemberSettings;
 import io.leme.store.config.MemberSettings.Connections;
 import io.leme.store.config.SocketUrl;
@@ -56,7 +55,7 @@ final class ListenerGroup implements AutoCloseable {
     private final List<Server> servers = new ArrayList<>();
     private final List<ServerChannel> sockets = new CopyOnWriteArrayList<>();
 
-    /// @throws InvalidSettingsException when the certificates cannot be used
+    /// @throws io.leme.store.config.InvalidSettingsException when the certificates cannot be used
     ListenerGroup(MemberSettings member, ByteBufAllocator buffers) {
         this.member = member;
         this.buffers = buffers;
@@ -74,7 +73,7 @@ final class ListenerGroup implements AutoCloseable {
     ///
     /// @param flag names the URLs in errors
     /// @param services adds the services and the protocol negotiator to the server of a socket
-    /// @throws InvalidSettingsException when it cannot listen on one of them
+    /// @throws io.leme.store.config.InvalidSettingsException when it cannot listen on one of them
     List<URI> listen(
             String flag,
             List<URI> urls,
@@ -89,10 +88,8 @@ final class ListenerGroup implements AutoCloseable {
                 server.start();
                 socket.urls().forEach(url -> bound.put(url, bound(url, server.getPort())));
             } catch (IOException failure) {
-                Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
-                throw new InvalidSettingsException(
-                        "%s: cannot listen on %s: %s"
-                                .formatted(flag, socket.urls(), cause.getMessage()));
+                throw socket.unavailable(
+                        flag, Objects.requireNonNullElse(failure.getCause(), failure));
             }
         }
         return urls.stream().map(url -> Objects.requireNonNull(bound.get(url))).toList();

@@ -114,10 +114,7 @@ public final class RatisSettingsFactory {
     /// Leaves out the URLs that no member would connect to. A plaintext port beside one with TLS
     /// lets everybody take part in Raft, so it is opened only while this member advertises one.
     private static PeerListeners listeners(StoreSettings settings) {
-        boolean onlyTls =
-                listensWithTls(settings)
-                        && settings.member().urls().peer().stream()
-                                .allMatch(RatisSettingsFactory::isSecure);
+        boolean onlyTls = usesOnlyTls(settings);
         List<Address> addresses = new ArrayList<>();
         Set<Address> plaintext = new HashSet<>();
         for (URI url : settings.member().urls().listenPeers()) {
@@ -133,6 +130,12 @@ public final class RatisSettingsFactory {
             }
         }
         return new PeerListeners(addresses, settings.member().listeners().reusePort(), plaintext);
+    }
+
+    static boolean usesOnlyTls(StoreSettings settings) {
+        return listensWithTls(settings)
+                && settings.member().urls().peer().stream()
+                        .allMatch(RatisSettingsFactory::isSecure);
     }
 
     static boolean listensWithTls(StoreSettings settings) {

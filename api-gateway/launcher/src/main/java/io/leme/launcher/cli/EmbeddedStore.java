@@ -88,7 +88,6 @@ public final class EmbeddedStore {
                                 archive.timeline());
             }
         } catch (IOException e) {
-            Files.delete(data.backupMarker());
             throw new StartupException("--from: " + e.getMessage(), e);
         }
     }

@@ -22,6 +22,7 @@ import io.leme.gateway.server.access.AuthorizerChain;
 import io.leme.gateway.server.access.EncryptionFile;
 import io.leme.gateway.server.access.WebhookKubeconfig;
 import io.leme.launcher.flag.GatewaySettings;
+import io.leme.launcher.flag.UpSettings;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PemFiles;
 import io.leme.machinery.pki.PkiException;
@@ -54,6 +55,18 @@ public final class NamedFiles {
             checkAdmission(settings.api());
             checkProviders(settings.api());
             checkAuthorization(settings.api().authorization());
+        } catch (PkiException | AccessFileException e) {
+            throw new StartupException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /// The same for `leme up`.
+    static void check(UpSettings settings) {
+        try {
+            checkTokens(settings.tokens());
+            read(settings.gateway().encryption().file(), EncryptionFile::read);
+            checkAudit(settings.gateway().audit());
+            checkAdmission(settings.api());
         } catch (PkiException | AccessFileException e) {
             throw new StartupException(String.valueOf(e.getMessage()), e);
         }

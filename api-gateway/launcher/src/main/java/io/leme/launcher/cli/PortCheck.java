@@ -7,6 +7,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -20,7 +21,12 @@ final class PortCheck {
     /// @throws ConfigException naming each unavailable port and its flag
     static void require(String host, Map<String, Integer> portsByFlag) {
         List<String> problems = new ArrayList<>();
+        Map<Integer, String> flagsByPort = new HashMap<>();
         portsByFlag.forEach((flag, port) -> {
+            String other = flagsByPort.put(port, flag);
+            if (port != 0 && other != null) {
+                problems.add("%s and %s both name port %s".formatted(other, flag, port));
+            }
             try (var socket = new ServerSocket()) {
                 socket.setReuseAddress(true);
                 socket.bind(new InetSocketAddress(InetAddress.getByName(host), port));

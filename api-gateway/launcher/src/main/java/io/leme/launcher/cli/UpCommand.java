@@ -81,13 +81,11 @@ public final class UpCommand implements CommandRunner.Command {
         try (var progress = new StartupProgress(progressTo, systemd, "making keys")) {
             // The schemas load in parallel with key generation and the start of the store.
             var schemas = CompletableFuture.supplyAsync(GatewayServer::schemas);
-            NamedFiles.checkTokens(given.tokens());
+            NamedFiles.check(given);
             Optional<AdminToken> token =
                     given.inMemory() ? Optional.of(AdminToken.create()) : Optional.empty();
             UpSettings settings = token.isPresent() ? inMemory(given, token.get(), closer) : given;
-            AtomicFiles.createFolder(settings.data().root());
-            closer.add(DirectoryLock.acquire(settings.data().lock()));
-            PortCheck.require(settings.host(), ports(settings));
+            FirstStart first = claim(settings, closer);
             PkiDirectory folder =
                     PkiDirectory.open(
                             settings.data().keys(), Clock.systemUTC(), new SecureRandom());
@@ -102,7 +100,7 @@ public final class UpCommand implements CommandRunner.Command {
             var gateway =
                     GatewayServer.open(
                             gateway(settings, folder, keys, proxy, store), schemas.join());
-            closer.add(gateway);
+            first.watch(closer.add(gateway));
 
             var endpoints =
                     new UpEndpoints(
@@ -133,6 +131,14 @@ public final class UpCommand implements CommandRunner.Command {
             closer.close();
             throw e;
         }
+    }
+
+    /// Locks the data directory, and checks the ports.
+    private static FirstStart claim(UpSettings settings, Closer closer) throws IOException {
+        AtomicFiles.createFolder(settings.data().root());
+        closer.add(DirectoryLock.acquire(settings.data().lock()));
+        PortCheck.require(settings.host(), ports(settings));
+        return closer.add(FirstStart.in(settings.data()));
     }
 
     private static StoreServer startStore(

@@ -4,7 +4,9 @@ import io.leme.gateway.config.serving.KeyPairFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /// The directory of `--cert-dir`, where kube-apiserver keeps its certificate. A generated
@@ -21,7 +23,17 @@ public record CertificateDirectory(Path root) {
     }
 
     /// Links a generated certificate and its key, unless that has been done.
+    ///
+    /// @throws CommandLineException if that would replace a file
     public void link(KeyPairFiles generated) {
+        for (Path file : List.of(certificate(), key())) {
+            if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
+                throw new CommandLineException(
+                        List.of(
+                                "--cert-dir: %s is not part of a pair that can be read"
+                                        .formatted(file)));
+            }
+        }
         try {
             Files.createDirectories(root);
             link(certificate(), generated.certificate());

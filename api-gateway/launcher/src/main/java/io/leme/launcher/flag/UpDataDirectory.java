@@ -1,5 +1,6 @@
 package io.leme.launcher.flag;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -36,6 +37,11 @@ public record UpDataDirectory(Path root) {
     /// Exists if the store was made from a backup.
     public Path backupMarker() {
         return root.resolve("from-backup");
+    }
+
+    /// Whether there is a store that was made from a backup.
+    boolean holdsBackup() {
+        return Files.exists(backupMarker()) && Files.exists(store());
     }
 
     /// Kubeconfig for `kubectl`.

@@ -11,7 +11,6 @@ import io.leme.launcher.flag.option.Option;
 import io.leme.launcher.flag.option.OptionHelpText;
 import io.leme.launcher.flag.option.OptionValues;
 import io.leme.simulation.config.SimulationSettings;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -129,7 +128,10 @@ final class UpOptions {
         Optional<UpBackup> from = FromOptions.backup(values, checks);
         inMemory |= from.isPresent() && directory.isEmpty();
         UpDataDirectory data = UpDataDirectory.at(directory);
-        boolean backup = from.isPresent() || (!inMemory && Files.exists(data.backupMarker()));
+        boolean backup = from.isPresent() || (!inMemory && data.holdsBackup());
+        if (data.root().toString().contains(":")) {
+            notices.add("KUBECONFIG can't name a path with a colon: give kubectl --kubeconfig");
+        }
         Optional<SimulationSettings> cluster =
                 SimulationOptions.settings(values, checks.problems());
         EncryptionSettings encryption = EncryptionOptions.settings(values, checks, notices);

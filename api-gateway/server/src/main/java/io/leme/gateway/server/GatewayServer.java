@@ -67,6 +67,7 @@ public final class GatewayServer implements AutoCloseable {
 
     private volatile @Nullable Thread starting;
     private final AtomicBoolean ready = new AtomicBoolean();
+    private volatile boolean servesApi;
     private volatile boolean closed;
 
     private GatewayServer(
@@ -220,6 +221,7 @@ public final class GatewayServer implements AutoCloseable {
             chain = snapshots.gated(chain);
         }
         checks.attach(api);
+        servesApi = true;
         handler.set(FrontProxyHandler.around(chain, settings.trust().proxyHeaders()));
 
         api.awaitReady();
@@ -304,6 +306,11 @@ public final class GatewayServer implements AutoCloseable {
     /// console.
     public Optional<String> consoleLink(User user) {
         return console.map(each -> each.link(user));
+    }
+
+    /// Whether the port has ever passed requests on to the API.
+    public boolean hasServed() {
+        return servesApi;
     }
 
     /// The address that the gateway listens on.

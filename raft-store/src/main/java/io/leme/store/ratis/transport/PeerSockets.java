@@ -7,6 +7,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.ServerChannel;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.nio.NioChannelOption;
@@ -64,6 +65,10 @@ public final class PeerSockets implements AutoCloseable {
             int port = ((InetSocketAddress) binding.channel().localAddress()).getPort();
             sockets.bound.add(new Address(address.host(), port));
         }
+        // Only now, because a member whose first start fails forgets what it has answered.
+        sockets.channels.stream()
+                .filter(ServerChannel.class::isInstance)
+                .forEach(socket -> socket.config().setAutoRead(true));
         return sockets;
     }
 
@@ -75,6 +80,7 @@ public final class PeerSockets implements AutoCloseable {
         return bootstrap
                 .group(loop.netty())
                 .channelFactory(NioServerSocketChannel::new)
+                .option(ChannelOption.AUTO_READ, false)
                 .childOption(ChannelOption.ALLOCATOR, loop.buffers())
                 .childHandler(
                         new ChannelInitializer<>() {

@@ -54,6 +54,15 @@ public final class LogDirectory {
         return log.home;
     }
 
+    /// Deletes the log of a locked data directory, wherever it is.
+    public static void delete(Path dataDirectory) throws IOException {
+        Path home = in(dataDirectory);
+        if (Files.exists(home)) {
+            DurableFiles.deleteTree(home.toRealPath());
+        }
+        Files.deleteIfExists(home);
+    }
+
     private void placeIn(Path walDirectory) throws IOException {
         DurableFiles.createDirectories(walDirectory);
         Path target = walDirectory.resolve(NAME);

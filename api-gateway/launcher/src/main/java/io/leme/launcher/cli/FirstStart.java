@@ -1,0 +1,56 @@
+package io.leme.launcher.cli;
+
+import io.leme.gateway.server.GatewayServer;
+import io.leme.launcher.flag.UpDataDirectory;
+import io.leme.store.storage.files.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/// Takes back what the first start of `leme up` has decided for later ones, if it ends before it
+/// serves: the store, whether that is a backup, and whether secrets are encrypted. Certificates
+/// stay, because each start issues those that it needs.
+final class FirstStart implements AutoCloseable {
+    private final List<Path> created;
+    private volatile BooleanSupplier served = () -> false;
+
+    private FirstStart(List<Path> created) {
+        this.created = created;
+    }
+
+    /// Has no effect on a directory that has a store.
+    ///
+    /// @param data stays locked until the result is closed
+    static FirstStart in(UpDataDirectory data) throws IOException {
+        if (!isAbsent(data.store())) {
+            return new FirstStart(List.of());
+        }
+        // A start that was killed while it read a backup has left it.
+        Files.deleteIfExists(data.backupMarker());
+        return new FirstStart(
+                Stream.of(data.store(), data.backupMarker(), data.encryption())
+                        .filter(FirstStart::isAbsent)
+                        .toList());
+    }
+
+    private static boolean isAbsent(Path file) {
+        return Files.notExists(file, LinkOption.NOFOLLOW_LINKS);
+    }
+
+    /// Nothing is taken back once clients could write through this gateway.
+    void watch(GatewayServer gateway) {
+        served = gateway::hasServed;
+    }
+
+    /// Has to be called after the store is closed.
+    @Override
+    public void close() {
+        if (!served.getAsBoolean()) {
+            created.forEach(DurableFiles::deleteTree);
+        }
+    }
+}
