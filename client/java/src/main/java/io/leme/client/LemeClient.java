@@ -17,7 +17,7 @@ public interface LemeClient extends AutoCloseable {
     }
 
     /// Builds a client from the variables that `leme env` sets: see
-    /// [LemeClientBuilder#environment].
+    /// [LemeClientBuilder#environment]. In the store of `leme up` it may only read and watch.
     ///
     /// @throws IllegalArgumentException if `ETCDCTL_ENDPOINTS` is not set, or a variable is invalid
     static LemeClient fromEnvironment() {

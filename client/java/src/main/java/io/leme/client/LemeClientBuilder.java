@@ -9,11 +9,13 @@ import io.leme.client.config.Timing;
 import io.leme.client.config.TlsMaterial;
 import io.leme.client.config.UserPassword;
 import io.leme.client.grpc.Connection;
+import io.leme.client.kv.ByteSequence;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Builds a [LemeClient]. Only the endpoints are required.
@@ -29,6 +31,7 @@ public final class LemeClientBuilder {
     private @Nullable Executor executor;
     private @Nullable UserPassword user;
     private @Nullable CallObserver observer;
+    private ByteSequence namespace = ByteSequence.empty();
     private boolean environmentRead;
 
     LemeClientBuilder() {}
@@ -74,6 +77,14 @@ public final class LemeClientBuilder {
     /// Sets a user of the store. The client renews its token when it expires.
     public LemeClientBuilder user(String name, String password) {
         user = new UserPassword(name, password);
+        return this;
+    }
+
+    /// Confines the client to the keys with this prefix, which it adds to requests and removes from
+    /// results. Permissions and [LemeClient#top] keep the whole keys, and revisions, leases and
+    /// compaction stay those of the whole store.
+    public LemeClientBuilder namespace(ByteSequence prefix) {
+        namespace = prefix;
         return this;
     }
 
@@ -128,6 +139,10 @@ public final class LemeClientBuilder {
     ///
     /// @throws IllegalArgumentException if there is no endpoint, or TLS files can't be read
     public LemeClient build() {
+        return build(System::nanoTime);
+    }
+
+    LemeClient build(LongSupplier nanoTime) {
         if (environmentRead && endpoints.isEmpty()) {
             throw new IllegalArgumentException(
                     "ETCDCTL_ENDPOINTS is not set; for `leme up`, run: eval \"$(leme env)\"");
@@ -143,6 +158,8 @@ public final class LemeClientBuilder {
                                 watchBufferBytes,
                                 executor,
                                 user,
-                                observer)));
+                                observer,
+                                namespace),
+                        nanoTime));
     }
 }

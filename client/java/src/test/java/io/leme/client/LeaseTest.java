@@ -7,24 +7,19 @@ import io.grpc.Status;
 import io.leme.client.error.ErrorReason;
 import io.leme.client.error.StoreException;
 import io.leme.client.fake.RecordedLease;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Lease renewals against a server that drops streams, forgets leases or stops responding.
-@Tag("slow")
 class LeaseTest extends ClientTestBase {
-    /// Time to live in seconds. The client renews such a lease every second.
-    private static final int SHORT_TTL = 3;
-
     private final RecordedLease listener = new RecordedLease();
 
     @Test
     void aLeaseIsRenewedRepeatedly() throws Exception {
-        etcd.lease().ttl(6);
         client.leases().keepAlive(7, listener);
 
         for (int i = 0; i < 3; i++) {
-            assertThat(listener.next()).isEqualTo("renewed 6");
+            assertThat(listener.next()).isEqualTo("renewed 600");
+            clock.skipSeconds(200);
         }
         assertThat(etcd.lease().streams()).isEqualTo(1);
     }
@@ -53,22 +48,22 @@ class LeaseTest extends ClientTestBase {
 
     @Test
     void aLeaseUnknownToTheServerIsLost() throws Exception {
-        etcd.lease().ttl(SHORT_TTL);
         client.leases().keepAlive(7, listener);
-        assertThat(listener.next()).isEqualTo("renewed " + SHORT_TTL);
+        assertThat(listener.next()).isEqualTo("renewed 600");
 
         etcd.lease().ttl(0);
+        clock.skipSeconds(200);
 
         assertThat(listener.nextAfterRenewals()).isEqualTo("lost NOT_FOUND");
     }
 
     @Test
     void aLeaseWithoutResponsesIsLostAfterItsTimeToLive() throws Exception {
-        etcd.lease().ttl(SHORT_TTL);
         client.leases().keepAlive(7, listener);
-        assertThat(listener.next()).isEqualTo("renewed " + SHORT_TTL);
+        assertThat(listener.next()).isEqualTo("renewed 600");
 
         etcd.lease().stopResponding();
+        clock.skipSeconds(600);
 
         assertThat(listener.nextAfterRenewals()).isEqualTo("lost DEADLINE_EXCEEDED");
     }

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Watch listeners that are slow, throw exceptions, or close their watcher.
-@Tag("slow")
 class ListenerTest extends WatcherTestBase {
     @Test
     void closeDropsPendingEvents() throws Exception {
@@ -52,6 +51,7 @@ class ListenerTest extends WatcherTestBase {
     }
 
     @Test
+    @Tag("slow")
     void aSlowListenerPausesTheServerAndMissesNoEvent() throws Exception {
         String value = "x".repeat(10_000);
         for (int i = 0; i < 2_000; i++) {

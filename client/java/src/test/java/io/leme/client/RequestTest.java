@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.leme.client.config.CallObserver;
 import io.leme.client.config.EndpointPolicy;
 import io.leme.client.error.ErrorCode;
 import io.leme.client.error.ErrorFamily;
@@ -24,6 +25,7 @@ import io.leme.client.maintenance.EndpointHealth;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -323,5 +325,24 @@ final class RequestTest {
 
     private static StoreException failureOf(Runnable request) {
         return catchThrowableOfType(StoreException.class, request::run);
+    }
+
+    @Test
+    void aLinkageErrorInARetryEndsTheRequest() {
+        first.faults().unavailable(1, "etcdserver: no leader");
+        AtomicInteger attempts = new AtomicInteger();
+        CallObserver failsLater =
+                (method, endpoint) -> {
+                    if (attempts.incrementAndGet() > 1) {
+                        throw new NoClassDefFoundError("io/netty/Missing");
+                    }
+                    return code -> {};
+                };
+
+        try (LemeClient unlinked = builder().observer(failsLater).build()) {
+            assertThatThrownBy(() -> unlinked.kv().get(A))
+                    .hasMessageContainingAll("class path", "io/netty/Missing", "BROKEN");
+        }
+        assertThat(attempts).hasValue(2);
     }
 }

@@ -1,5 +1,6 @@
 package io.leme.client;
 
+import static io.leme.fixtures.Eventually.assertEventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -74,6 +76,7 @@ final class TlsTest {
     }
 
     @Test
+    @Tag("slow")
     void aClientWithoutACertificateIsRejected() {
         try (LemeClient client = client(TlsMaterial.trusting(authority.authority()))) {
             assertThatThrownBy(() -> client.kv().get(A))
@@ -85,6 +88,7 @@ final class TlsTest {
     }
 
     @Test
+    @Tag("slow")
     void aServerOfAnUntrustedAuthorityIsRejected() throws IOException {
         Path elsewhere = Files.createDirectory(folder.resolve("elsewhere"));
         Certificates other = new Certificates(elsewhere, "other");
@@ -129,6 +133,41 @@ final class TlsTest {
                         .requestTimeout(Duration.ofMinutes(4))
                         .build()) {
             assertThat(client.kv().put(A, A).revision()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void plainTextToThePortIsNamedAsTheCause() {
+        assertFailsWith(etcd.endpoint(), ".*sent plain text.*expects TLS: use https://");
+    }
+
+    @Test
+    void tlsToAPlainPortIsNamedAsTheCause() throws Exception {
+        try (FakeEtcd plain = FakeEtcd.start(new FakeStore())) {
+            assertFailsWith(plain.endpoint().replace("http", "https"), ".*use http://");
+        }
+    }
+
+    @Test
+    void aClosedPortIsNotTakenForOneWithTls() throws InterruptedException {
+        etcd.kill();
+
+        assertFailsWith(etcd.endpoint(), "(?!.*TLS).*io exception.*");
+    }
+
+    /// Repeats the request, because its timeout may expire before the client has connected.
+    private static void assertFailsWith(String endpoint, String pattern) {
+        try (LemeClient client =
+                LemeClient.builder()
+                        .endpoints(endpoint)
+                        .requestTimeout(Duration.ofMillis(100))
+                        .build()) {
+            assertEventually(() ->
+                    assertThatThrownBy(() -> client.kv().put(A, A))
+                            .isInstanceOfSatisfying(
+                                    StoreException.class,
+                                    failure ->
+                                            assertThat(failure.text()).matches("(?s)" + pattern)));
         }
     }
 }

@@ -14,11 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Watchers against a server that drops streams, repeats responses, refuses watchers or is down.
-@Tag("slow")
 class WatchTest extends WatcherTestBase {
     @Test
     void newEventsArriveInOrder() throws Exception {

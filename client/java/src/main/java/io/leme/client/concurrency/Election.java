@@ -1,10 +1,13 @@
 package io.leme.client.concurrency;
 
 import io.leme.client.concurrency.KeyQueue.Place;
+import io.leme.client.error.StoreException;
 import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.KeyRange;
 import io.leme.client.kv.KeyValue;
+import io.leme.client.watch.Watcher;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// Chooses one leader among all who stand for election, and tells the others who it is.
 public final class Election {
@@ -28,7 +31,20 @@ public final class Election {
         return queue.owner();
     }
 
-    /// The keys of all who stand for election, to watch them for changes of leadership.
+    /// Reports the present [#leader], and then each change of it or of its value, until the watcher
+    /// is closed. It outlives the session. Leaders whose whole term was compacted during an outage
+    /// are left out.
+    ///
+    /// @param onError receives the error that ends the watcher
+    public Watcher observe(
+            Consumer<Optional<KeyValue>> onLeader, Consumer<StoreException> onError) {
+        return queue.session()
+                .client()
+                .watches()
+                .listAndWatch(keys(), new LeaderListener(onLeader, onError));
+    }
+
+    /// The keys of all who stand for election.
     public KeyRange keys() {
         return queue.keys();
     }

@@ -1,5 +1,6 @@
 package io.leme.client.config;
 
+import io.leme.client.kv.ByteSequence;
 import java.util.List;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// @param executor completes futures and calls listeners; null for threads of the client's own
 /// @param user whose password authenticates the client; null for none
 /// @param observer is told about all calls; null for none
+/// @param namespace the prefix of all keys in the store; empty for none
 public record ClientSettings(
         List<Endpoint> endpoints,
         @Nullable TlsMaterial tls,
@@ -23,7 +25,8 @@ public record ClientSettings(
         long watchBufferBytes,
         @Nullable Executor executor,
         @Nullable UserPassword user,
-        @Nullable CallObserver observer) {
+        @Nullable CallObserver observer,
+        ByteSequence namespace) {
     public ClientSettings {
         endpoints = List.copyOf(endpoints);
         if (endpoints.isEmpty()) {
@@ -37,7 +40,31 @@ public record ClientSettings(
         }
     }
 
-    /// Settings without user and observer.
+    /// Settings without a namespace.
+    public ClientSettings(
+            List<Endpoint> endpoints,
+            @Nullable TlsMaterial tls,
+            Timing timing,
+            EndpointPolicy policy,
+            String userAgent,
+            long watchBufferBytes,
+            @Nullable Executor executor,
+            @Nullable UserPassword user,
+            @Nullable CallObserver observer) {
+        this(
+                endpoints,
+                tls,
+                timing,
+                policy,
+                userAgent,
+                watchBufferBytes,
+                executor,
+                user,
+                observer,
+                ByteSequence.empty());
+    }
+
+    /// Settings without user, observer and namespace.
     public ClientSettings(
             List<Endpoint> endpoints,
             @Nullable TlsMaterial tls,

@@ -14,7 +14,7 @@ public enum ErrorFamily {
     /// applied, or never. The client has not sent it again. Read the key before deciding.
     UNKNOWN_OUTCOME,
 
-    /// Neither waiting nor another request helps: the client is closed, or the cluster reports
-    /// corrupt data.
+    /// Neither waiting nor another request helps: the client is closed, its libraries do not fit
+    /// together, or the cluster reports corrupt data.
     BROKEN
 }

@@ -13,6 +13,7 @@ import io.leme.client.maintenance.Cluster;
 import io.leme.client.maintenance.Maintenance;
 import io.leme.client.top.Top;
 import io.leme.client.watch.Watches;
+import java.util.function.LongSupplier;
 
 /// Creates, connects and closes the parts of one client.
 public final class Connection implements AutoCloseable {
@@ -28,17 +29,17 @@ public final class Connection implements AutoCloseable {
     private Connection(ClientSettings settings, ClientContext context) {
         this.context = context;
         this.calls = new UnaryCalls(context, settings.timing().requestTimeout());
-        this.watches = new GrpcWatches(context, settings.watchBufferBytes());
-        this.leases = new GrpcLeases(calls, new KeepAliveStream(context, calls.requestTimeout()));
         this.kv = new GrpcKv(calls);
+        this.watches = new GrpcWatches(context, kv, settings.watchBufferBytes());
+        this.leases = new GrpcLeases(calls, new KeepAliveStream(context, calls.requestTimeout()));
         this.maintenance = new GrpcMaintenance(calls);
         this.cluster = new GrpcCluster(calls);
         this.auth = new GrpcAuth(calls);
     }
 
     /// @throws IllegalArgumentException if TLS files can't be read
-    public static Connection open(ClientSettings settings) {
-        return new Connection(settings, ClientContext.open(settings));
+    public static Connection open(ClientSettings settings, LongSupplier nanoTime) {
+        return new Connection(settings, ClientContext.open(settings, nanoTime));
     }
 
     public Kv kv() {

@@ -2,6 +2,7 @@ package io.leme.client.watch;
 
 import io.leme.client.error.StoreException;
 import io.leme.client.kv.KeyRange;
+import java.util.concurrent.Flow;
 import java.util.function.Consumer;
 
 /// Starts watchers.
@@ -22,5 +23,19 @@ public interface Watches {
     default Watcher watch(
             WatchRequest request, Consumer<WatchEvent> onEvent, Consumer<StoreException> onError) {
         return watch(request, new LambdaListener(request.keys(), onEvent, onError));
+    }
+
+    /// The events as a publisher. Each subscription starts a watcher on a stream of its own, which
+    /// is not read while the subscriber has no demand and the watcher's buffer is full. It fails
+    /// with a [StoreException], such as `COMPACTED`, and completes when the client is closed.
+    default Flow.Publisher<WatchEvent> publisher(WatchRequest request) {
+        throw new UnsupportedOperationException("this client does not publish events");
+    }
+
+    /// Reads keys and then watches them, without a gap. If changes were compacted before they could
+    /// be delivered, it reads the keys again. [Watcher#created] completes with the revision of the
+    /// first list, after the listener has received it.
+    default Watcher listAndWatch(KeyRange keys, ListWatchListener listener) {
+        throw new UnsupportedOperationException("this client does not list and watch");
     }
 }

@@ -2,6 +2,7 @@ package io.leme.client.fake;
 
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import io.leme.wire.kv.KeyValue;
 import io.leme.wire.rpc.DeleteRangeRequest;
 import io.leme.wire.rpc.DeleteRangeResponse;
 import io.leme.wire.rpc.KVGrpc;
@@ -11,8 +12,9 @@ import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RangeResponse;
 import io.leme.wire.rpc.TxnRequest;
 import io.leme.wire.rpc.TxnResponse;
+import java.util.List;
 
-/// KV service for single keys. Transactions succeed and change nothing.
+/// KV service that writes single keys. Transactions succeed and change nothing.
 final class FakeKv extends KVGrpc.KVImplBase {
     private final FakeStore store;
     private final Faults faults;
@@ -36,8 +38,16 @@ final class FakeKv extends KVGrpc.KVImplBase {
             return;
         }
         RangeResponse.Builder found = RangeResponse.newBuilder().setHeader(store.header());
-        store.get(request.getKey().toStringUtf8()).ifPresent(found::addKvs);
-        faults.answer(client, found.setCount(found.getKvsCount()).build());
+        List<KeyValue> all =
+                store.range(
+                        request.getKey().toStringUtf8(),
+                        request.getRangeEnd().toStringUtf8(),
+                        request.getRevision());
+        all.stream()
+                .limit(request.getLimit() == 0 ? all.size() : request.getLimit())
+                .forEach(found::addKvs);
+        found.setMore(found.getKvsCount() < all.size());
+        faults.answer(client, found.setCount(all.size()).build());
     }
 
     @Override

@@ -7,7 +7,6 @@ import io.leme.wire.kv.KeyValue;
 import io.leme.wire.rpc.ResponseHeader;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -66,8 +65,17 @@ public final class FakeStore {
         return compacted;
     }
 
-    synchronized Optional<KeyValue> get(String key) {
-        return Optional.ofNullable(keys.get(key));
+    /// The keys of a range as they were at a revision; 0 for the latest.
+    synchronized List<KeyValue> range(String start, String end, long at) {
+        TreeMap<String, KeyValue> then = new TreeMap<>();
+        for (Event event : history) {
+            if (at == 0 || event.getKv().getModRevision() <= at) {
+                then.compute(
+                        event.getKv().getKey().toStringUtf8(),
+                        (key, old) -> event.getType() == EventType.PUT ? event.getKv() : null);
+            }
+        }
+        return List.copyOf(then.subMap(start, end.isEmpty() ? start + '\0' : end).values());
     }
 
     /// Events of the keys with a prefix, from a revision on.

@@ -3,6 +3,8 @@ package io.leme.client.fake;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.client.error.StoreException;
+import io.leme.client.kv.KeyValue;
+import io.leme.client.watch.ListWatchListener;
 import io.leme.client.watch.WatchBatch;
 import io.leme.client.watch.WatchEvent;
 import io.leme.client.watch.WatchListener;
@@ -13,8 +15,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /// Records the calls to a watch listener as text, one line each: `put a=1@2`, `del a@3`, `progress
-/// 4`, `compacted 5`, `error CODE text`, `disconnected`, `closed`.
-public final class RecordedWatch implements WatchListener {
+/// 4`, `compacted 5`, `error CODE text`, `disconnected`, `closed`, `list [a, b]@6`.
+public final class RecordedWatch implements WatchListener, ListWatchListener {
     private static final long TIMEOUT_SECONDS = 240;
 
     private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
@@ -35,6 +37,11 @@ public final class RecordedWatch implements WatchListener {
             case PUT -> "put " + key + "=" + event.kv().value().toUtf8() + "@" + revision;
             case DELETE -> "del " + key + "@" + revision;
         };
+    }
+
+    @Override
+    public void onList(List<KeyValue> kvs, long revision) {
+        lines.add("list " + kvs.stream().map(KeyValue::key).toList() + "@" + revision);
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.leme.client.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.leme.client.LemeClient;
 import io.leme.client.concurrency.DistributedLock;
 import io.leme.client.concurrency.Election;
 import io.leme.client.concurrency.Leadership;
@@ -17,10 +16,7 @@ import io.leme.client.kv.KeyValue;
 import io.leme.client.kv.Operation;
 import io.leme.client.kv.RangeOptions;
 import io.leme.client.kv.Txn;
-import io.leme.fixtures.EtcdProcess;
 import io.leme.fixtures.Eventually;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,35 +25,19 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 @Tag("process")
-final class ConcurrencyTest {
+final class ConcurrencyTest extends SharedEtcdTestBase {
     private static final long TTL_SECONDS = 60;
     private static final ByteSequence COUNTER = ByteSequence.utf8("counter");
 
-    @TempDir private Path directory;
-    private EtcdProcess etcd;
-    private LemeClient client;
-    private ExecutorService threads;
-
-    @BeforeEach
-    void start() throws IOException {
-        etcd = EtcdProcess.start(directory);
-        client = LemeClient.builder().endpoints(etcd.endpoint()).build();
-        threads = Executors.newCachedThreadPool();
-    }
+    private final ExecutorService threads = Executors.newCachedThreadPool();
 
     @AfterEach
-    void stop() throws InterruptedException {
-        if (client != null) {
-            threads.shutdownNow();
-            client.close();
-            etcd.close();
-        }
+    void stop() {
+        threads.shutdownNow();
     }
 
     @Test
@@ -123,6 +103,7 @@ final class ConcurrencyTest {
             Future<LockHold> request = threads.submit(() -> lock.acquire());
             awaitKeys(holder.election("l"), 2);
             client.leases().revoke(waiting.lease());
+            clock.skipSeconds(TTL_SECONDS / 3);
 
             assertThatThrownBy(request::get)
                     .hasRootCauseInstanceOf(StoreException.class)

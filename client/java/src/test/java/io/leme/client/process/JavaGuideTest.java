@@ -1,5 +1,7 @@
 package io.leme.client.process;
 
+import static io.leme.fixtures.Eventually.assertEventually;
+import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +12,8 @@ import io.leme.client.concurrency.Session;
 import io.leme.client.concurrency.Stm;
 import io.leme.client.config.CallObserver;
 import io.leme.client.error.StoreException;
+import io.leme.client.fake.FunctionSubscriber;
+import io.leme.client.fake.RecordedWatch;
 import io.leme.client.history.ChangesPage;
 import io.leme.client.history.ChangesQuery;
 import io.leme.client.history.Locator;
@@ -23,32 +27,31 @@ import io.leme.client.kv.Operation;
 import io.leme.client.kv.PutOptions;
 import io.leme.client.kv.Txn;
 import io.leme.client.lease.LeaseKeepAlive;
+import io.leme.client.watch.ListWatchListener;
 import io.leme.client.watch.WatchBatch;
 import io.leme.client.watch.WatchEvent;
-import io.leme.client.watch.WatchListener;
 import io.leme.client.watch.WatchRequest;
 import io.leme.client.watch.Watcher;
-import io.leme.fixtures.EtcdProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.SubmissionPublisher;
+import java.util.concurrent.Flow;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the examples of `docs/store/java-client.md`.
 @Tag("process")
-final class JavaGuideTest {
+final class JavaGuideTest extends SharedEtcdTestBase {
     private static final Path ROOT = Path.of(System.getProperty("leme.root"));
     private static final Path SOURCES = ROOT.resolve("client/java/src/test/java");
     private static final Pattern EXAMPLE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
@@ -56,24 +59,6 @@ final class JavaGuideTest {
     private final ByteSequence value = ByteSequence.utf8("1");
 
     private final ConcurrentLinkedQueue<String> logged = new ConcurrentLinkedQueue<>();
-
-    @TempDir private Path directory;
-    private EtcdProcess etcd;
-    private LemeClient client;
-
-    @BeforeEach
-    void start() throws IOException {
-        etcd = EtcdProcess.start(directory);
-        client = LemeClient.builder().endpoints(etcd.endpoint()).build();
-    }
-
-    @AfterEach
-    void stop() throws InterruptedException {
-        if (client != null) {
-            client.close();
-            etcd.close();
-        }
-    }
 
     private void log(String line) {
         logged.add(line);
@@ -173,33 +158,85 @@ final class JavaGuideTest {
 
     @Test
     void eventsAsAPublisher() {
-        SubmissionPublisher<WatchEvent> events = new SubmissionPublisher<>();
-        WatchListener listener =
-                new WatchListener() {
+        long revision = client.kv().put(key, value).revision();
+
+        WatchRequest request = WatchRequest.of(KeyRange.prefix(key)).withStartRevision(revision);
+        Flow.Publisher<WatchEvent> events = client.watches().publisher(request);
+
+        RecordedWatch seen = new RecordedWatch();
+        var subscriber = new FunctionSubscriber(seen::onEvent, new CompletableFuture<>());
+        subscriber.subscribeTo(events).request(1);
+        assertEventually(() -> assertThat(seen.unread()).containsExactly("put key=1@" + revision));
+    }
+
+    @Test
+    void eventsForALambda() {
+        Watcher watcher =
+                client.watches()
+                        .watch(
+                                KeyRange.prefix(key),
+                                event -> log(event.type() + " " + event.kv().key()));
+        watcher.created().join();
+
+        client.kv().put(key, value);
+        assertEventually(() -> assertThat(logged).containsExactly("PUT key"));
+    }
+
+    @Test
+    void aCopyOfAPrefix() {
+        client.kv().put(key, value);
+
+        Map<ByteSequence, KeyValue> copy = new ConcurrentHashMap<>();
+        ListWatchListener listener =
+                new ListWatchListener() {
                     @Override
-                    public void onEvents(WatchBatch batch) {
-                        batch.events().forEach(events::submit);
+                    public void onList(List<KeyValue> kvs, long revision) {
+                        kvs.forEach(kv -> copy.put(kv.key(), kv));
+                        copy.values().retainAll(Set.copyOf(kvs));
                     }
 
                     @Override
-                    public void onCompacted(long compactRevision) {
-                        events.closeExceptionally(new IllegalStateException("read the keys again"));
+                    public void onEvents(WatchBatch batch) {
+                        for (WatchEvent event : batch.events()) {
+                            switch (event.type()) {
+                                case PUT -> copy.put(event.kv().key(), event.kv());
+                                case DELETE -> copy.remove(event.kv().key());
+                            }
+                        }
                     }
 
                     @Override
                     public void onError(StoreException error) {
-                        events.closeExceptionally(error);
+                        log("ended: " + error);
                     }
                 };
-        Watcher watcher = client.watches().watch(WatchRequest.of(KeyRange.single(key)), listener);
-        CompletableFuture<WatchEvent> first = new CompletableFuture<>();
-        CompletableFuture<Void> consumed = events.consume(first::complete);
+        Watcher watcher = client.watches().listAndWatch(KeyRange.prefix(key), listener);
+
         watcher.created().join();
-        client.kv().put(key, value);
-        assertThat(first.join().kv().value()).isEqualTo(value);
-        watcher.close();
-        events.close();
-        consumed.join();
+        assertThat(copy).containsOnlyKeys(key);
+        client.kv().delete(key);
+        eventually(copy::isEmpty);
+    }
+
+    @Test
+    void anObservedElection() throws InterruptedException {
+        try (Session session = Session.open(client, 600)) {
+            Watcher watcher =
+                    session.election("scheduler")
+                            .observe(
+                                    leader ->
+                                            log(
+                                                    leader.map(kv -> kv.value().toUtf8())
+                                                            .orElse("nobody")),
+                                    error -> log("ended: " + error));
+
+            watcher.created().join();
+            try (Leadership leadership = session.election("scheduler").campaign(value)) {
+                leadership.proclaim(ByteSequence.utf8("2"));
+            }
+            assertEventually(
+                    () -> assertThat(logged).containsExactly("nobody", "1", "2", "nobody"));
+        }
     }
 
     @Test

@@ -4,7 +4,6 @@ import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.leme.client.LemeClient;
 import io.leme.client.concurrency.Leadership;
 import io.leme.client.concurrency.LockHold;
 import io.leme.client.concurrency.Session;
@@ -16,41 +15,18 @@ import io.leme.client.kv.KeyRange;
 import io.leme.client.kv.PutOptions;
 import io.leme.client.kv.RangeOptions;
 import io.leme.client.kv.Txn;
-import io.leme.fixtures.EtcdProcess;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// Locks and elections whose requests fail, while their sessions live on.
 @Tag("process")
-final class LockOutageTest {
+final class LockOutageTest extends SharedEtcdTestBase {
     private static final ByteSequence VALUE = ByteSequence.utf8("value");
     private static final long LONG_TTL_SECONDS = 600;
 
-    private static EtcdProcess etcd;
-    private static LemeClient client;
-
     private final FaultyClient faulty = new FaultyClient(client);
-
-    @BeforeAll
-    static void start(@TempDir Path directory) throws IOException {
-        etcd = EtcdProcess.start(directory);
-        client = LemeClient.builder().endpoints(etcd.endpoint()).build();
-    }
-
-    @AfterAll
-    static void stop() throws InterruptedException {
-        if (client != null) {
-            client.close();
-            etcd.close();
-        }
-    }
 
     @Test
     void aLockIsFreeAfterAnOutageInWhichItsHolderAndAWaiterLeft() throws Exception {
@@ -114,7 +90,7 @@ final class LockOutageTest {
 
     @Test
     void aJoinThatIsAppliedAfterTheReleaseLeavesNoKey() throws Exception {
-        try (Session session = Session.open(faulty, 5)) {
+        try (Session session = Session.open(faulty, 60)) {
             var delayed = new AtomicReference<Txn>();
             faulty.answerTransactions(txn ->
                     delayed.compareAndSet(null, txn)
@@ -126,6 +102,7 @@ final class LockOutageTest {
 
             assertThat(client.kv().txn(delayed.get()).succeeded()).isTrue();
 
+            clock.skipSeconds(20);
             eventually(() -> keysOf("late") == 0);
             assertThat(client.leases().timeToLive(session.lease(), true).keys())
                     .containsExactlyInAnyOrder(other.key(), VALUE);
@@ -157,7 +134,7 @@ final class LockOutageTest {
         session.close();
     }
 
-    private static long keysOf(String queue) {
+    private long keysOf(String queue) {
         KeyRange keys = KeyRange.prefix(ByteSequence.utf8(queue + "/"));
         return client.kv().range(keys, RangeOptions.standard()).count();
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.client.LemeClient;
+import io.leme.client.SkippingClock;
 import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.ErrorReason;
 import io.leme.client.error.StoreException;
@@ -43,6 +44,7 @@ final class RealEtcdTest {
     private static final ByteSequence ONE = ByteSequence.utf8("1");
     private static final ByteSequence TWO = ByteSequence.utf8("2");
 
+    private final SkippingClock clock = new SkippingClock();
     @TempDir private Path directory;
     private EtcdProcess etcd;
     private LemeClient client;
@@ -50,11 +52,7 @@ final class RealEtcdTest {
     @BeforeEach
     void start() throws IOException {
         etcd = EtcdProcess.start(directory);
-        client =
-                LemeClient.builder()
-                        .endpoints(etcd.endpoint())
-                        .requestTimeout(Duration.ofMinutes(4))
-                        .build();
+        client = clock.connect(etcd.endpoint());
         assertThat(client.kv().get(A).revision()).as("a fresh store").isEqualTo(1);
     }
 
@@ -257,12 +255,13 @@ final class RealEtcdTest {
 
     @Test
     void aRevokedLeaseIsLost() throws Exception {
-        LeaseGrant lease = client.leases().grant(3);
+        LeaseGrant lease = client.leases().grant(600);
         RecordedLease listener = new RecordedLease();
         client.leases().keepAlive(lease.id(), listener);
-        assertThat(listener.next()).isEqualTo("renewed 3");
+        assertThat(listener.next()).isEqualTo("renewed 600");
 
         client.leases().revoke(lease.id());
+        clock.skipSeconds(200);
 
         assertThat(listener.nextAfterRenewals()).isEqualTo("lost NOT_FOUND");
     }
@@ -279,5 +278,32 @@ final class RealEtcdTest {
                 .satisfies(
                         member -> assertThat(member.clientUrls()).containsExactly(etcd.endpoint()));
         assertThat(client.maintenance().hash(endpoint, 0).compactRevision()).isEqualTo(-1);
+    }
+
+    @Test
+    void aClientWithANamespaceReachesNoOtherKey() throws Exception {
+        long lease = client.leases().grant(600).id();
+        PutOptions leased = PutOptions.standard().withLease(lease);
+        RecordedWatch seen = new RecordedWatch();
+        try (LemeClient inside =
+                LemeClient.builder()
+                        .endpoints(etcd.endpoint())
+                        .requestTimeout(Duration.ofMinutes(4))
+                        .namespace(A)
+                        .build()) {
+            client.kv().put(A, ONE, leased);
+            inside.kv().put(ONE, ONE, leased);
+            inside.watches().listAndWatch(KeyRange.all(), seen).created().get();
+            client.kv().put(B, ONE, leased);
+            inside.kv().txn(Txn.when(Compare.absent(B)).then(Operation.put(B, TWO)));
+
+            assertThat(seen.next(2)).containsExactly("list [1]@3", "put b=2@5");
+            assertThat(client.kv().get(A.concat(B)).first()).isPresent();
+            assertThat(inside.leases().timeToLive(lease, true).keys()).containsExactly(ONE);
+            inside.kv().delete(KeyRange.all(), DeleteOptions.standard());
+        }
+        assertThat(client.kv().range(KeyRange.all(), RangeOptions.standard()).kvs())
+                .extracting(KeyValue::key)
+                .containsExactly(A, B);
     }
 }

@@ -50,7 +50,7 @@ final class ChannelFactory implements AutoCloseable {
             return ReloadingTlsCredentials.load(material, timer);
         } catch (IOException | GeneralSecurityException unreadable) {
             throw new IllegalArgumentException(
-                    "the TLS files can't be read:  " + unreadable, unreadable);
+                    "the TLS files can't be read: " + unreadable, unreadable);
         }
     }
 
@@ -71,6 +71,9 @@ final class ChannelFactory implements AutoCloseable {
         }
         if (authentication != null) {
             interceptors.add(authentication);
+        }
+        if (!settings.namespace().isEmpty()) {
+            interceptors.add(new KeyNamespace(settings.namespace()));
         }
         return interceptors;
     }
@@ -98,6 +101,12 @@ final class ChannelFactory implements AutoCloseable {
                         ChannelOption.CONNECT_TIMEOUT_MILLIS,
                         Math.toIntExact(timing.connectTimeout().toMillis()))
                 .build();
+    }
+
+    /// Whether the endpoint is reached over the network without TLS.
+    boolean isPlaintext(Endpoint endpoint) {
+        return endpoint.security() != Endpoint.Security.IN_PROCESS
+                && credentials(endpoint) instanceof InsecureChannelCredentials;
     }
 
     private ChannelCredentials credentials(Endpoint endpoint) {

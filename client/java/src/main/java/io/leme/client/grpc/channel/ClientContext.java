@@ -41,20 +41,19 @@ public final class ClientContext implements AutoCloseable {
     }
 
     /// @throws IllegalArgumentException if TLS files can't be read
-    public static ClientContext open(ClientSettings settings) {
+    public static ClientContext open(ClientSettings settings, LongSupplier nanoTime) {
         ClientExecutors executors = ClientExecutors.start(settings.executor());
         UserPassword user = settings.user();
         UserAuthentication authentication =
                 user == null
                         ? null
                         : new UserAuthentication(
-                                user, settings.timing().requestTimeout(), System::nanoTime);
+                                user, settings.timing().requestTimeout(), nanoTime);
         try {
             return new ClientContext(
-                    EndpointPool.open(
-                            settings, executors.timer(), System::nanoTime, authentication),
+                    EndpointPool.open(settings, executors.timer(), nanoTime, authentication),
                     executors,
-                    System::nanoTime,
+                    nanoTime,
                     () -> ThreadLocalRandom.current().nextDouble(),
                     authentication);
         } catch (RuntimeException failure) {

@@ -11,14 +11,21 @@ import java.util.function.LongSupplier;
 public final class EndpointChannel {
     private final int index;
     private final Endpoint endpoint;
+    private final boolean plaintext;
     private final ManagedChannel channel;
     private final LongSupplier nanoTime;
     private final AtomicLong lastReconnectNanos;
 
     /// @param index position in the [EndpointPool]
-    EndpointChannel(int index, Endpoint endpoint, ManagedChannel channel, LongSupplier nanoTime) {
+    EndpointChannel(
+            int index,
+            Endpoint endpoint,
+            boolean plaintext,
+            ManagedChannel channel,
+            LongSupplier nanoTime) {
         this.index = index;
         this.endpoint = endpoint;
+        this.plaintext = plaintext;
         this.channel = channel;
         this.nanoTime = nanoTime;
         this.lastReconnectNanos = new AtomicLong(nanoTime.getAsLong());
@@ -30,6 +37,10 @@ public final class EndpointChannel {
 
     public Endpoint endpoint() {
         return endpoint;
+    }
+
+    boolean isPlaintext() {
+        return plaintext;
     }
 
     public ManagedChannel channel() {

@@ -43,7 +43,11 @@ public final class EndpointPool implements AutoCloseable {
         for (Endpoint endpoint : settings.endpoints()) {
             members.add(
                     new EndpointChannel(
-                            members.size(), endpoint, factory.channel(endpoint), nanoTime));
+                            members.size(),
+                            endpoint,
+                            factory.isPlaintext(endpoint),
+                            factory.channel(endpoint),
+                            nanoTime));
         }
         return new EndpointPool(members, settings.policy(), factory);
     }

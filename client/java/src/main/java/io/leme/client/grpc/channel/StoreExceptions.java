@@ -5,9 +5,23 @@ import io.leme.client.error.ErrorCode;
 import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.ErrorReason;
 import io.leme.client.error.StoreException;
+import io.netty.handler.ssl.NotSslRecordException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Converts failed gRPC calls to [StoreException]s.
 public final class StoreExceptions {
+    private static final String CLOSED = "closed by the caller";
+
+    /// Causes may form a cycle.
+    private static final int MAX_CAUSES = 32;
+
+    private static final Pattern ENDED_BY_PEER =
+            Pattern.compile(
+                    "Network closed|channel closed|http2 exception|Connection reset|Broken pipe");
+
     private StoreExceptions() {}
 
     /// Converts the status of a failed call.
@@ -17,16 +31,61 @@ public final class StoreExceptions {
     /// @param endpoint named in the text if the text is not the server's
     public static StoreException of(
             Status status, CallKind kind, boolean sent, EndpointChannel endpoint) {
+        Optional<Throwable> linkage =
+                causes(status).filter(LinkageError.class::isInstance).findFirst();
+        if (linkage.isPresent()) {
+            return unlinked(linkage.get(), kind == CallKind.WRITE && sent);
+        }
         String description = status.getDescription() == null ? "" : status.getDescription();
         ErrorReason reason = ErrorReason.ofText(description);
         ErrorCode code = reason == ErrorReason.OTHER ? code(status) : reason.code();
         ErrorFamily family = family(code, reason, description, kind, sent);
         return new StoreException(
-                family, code, text(status, description, endpoint), status.getCause());
+                family,
+                code,
+                text(status, description, endpoint) + tlsHint(status, endpoint),
+                status.getCause());
+    }
+
+    private static Stream<Throwable> causes(Status status) {
+        return Stream.iterate(status.getCause(), Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES);
+    }
+
+    /// gRPC reports a linkage error as a broken connection, but it lasts as long as the JVM.
+    private static StoreException unlinked(Throwable error, boolean mayBeApplied) {
+        return new StoreException(
+                mayBeApplied ? ErrorFamily.UNKNOWN_OUTCOME : ErrorFamily.BROKEN,
+                ErrorCode.INTERNAL,
+                "a library on the class path is missing or has an incompatible version: " + error,
+                error);
+    }
+
+    /// A port with TLS closes a connection in plain text, with or without an alert. The text says
+    /// "probably", because a proxy without a server behind it closes connections too.
+    private static String tlsHint(Status status, EndpointChannel endpoint) {
+        if (causes(status).anyMatch(NotSslRecordException.class::isInstance)) {
+            return "; this port does not serve TLS: use http://";
+        }
+        if (endpoint.isPlaintext() && !endpoint.looksReachable() && endedByPeer(status)) {
+            return "; the client sent plain text, and "
+                    + endpoint.endpoint().authority()
+                    + " probably expects TLS: use https://";
+        }
+        return "";
+    }
+
+    /// gRPC and the JDK tell these cases from a failure to connect by their texts alone.
+    private static boolean endedByPeer(Status status) {
+        return ENDED_BY_PEER.matcher(status.getDescription() + " " + status.getCause()).find();
     }
 
     public static StoreException closed() {
-        return new StoreException(ErrorFamily.BROKEN, ErrorCode.CANCELLED, "closed by the caller");
+        return new StoreException(ErrorFamily.BROKEN, ErrorCode.CANCELLED, CLOSED);
+    }
+
+    public static boolean isClosed(StoreException failure) {
+        return failure.family() == ErrorFamily.BROKEN && failure.text().equals(CLOSED);
     }
 
     /// The watcher needs revisions that the store has compacted.

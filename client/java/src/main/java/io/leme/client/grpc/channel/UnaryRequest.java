@@ -97,6 +97,14 @@ final class UnaryRequest<ReqT, RespT, T> {
             return;
         }
         SentHeadersTracer tracer = new SentHeadersTracer();
+        try {
+            send(tracer);
+        } catch (LinkageError error) {
+            onFailure(Status.INTERNAL.withCause(error), tracer.isSent());
+        }
+    }
+
+    private void send(SentHeadersTracer tracer) {
         CallOptions options =
                 CallOptions.DEFAULT
                         .withStreamTracerFactory(tracer)
@@ -190,12 +198,12 @@ final class UnaryRequest<ReqT, RespT, T> {
             return decoder.apply(response);
         } catch (StoreException refused) {
             throw refused;
-        } catch (RuntimeException unreadable) {
+        } catch (RuntimeException | LinkageError unreadable) {
             throw decodingFailed(unreadable);
         }
     }
 
-    private StoreException decodingFailed(RuntimeException cause) {
+    private StoreException decodingFailed(Throwable cause) {
         ErrorFamily family =
                 kind == CallKind.READ ? ErrorFamily.BROKEN : ErrorFamily.UNKNOWN_OUTCOME;
         return new StoreException(

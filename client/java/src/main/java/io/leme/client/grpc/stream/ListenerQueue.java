@@ -25,6 +25,8 @@ final class ListenerQueue {
     private boolean limitExceeded;
     private boolean draining;
     private boolean completed;
+    private boolean paused;
+    private boolean cleared;
 
     private record PendingCall(long weight, Runnable call) {}
 
@@ -56,9 +58,24 @@ final class ListenerQueue {
         completed = true;
     }
 
+    /// Begins no further call until [#resume]. A queue that was cleared does not pause, because
+    /// only the calls that report its end are left.
+    synchronized void pause() {
+        paused = !cleared;
+    }
+
+    void resume() {
+        synchronized (this) {
+            paused = false;
+        }
+        drain();
+    }
+
     /// Drops the pending calls, unless the queue is completed.
     synchronized void clear() {
         if (!completed) {
+            cleared = true;
+            paused = false;
             pending.clear();
             pendingWeight = 0;
         }
@@ -67,7 +84,7 @@ final class ListenerQueue {
     /// Makes the pending calls, on the executor.
     void drain() {
         synchronized (this) {
-            if (draining || pending.isEmpty()) {
+            if (draining || paused || pending.isEmpty()) {
                 return;
             }
             draining = true;
@@ -88,7 +105,7 @@ final class ListenerQueue {
     private boolean callNext() {
         PendingCall next;
         synchronized (this) {
-            next = pending.poll();
+            next = paused ? null : pending.poll();
         }
         if (next == null) {
             return false;

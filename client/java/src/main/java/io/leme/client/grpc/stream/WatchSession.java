@@ -64,6 +64,11 @@ final class WatchSession implements Watcher {
         this.watchId = id;
     }
 
+    /// @throws StoreException if the client is closed
+    void start() {
+        stream.add(this);
+    }
+
     long id() {
         return id;
     }
@@ -211,7 +216,7 @@ final class WatchSession implements Watcher {
         }
     }
 
-    private static StoreException listenerFailed(Throwable thrown) {
+    static StoreException listenerFailed(Throwable thrown) {
         return new StoreException(
                 ErrorFamily.BROKEN, ErrorCode.INTERNAL, "the watch listener failed", thrown);
     }

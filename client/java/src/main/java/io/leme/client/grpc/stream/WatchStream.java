@@ -50,10 +50,14 @@ final class WatchStream {
         lock.runLocked(action);
     }
 
+    /// Does nothing for a watcher that was closed before it started.
     void add(WatchSession session) {
         runLocked(() -> {
             if (closed) {
                 throw StoreExceptions.closed();
+            }
+            if (session.isEnded()) {
+                return;
             }
             sessions.put(session.id(), session);
             if (current != null) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 final class StoreExceptionsTest {
     private final ManagedChannel channel = InProcessChannelBuilder.forName("nowhere").build();
     private final EndpointChannel member =
-            new EndpointChannel(0, Endpoint.parse("http://h:1"), channel, System::nanoTime);
+            new EndpointChannel(0, Endpoint.parse("http://h:1"), true, channel, System::nanoTime);
 
     @AfterEach
     void close() {
@@ -136,5 +136,15 @@ final class StoreExceptionsTest {
 
     private ErrorFamily family(Status status, CallKind kind, boolean sent) {
         return StoreExceptions.of(status, kind, sent, member).family();
+    }
+
+    @Test
+    void aLinkageErrorIsNeverWorthAnotherAttempt() {
+        Status status =
+                Status.UNAVAILABLE.withCause(new IllegalStateException(new NoSuchMethodError("m")));
+
+        assertThat(family(status, CallKind.READ, true)).isEqualTo(ErrorFamily.BROKEN);
+        assertThat(family(status, CallKind.WRITE, false)).isEqualTo(ErrorFamily.BROKEN);
+        assertThat(family(status, CallKind.WRITE, true)).isEqualTo(ErrorFamily.UNKNOWN_OUTCOME);
     }
 }
