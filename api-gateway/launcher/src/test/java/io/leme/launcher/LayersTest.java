@@ -1,5 +1,6 @@
 package io.leme.launcher;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -8,17 +9,25 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The rules of the gateway's layers that neither Maven nor Checkstyle's import control can
-/// express: cycles, and fully qualified names.
+/// express: cycles, fully qualified names, and calls.
 @Tag("slow")
 final class LayersTest {
     private static final String META = "io.leme.machinery.meta..";
 
     /// Calls the plugins of key services, by gRPC on Netty.
     private static final String KMS = "io.leme.gateway.encryption.kms";
+
+    private static final Pattern SYSTEM_CLOCK =
+            Pattern.compile(
+                    "java.lang.System.(nanoTime|currentTimeMillis)"
+                            + "|java.time.(Clock|InstantSource).system"
+                            + "|java.time.\\w+.now[(](?!java.time.Clock)"
+                            + "|java.util.Date.<init>[(][)]");
 
     private static final JavaClasses PRODUCT =
             new ClassFileImporter()
@@ -71,6 +80,28 @@ final class LayersTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.leme.wire..", "io.grpc..")
+                .check(PRODUCT);
+    }
+
+    /// All other classes take an `InstantSource` or a `LongSupplier`, which tests advance.
+    @Test
+    void onlyTheWiringAndTheWaitsOfThreadsNameTheSystemClock() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages(
+                        "io.leme.common..", "io.leme.launcher.cli", "io.leme.launcher.cluster")
+                .and()
+                .haveNameNotMatching(".*[.](GatewayServer|Terminal|FromOptions)")
+                .and()
+                .haveNameNotMatching(".*[.](WaitLimit|SystemTimers|ClockThread|TimeSlice)")
+                .should()
+                .accessTargetWhere(
+                        describe(
+                                "it is the system clock",
+                                access ->
+                                        SYSTEM_CLOCK
+                                                .matcher(access.getTarget().getFullName())
+                                                .lookingAt()))
                 .check(PRODUCT);
     }
 

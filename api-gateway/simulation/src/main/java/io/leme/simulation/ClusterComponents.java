@@ -4,6 +4,7 @@ import io.leme.machinery.apiclient.ApiTransport;
 import io.leme.machinery.backend.SimulatedServices;
 import io.leme.machinery.clock.ClockThread;
 import io.leme.machinery.clock.ClusterClock;
+import io.leme.machinery.clock.WaitLimit;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.meta.User;
 import io.leme.simulation.backend.LocalPortSeal;
@@ -161,8 +162,8 @@ public final class ClusterComponents implements AutoCloseable {
 
     /// Waits until no component has work to do, but at most for `bound`.
     public void awaitIdle(Duration bound) throws InterruptedException {
-        long deadline = System.nanoTime() + bound.toNanos();
-        while (!clock.isIdle() && System.nanoTime() - deadline < 0) {
+        var limit = new WaitLimit(bound);
+        while (!clock.isIdle() && !limit.isOver()) {
             Thread.sleep(IDLE_POLL);
         }
     }

@@ -73,12 +73,12 @@ public abstract class ClusterFixture {
             BuiltInKinds.serve(
                             new ResourceDependencies(
                                     SCHEMAS, new AdmissionChain(List.of()), clock, new Random(7)),
-                            type -> new KeyObjectStore(keys, type),
+                            type -> new KeyObjectStore(keys, type, System::nanoTime),
                             ServiceNetwork.STANDARD,
                             Map.of())
                     .catalog();
     private volatile ResourceCatalog catalog = stored;
-    protected final MemoryBudget memory = new MemoryBudget(1L << 30);
+    protected final MemoryBudget memory = new MemoryBudget(1L << 30, System::nanoTime);
     private final ServedApi api =
             new ServedApi(() -> catalog, StandardRoles.authorizer(), SCHEMAS, memory);
     private final Informers informers = new Informers(api.open(ADMIN, ""), memory::addResident);

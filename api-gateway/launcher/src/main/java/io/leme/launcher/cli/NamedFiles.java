@@ -162,7 +162,9 @@ public final class NamedFiles {
             var neverAsked = new AuthorizerChain.Watching(new BuiltInRules(), new BuiltInRules());
             read(
                     Optional.of(path),
-                    file -> new AuthorizationFile(file, neverAsked, Clock.systemUTC()));
+                    file ->
+                            new AuthorizationFile(
+                                    file, neverAsked, Clock.systemUTC(), System::nanoTime));
         }
     }
 

@@ -16,7 +16,7 @@ final class LazyDeviceMatcher implements DeviceMatcher {
 
     private synchronized DeviceSelectors selectors() {
         if (selectors == null) {
-            selectors = new DeviceSelectors();
+            selectors = new DeviceSelectors(System::nanoTime);
         }
         return selectors;
     }

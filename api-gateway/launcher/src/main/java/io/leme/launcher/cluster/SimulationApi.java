@@ -23,7 +23,7 @@ public final class SimulationApi implements ApiExtension {
     private final FaultInjector faults;
 
     SimulationApi(ServedApi api, InstantSource clock) {
-        var rules = new FaultRules();
+        var rules = new FaultRules(clock, System::nanoTime);
         faults = new FaultInjector(rules, api.catalog(), api.decoder());
         faultRules = new MemoryResource<>(rules, clock, new SecureRandom());
     }

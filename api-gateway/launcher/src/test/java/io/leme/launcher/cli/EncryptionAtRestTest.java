@@ -19,6 +19,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -166,7 +167,9 @@ class EncryptionAtRestTest {
                 """
                         .formatted(base64(PASSWORD));
         var settings = new EncryptionSettings(Optional.of(file), false);
-        try (Encryption encryption = EncryptionFile.open(settings, new RequestMetrics())) {
+        try (Encryption encryption =
+                EncryptionFile.open(
+                        settings, new RequestMetrics(() -> 0), InstantSource.system())) {
             byte[] value =
                     encryption
                             .transformer(new GroupResource("", "secrets"))

@@ -17,6 +17,7 @@ import io.leme.gateway.authz.Decision;
 import io.leme.gateway.authz.Rule;
 import io.leme.gateway.config.access.KubeletSettings;
 import io.leme.gateway.config.serving.KeyPairFiles;
+import io.leme.gateway.config.serving.RequestLimits;
 import io.leme.gateway.controller.SystemObjectsBootstrap;
 import io.leme.gateway.flow.TestFlows;
 import io.leme.gateway.http.Handler;
@@ -98,7 +99,8 @@ final class StreamingGateway implements AutoCloseable {
 
     private final Path folder;
     private final ResourceCatalog catalog;
-    private final RequestDeadlineFilter deadlines = new RequestDeadlineFilter();
+    private final RequestDeadlineFilter deadlines =
+            new RequestDeadlineFilter(RequestLimits.STANDARD, System::nanoTime);
     private final ArmeriaServer server;
 
     StreamingGateway(Path folder) throws Exception {
@@ -112,7 +114,7 @@ final class StreamingGateway implements AutoCloseable {
                                 new AdmissionChain(List.of()),
                                 Clock.systemUTC(),
                                 new Random(7)),
-                        type -> new KeyObjectStore(store, type));
+                        type -> new KeyObjectStore(store, type, System::nanoTime));
         new SystemObjectsBootstrap(catalog).run();
         this.server = listen(keys, chain(routes()));
         this.http =
@@ -134,7 +136,7 @@ final class StreamingGateway implements AutoCloseable {
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 new TlsSettings(List.of(own.certificate()), own.key(), List.of()),
                 handler,
-                MemoryBudget.ofHeap());
+                MemoryBudget.ofHeap(System::nanoTime));
     }
 
     private Handler routes() {
@@ -145,7 +147,8 @@ final class StreamingGateway implements AutoCloseable {
                         new ObjectDecoder(SCHEMAS),
                         new PatchReader(SCHEMAS.builtIn()),
                         writer,
-                        Clock.systemUTC());
+                        Clock.systemUTC(),
+                        System::nanoTime);
         var connections =
                 new ConnectHandler(
                         () -> catalog,
@@ -156,7 +159,7 @@ final class StreamingGateway implements AutoCloseable {
                                         () -> catalog,
                                         Clock.systemUTC(),
                                         (_, port) -> Optional.ofNullable(programs.get(port)))),
-                        MemoryBudget.ofHeap(),
+                        MemoryBudget.ofHeap(System::nanoTime),
                         resources);
         var discovery = new DiscoveryHandler(catalog, "127.0.0.1", writer);
         return new Routes(connections, Map.of("/api", discovery, "/apis", discovery));
@@ -193,7 +196,7 @@ final class StreamingGateway implements AutoCloseable {
                         AuditTrail.NONE,
                         deadlines,
                         Clock.systemUTC()),
-                new RequestMetrics(),
+                new RequestMetrics(() -> 0),
                 new ProtobufWriter(SCHEMAS.builtIn()));
     }
 

@@ -34,7 +34,8 @@ class KeyRestorerTest {
 
     private final Kv kv = store.client().kv();
     private final String prefix = "/" + UUID.randomUUID();
-    private final KeyRestorer keys = new KeyRestorer(store.client(), prefix, Duration.ofHours(1));
+    private final KeyRestorer keys =
+            new KeyRestorer(store.client(), prefix, Duration.ofHours(1), System::nanoTime);
     private final AtomicLong bytes = new AtomicLong();
 
     @BeforeAll

@@ -21,10 +21,6 @@ public final class MemoryBudget {
     private final AtomicLong residentBytes = new AtomicLong();
     private final RequestPool requests;
 
-    public MemoryBudget(long totalBytes) {
-        this(totalBytes, System::nanoTime);
-    }
-
     /// @param nanoTime measures how long requests wait and clients stall
     public MemoryBudget(long totalBytes, LongSupplier nanoTime) {
         this.totalBytes = totalBytes;
@@ -33,9 +29,10 @@ public final class MemoryBudget {
 
     /// The budget of this JVM. It leaves an eighth of the heap to the garbage collector, and a
     /// sixth to a store in the same process or to the responses of another one.
-    public static MemoryBudget ofHeap() {
+    public static MemoryBudget ofHeap(LongSupplier nanoTime) {
         long heap = Runtime.getRuntime().maxMemory();
-        return new MemoryBudget(Math.max(SMALLEST_BYTES, heap - heap / 8 - heap / 6 - IDLE_BYTES));
+        return new MemoryBudget(
+                Math.max(SMALLEST_BYTES, heap - heap / 8 - heap / 6 - IDLE_BYTES), nanoTime);
     }
 
     public long totalBytes() {

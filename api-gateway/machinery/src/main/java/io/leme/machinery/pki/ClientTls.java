@@ -44,14 +44,15 @@ public final class ClientTls {
     ///
     /// @param authorities empty for those of the platform
     /// @throws PkiException if they can't be read now
-    public static X509ExtendedTrustManager trustManager(Optional<Path> authorities) {
+    public static X509ExtendedTrustManager trustManager(
+            Optional<Path> authorities, InstantSource clock) {
         if (authorities.isPresent()) {
             return new ChainTrustManager(
-                    new CurrentAuthorities(() -> PemFiles.certificates(authorities.get())),
-                    InstantSource.system());
+                    new CurrentAuthorities(() -> PemFiles.certificates(authorities.get())), clock);
         }
         try {
-            return new ChainTrustManager(ChainVerifier.ofPlatform());
+            ChainVerifier verifier = ChainVerifier.ofPlatform();
+            return new ChainTrustManager(() -> verifier, clock);
         } catch (GeneralSecurityException e) {
             throw new PkiException("the authorities of the platform can't be read", e);
         }

@@ -3,6 +3,7 @@ package io.leme.machinery.workqueue;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -37,7 +38,7 @@ public final class WorkQueue<K> implements AutoCloseable {
     private final WorkGate gate = WorkGate.OF_CONTROLLERS.orElse(WorkGate.NONE);
 
     /// With the time at which each began to wait.
-    private final SequencedMap<K, Long> waiting = new LinkedHashMap<>();
+    private final SequencedMap<K, Instant> waiting = new LinkedHashMap<>();
 
     private final Set<K> processing = new HashSet<>();
     private final Set<K> addedWhileProcessing = new HashSet<>();
@@ -126,7 +127,7 @@ public final class WorkQueue<K> implements AutoCloseable {
         if (waiting.containsKey(key)) {
             return false;
         }
-        waiting.put(key, System.nanoTime());
+        waiting.put(key, threads.timers().instant());
         observer.added();
         return true;
     }
@@ -141,7 +142,7 @@ public final class WorkQueue<K> implements AutoCloseable {
 
     private void work() {
         for (K key = take(); key != null; key = take()) {
-            long start = System.nanoTime();
+            Instant start = threads.timers().instant();
             boolean done = false;
             try {
                 done = process(key);
@@ -149,8 +150,13 @@ public final class WorkQueue<K> implements AutoCloseable {
             } catch (InterruptedException | RuntimeException | Error failure) {
                 fail(key, failure);
             }
-            observer.processed(System.nanoTime() - start, done);
+            observer.processed(nanosSince(start), done);
         }
+    }
+
+    /// Never negative, although the wall time of a cluster may be set back.
+    private long nanosSince(Instant start) {
+        return Math.max(0, start.until(threads.timers().instant()).toNanos());
     }
 
     /// Work that a reset has overtaken may have been refused a write, so it is not done.
@@ -166,8 +172,8 @@ public final class WorkQueue<K> implements AutoCloseable {
             gate.countWorkers(-1);
             return null;
         }
-        Map.Entry<K, Long> first = waiting.pollFirstEntry();
-        observer.taken(System.nanoTime() - first.getValue());
+        Map.Entry<K, Instant> first = waiting.pollFirstEntry();
+        observer.taken(nanosSince(first.getValue()));
         K key = first.getKey();
         processing.add(key);
         timers.cancel(key);

@@ -128,7 +128,8 @@ class LargeBodiesTest {
     }
 
     private static <T> T charged(Supplier<T> work) {
-        try (Reservation memory = new MemoryBudget(8 << 20).requests().open(() -> {})) {
+        try (Reservation memory =
+                new MemoryBudget(8 << 20, System::nanoTime).requests().open(() -> {})) {
             return RequestMemory.with(memory, work);
         }
     }

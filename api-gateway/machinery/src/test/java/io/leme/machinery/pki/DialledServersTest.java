@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SNIHostName;
@@ -80,7 +81,8 @@ class DialledServersTest {
     @Test
     void aFileOfAuthoritiesIsReadAgainAfterItWasUnusable(@TempDir Path folder) throws Exception {
         Path file = Files.writeString(folder.resolve("ca.crt"), PemFiles.text(root.certificate()));
-        X509ExtendedTrustManager trust = ClientTls.trustManager(Optional.of(file));
+        X509ExtendedTrustManager trust =
+                ClientTls.trustManager(Optional.of(file), InstantSource.system());
         X509Certificate next = issuer.root("CN=next", authority(0)).certificate();
 
         Files.delete(file);

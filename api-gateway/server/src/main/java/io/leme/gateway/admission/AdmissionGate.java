@@ -1,5 +1,6 @@
 package io.leme.gateway.admission;
 
+import io.leme.machinery.clock.WaitLimit;
 import io.leme.machinery.meta.User;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
@@ -57,9 +58,9 @@ public final class AdmissionGate implements AdmissionPlugin {
     }
 
     private boolean awaitOpen() {
-        long start = System.nanoTime();
+        var limit = new WaitLimit(maxWait);
         try {
-            while (!isOpen() && System.nanoTime() - start < maxWait.toNanos()) {
+            while (!isOpen() && !limit.isOver()) {
                 Thread.sleep(PAUSE);
             }
         } catch (InterruptedException _) {

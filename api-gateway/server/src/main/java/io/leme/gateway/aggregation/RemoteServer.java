@@ -12,7 +12,7 @@ import java.net.InetSocketAddress;
 import java.net.http.HttpResponse;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.time.Instant;
+import java.time.InstantSource;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +37,7 @@ public final class RemoteServer implements AutoCloseable {
     /// How often a check asks for an address, so that one broken endpoint does not fail it.
     private static final int ADDRESS_DRAWS = 5;
 
+    private final InstantSource clock;
     private final RemoteApi api;
     private final RemoteConnections connections;
     private final ServiceCheck service;
@@ -56,7 +57,9 @@ public final class RemoteServer implements AutoCloseable {
             RemoteApi api,
             RemoteConnections connections,
             ServiceCheck service,
-            Consumer<RemoteServer> checked) {
+            Consumer<RemoteServer> checked,
+            InstantSource clock) {
+        this.clock = clock;
         this.api = api;
         this.connections = connections;
 
@@ -155,7 +158,7 @@ public final class RemoteServer implements AutoCloseable {
             for (int i = 0; i < ADDRESS_DRAWS; i++) {
                 addresses.add(connections.address());
             }
-            connections.renew(!isAvailable(), Instant.now());
+            connections.renew(!isAvailable(), clock.instant());
         } catch (IOException unresolved) {
             return failed(String.valueOf(unresolved.getMessage()));
         } catch (GeneralSecurityException | IllegalArgumentException e) {

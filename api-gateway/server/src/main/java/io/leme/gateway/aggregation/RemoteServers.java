@@ -112,7 +112,8 @@ public final class RemoteServers implements RuleSink, AutoCloseable {
                         api,
                         new RemoteConnections(api, resolver, identity),
                         services,
-                        this::checked);
+                        this::checked,
+                        clock);
         RemoteServer previous = servers.get(api.name());
         if (previous != null) {
             previous.close();

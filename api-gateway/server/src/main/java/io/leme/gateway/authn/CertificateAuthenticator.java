@@ -6,9 +6,9 @@ import io.leme.machinery.pki.ClientAuthorities;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.cert.X509Certificate;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +29,7 @@ public final class CertificateAuthenticator implements Authenticator {
 
     private volatile Map<List<X509Certificate>, Known> known = new ConcurrentHashMap<>();
     private final ClientAuthorities authorities;
-    private final Clock clock;
+    private final InstantSource clock;
 
     /// A verified chain.
     ///
@@ -37,7 +37,8 @@ public final class CertificateAuthenticator implements Authenticator {
     private record Known(AuthenticationResult verdict, Instant until) {}
 
     /// @param authorities as for [ClientAuthorities]
-    public CertificateAuthenticator(Supplier<List<X509Certificate>> authorities, Clock clock) {
+    public CertificateAuthenticator(
+            Supplier<List<X509Certificate>> authorities, InstantSource clock) {
         this.authorities = new ClientAuthorities(authorities);
         this.clock = clock;
     }

@@ -46,7 +46,7 @@ final class CacheMemory implements AutoCloseable {
         this.budget = budget;
         this.nanoTime = nanoTime;
         this.limitBytes = budget.historyLimitBytes() / 4 * 3;
-        this.catchUp = new CatchUp(budget.historyLimitBytes() - limitBytes);
+        this.catchUp = new CatchUp(budget.historyLimitBytes() - limitBytes, nanoTime);
     }
 
     WatchCache open(StoredType type, CacheSettings settings, ObjectStore below) {

@@ -4,6 +4,7 @@ import io.leme.gateway.storage.ObjectPage;
 import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.ObjectStores;
 import io.leme.gateway.storage.StoredType;
+import io.leme.machinery.clock.WaitLimit;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.meta.GroupResource;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongSupplier;
 
 /// Opens object stores with a cache in front. `close` ends all watches; the stores below stay open.
 public final class CachedObjectStores implements ObjectStores, AutoCloseable {
@@ -31,10 +33,14 @@ public final class CachedObjectStores implements ObjectStores, AutoCloseable {
     private final List<CachedObjectStore> opened = new CopyOnWriteArrayList<>();
     private final Map<String, List<CachedObjectStore>> byGroup = new ConcurrentHashMap<>();
 
-    public CachedObjectStores(ObjectStores below, CacheSettings settings, MemoryBudget budget) {
+    public CachedObjectStores(
+            ObjectStores below,
+            CacheSettings settings,
+            MemoryBudget budget,
+            LongSupplier nanoTime) {
         this.below = below;
         this.settings = settings;
-        this.memory = new CacheMemory(budget, System::nanoTime);
+        this.memory = new CacheMemory(budget, nanoTime);
         this.eviction = new TextEviction(budget);
     }
 
@@ -89,17 +95,16 @@ public final class CachedObjectStores implements ObjectStores, AutoCloseable {
     /// @return whether that happened within the bound
     public boolean awaitDelivered(long revision, Duration bound) throws InterruptedException {
         List<CachedObjectStore> behind = new ArrayList<>(opened);
-        long start = System.nanoTime();
-        long nextRequest = start;
+        var limit = new WaitLimit(bound);
+        var nextRequest = new WaitLimit(Duration.ZERO);
         while (true) {
             behind.removeIf(each -> each.state().hasDelivered(revision));
-            long now = System.nanoTime();
-            if (behind.isEmpty() || now - start > bound.toNanos()) {
+            if (behind.isEmpty() || limit.isOver()) {
                 return behind.isEmpty();
             }
-            if (now - nextRequest >= 0) {
+            if (nextRequest.isOver()) {
                 behind.forEach(CachedObjectStore::requestProgress);
-                nextRequest = now + settings.progressEvery().toNanos();
+                nextRequest = new WaitLimit(settings.progressEvery());
             }
             Thread.sleep(DELIVERY_POLL);
         }

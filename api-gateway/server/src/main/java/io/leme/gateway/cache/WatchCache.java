@@ -13,6 +13,7 @@ import io.leme.gateway.storage.watch.CursorWatch;
 import io.leme.gateway.storage.watch.ObjectChange;
 import io.leme.gateway.storage.watch.OpenWatches;
 import io.leme.gateway.storage.watch.WatchedType;
+import io.leme.machinery.clock.WaitLimit;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.NamespacedName;
 import java.time.Duration;
@@ -57,7 +58,8 @@ final class WatchCache {
                                 below,
                                 objects::compact,
                                 new StoredTexts(below)::load,
-                                memory.catchUp()),
+                                memory.catchUp(),
+                                memory::nanoTime),
                         memory::countWatches);
     }
 
@@ -166,9 +168,9 @@ final class WatchCache {
     /// @return whether the revision was reached before the timeout
     boolean await(long atLeast, Duration timeout, Duration interval, Runnable requestProgress)
             throws InterruptedException {
-        long end = System.nanoTime() + timeout.toNanos();
+        var limit = new WaitLimit(timeout);
         while (revision() < atLeast) {
-            long left = end - System.nanoTime();
+            long left = limit.leftNanos();
             if (left <= 0) {
                 return false;
             }

@@ -14,6 +14,7 @@ import io.leme.machinery.meta.status.ApiErrors;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 
 /// Checks and evaluates the expressions by which resource claims and device classes select devices.
 ///
@@ -30,10 +31,17 @@ public final class DeviceSelectors {
     /// By expression; emptied when it is full.
     private final Map<String, CelRuntime.Program> programs = new ConcurrentHashMap<>();
 
+    private final LongSupplier nanoTime;
+
+    /// @param nanoTime limits the time of an evaluation
+    public DeviceSelectors(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+    }
+
     /// @param device an entry of `spec.devices` of a ResourceSlice
     /// @throws ApiException BadRequest, with the error of the expression
     public boolean matches(String expression, String driver, JsonNode device) {
-        var budget = new RuntimeCostBudget(System::nanoTime);
+        var budget = new RuntimeCostBudget(nanoTime);
         try {
             Object result =
                     program(expression)

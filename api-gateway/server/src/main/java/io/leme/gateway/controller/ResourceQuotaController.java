@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,7 @@ public final class ResourceQuotaController implements AutoCloseable {
     /// Recalculation takes at most a tenth of the time.
     private static final int MIN_IDLE_FACTOR = 10;
 
+    private final LongSupplier nanoTime;
     private final ResourceQuotaReconciler reconciler;
     private final QuotaFences fences;
     private final WorkQueue<String> queue;
@@ -59,7 +61,11 @@ public final class ResourceQuotaController implements AutoCloseable {
     /// @param catalogs supplies the current catalog
     /// @param clock for the grace periods of deleted pods
     public ResourceQuotaController(
-            Supplier<ResourceCatalog> catalogs, QuotaFences fences, InstantSource clock) {
+            Supplier<ResourceCatalog> catalogs,
+            QuotaFences fences,
+            InstantSource clock,
+            LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
         this.catalogs = catalogs;
         this.fences = fences;
         this.reconciler = new ResourceQuotaReconciler(catalogs, fences, clock);
@@ -198,9 +204,9 @@ public final class ResourceQuotaController implements AutoCloseable {
 
     /// An incomplete count is paced like any other, because it may take as long.
     private boolean recalculate(String namespace) {
-        long start = System.nanoTime();
+        long start = nanoTime.getAsLong();
         ResourceQuotaReconciler.Outcome outcome = reconciler.recalculate(namespace);
-        lastDurationNanos = System.nanoTime() - start;
+        lastDurationNanos = nanoTime.getAsLong() - start;
         switch (outcome) {
             case NO_QUOTAS -> namespacesWithQuotas.remove(namespace);
             case COUNTED -> {

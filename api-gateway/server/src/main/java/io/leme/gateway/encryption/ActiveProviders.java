@@ -65,7 +65,8 @@ final class ActiveProviders implements AutoCloseable {
             case EncryptionConfig.Entry.Key key -> Provider.of(key, random);
             case EncryptionConfig.Entry.Kms(KmsEndpoint endpoint) -> {
                 plugins.add(
-                        new KmsTransformer(endpoint, random, System::nanoTime, metrics, onNewKeys));
+                        new KmsTransformer(
+                                endpoint, random, metrics::nanoTime, metrics, onNewKeys));
                 yield Provider.of(endpoint, plugins.getLast());
             }
         };

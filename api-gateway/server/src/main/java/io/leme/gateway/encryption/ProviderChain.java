@@ -54,7 +54,7 @@ final class ProviderChain implements ValueTransformer {
         }
 
         Plain read(String key, byte[] stored) throws IOException {
-            long start = System.nanoTime();
+            long start = metrics.nanoTime();
             boolean done = false;
             try {
                 byte[] rest =
@@ -65,7 +65,7 @@ final class ProviderChain implements ValueTransformer {
                 done = true;
                 return plain;
             } finally {
-                metrics.recordRead(done, System.nanoTime() - start);
+                metrics.recordRead(done, metrics.nanoTime() - start);
             }
         }
     }
@@ -89,14 +89,14 @@ final class ProviderChain implements ValueTransformer {
     @Override
     public byte[] toStorage(String key, byte[] plain) {
         Link first = links.getFirst();
-        long start = System.nanoTime();
+        long start = first.metrics().nanoTime();
         boolean done = false;
         try {
             byte[] stored = first.write(key, plain);
             done = true;
             return stored;
         } finally {
-            first.metrics().recordWrite(done, System.nanoTime() - start);
+            first.metrics().recordWrite(done, first.metrics().nanoTime() - start);
         }
     }
 

@@ -6,7 +6,9 @@ import io.leme.gateway.registry.TableColumn;
 import io.leme.gateway.registry.memory.MemoryKind;
 import io.leme.gateway.registry.memory.MemoryResource;
 import io.leme.gateway.registry.memory.StrictField;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /// The kind `FaultRule`, and the rules that are in force.
@@ -15,8 +17,18 @@ import java.util.stream.Stream;
 public final class FaultRules implements MemoryKind<FaultSpec> {
     private static final int MAX_RULES = 200;
 
+    private final InstantSource wallClock;
+    private final LongSupplier nanoTime;
+
     /// In the order in which they were written.
     private volatile List<ActiveRule> active = List.of();
+
+    /// @param wallClock of the times in Leases
+    /// @param nanoTime measures the lag of watches
+    public FaultRules(InstantSource wallClock, LongSupplier nanoTime) {
+        this.wallClock = wallClock;
+        this.nanoTime = nanoTime;
+    }
 
     @Override
     public ResourceDefinition definition() {
@@ -61,6 +73,14 @@ public final class FaultRules implements MemoryKind<FaultSpec> {
                 rule.stop();
             }
         };
+    }
+
+    InstantSource wallClock() {
+        return wallClock;
+    }
+
+    long nanoTime() {
+        return nanoTime.getAsLong();
     }
 
     List<ActiveRule> active() {

@@ -188,7 +188,7 @@ record FaultyResource(Resource real, FaultTarget target, FaultRules rules) imple
         for (Fault fault : dryRun ? List.<Fault>of() : ofType(faults, FaultType.LOST_LEASE)) {
             find(name)
                     .ifPresent(present ->
-                            new LeaseTakeover(real, name, fault)
+                            new LeaseTakeover(real, name, fault, rules.wallClock())
                                     .interrupt(present, sent.apply(present)));
         }
         return faults;

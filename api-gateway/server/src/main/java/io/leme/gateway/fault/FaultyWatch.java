@@ -90,7 +90,7 @@ final class FaultyWatch implements ObjectWatch {
             return event;
         }
         if (busySinceNanos.isEmpty()) {
-            busySinceNanos = OptionalLong.of(System.nanoTime());
+            busySinceNanos = OptionalLong.of(rules.nanoTime());
         }
         List<ActiveRule> concerned =
                 inState ? active.stream().filter(rule -> !rule.isChaos()).toList() : active;
@@ -116,7 +116,7 @@ final class FaultyWatch implements ObjectWatch {
         if (fault.type() == FaultType.WATCH_BREAK) {
             return end(new WatchSignal.Ended());
         }
-        long nanos = busySinceNanos.orElseThrow() + fault.duration().toNanos() - System.nanoTime();
+        long nanos = busySinceNanos.orElseThrow() + fault.duration().toNanos() - rules.nanoTime();
         var held = new Hold(event, fault, new CountDownLatch(1));
         if (nanos <= 0) {
             return release(held);

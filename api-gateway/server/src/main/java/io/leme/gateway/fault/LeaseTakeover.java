@@ -11,14 +11,14 @@ import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
-import java.time.Instant;
+import java.time.InstantSource;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Lets another holder take a Lease just before its holder renews it. The other one never renews
 /// it, and releases it when the rule is deleted.
-record LeaseTakeover(Resource leases, NamespacedName name, Fault fault) {
+record LeaseTakeover(Resource leases, NamespacedName name, Fault fault, InstantSource wallClock) {
     private static final RequestContext CONTEXT = RequestContext.GATEWAY.by("fault-injection");
     private static final GroupResource LEASES = new GroupResource("coordination.k8s.io", "leases");
     private static final Logger LOG = LoggerFactory.getLogger(LeaseTakeover.class);
@@ -48,7 +48,7 @@ record LeaseTakeover(Resource leases, NamespacedName name, Fault fault) {
 
     /// Clients compare these times with their own clocks, so they are not those of the cluster.
     private void take(ObjectNode lease) {
-        String now = KubernetesTime.microseconds(Instant.now());
+        String now = KubernetesTime.microseconds(wallClock.instant());
         ObjectNode spec = lease.withObjectProperty("spec");
         spec.put("holderIdentity", rival())
                 .put("leaseDurationSeconds", fault.seconds())

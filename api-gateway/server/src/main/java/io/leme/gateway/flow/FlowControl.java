@@ -96,10 +96,10 @@ public final class FlowControl implements RequestLimiter {
     private <T> Optional<T> runSeated(Route route, String flow, Supplier<T> request) {
         long waitedNanos = 0;
         if (!pool.trySeat(route.level(), flow)) {
-            long start = System.nanoTime();
+            long start = metrics.nanoTime();
             Optional<Rejection> rejection =
                     route.meters().queued(() -> pool.awaitSeat(route.level(), flow, longestWait));
-            waitedNanos = System.nanoTime() - start;
+            waitedNanos = metrics.nanoTime() - start;
             if (rejection.isPresent()) {
                 route.meters().reject(rejection.get().label(), waitedNanos);
                 return Optional.empty();

@@ -6,6 +6,7 @@ import io.leme.gateway.storage.format.StorageFormat;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.status.ApiErrors;
+import java.time.InstantSource;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -15,13 +16,15 @@ import java.util.function.Supplier;
 /// @param root the prefix of all keys, without a slash at its end
 /// @param inMainStore whether the objects of a resource are in that store
 /// @param catalog the resources that clients are served
+/// @param wallClock the time of the store, which a simulation does not advance
 public record HistorySources(
         LemeClient client,
         String root,
         Predicate<GroupResource> inMainStore,
         Supplier<ResourceCatalog> catalog,
         StorageFormat format,
-        KindSchemas schemas) {
+        KindSchemas schemas,
+        InstantSource wallClock) {
 
     /// @throws ApiException BadRequest if the resource is in a store of its own
     void requireInMainStore(GroupResource resource) {

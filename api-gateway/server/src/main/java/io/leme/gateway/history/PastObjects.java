@@ -125,7 +125,7 @@ record PastObjects(HistorySources sources, InstantSource clock, Handler routes) 
     /// The moment on the clock of the objects, which in a simulated cluster may run ahead of that
     /// of the store. Empty for the present, and if it is not known.
     private Optional<Instant> timeOf(MomentName name, Moment moment) {
-        Instant now = Instant.now();
+        Instant now = sources.wallClock().instant();
         return name.time()
                 .or(() -> Optional.ofNullable(moment.time()))
                 .filter(time -> time.isBefore(now) && !name.text().equals(MomentName.NOW))

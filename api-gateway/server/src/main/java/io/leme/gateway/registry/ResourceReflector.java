@@ -1,6 +1,7 @@
 package io.leme.gateway.registry;
 
 import io.leme.gateway.storage.ObjectWatch;
+import io.leme.machinery.clock.WaitLimit;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.status.ApiException;
 import java.time.Duration;
@@ -64,11 +65,8 @@ public final class ResourceReflector implements AutoCloseable {
     private void watchRepeatedly() {
         while (!closed) {
             try {
-                long start = System.nanoTime();
-                Thread.sleep(
-                        watchOnce()
-                                ? pauses.afterEnd().minusNanos(System.nanoTime() - start)
-                                : pauses.afterFailure());
+                var afterEnd = new WaitLimit(pauses.afterEnd());
+                Thread.sleep(watchOnce() ? afterEnd.left() : pauses.afterFailure());
             } catch (InterruptedException stopped) {
                 closed = true;
             }

@@ -20,7 +20,7 @@ import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.meta.TextList;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.status.ApiErrors;
-import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,13 +35,19 @@ public final class Reviews {
     private static final GroupVersion AUTHORIZATION =
             new GroupVersion("authorization.k8s.io", "v1");
 
+    private final InstantSource clock;
     private final Authorizer authorizer;
 
     private final Authenticator authenticator;
     private final AdmissionChain admission;
 
     /// @param admission sees each review as the creation of an object, before it is evaluated
-    public Reviews(Authorizer authorizer, Authenticator authenticator, AdmissionChain admission) {
+    public Reviews(
+            Authorizer authorizer,
+            Authenticator authenticator,
+            AdmissionChain admission,
+            InstantSource clock) {
+        this.clock = clock;
         this.authorizer = authorizer;
         this.authenticator = authenticator;
         this.admission = admission;
@@ -51,9 +57,7 @@ public final class Reviews {
     public List<Resource> resources() {
         return List.of(
                 resource(
-                        AUTHENTICATION.kind("SelfSubjectReview"),
-                        _ -> {},
-                        Reviews::selfSubjectReview),
+                        AUTHENTICATION.kind("SelfSubjectReview"), _ -> {}, this::selfSubjectReview),
                 resource(
                         AUTHENTICATION.kind("TokenReview"),
                         Reviews::requireToken,
@@ -85,9 +89,9 @@ public final class Reviews {
         return new ReviewResource(kind, false, admission, validation, evaluator);
     }
 
-    private static void selfSubjectReview(RequestContext context, ObjectNode review) {
+    private void selfSubjectReview(RequestContext context, ObjectNode review) {
         review.putObject("metadata")
-                .put("creationTimestamp", KubernetesTime.seconds(Instant.now()));
+                .put("creationTimestamp", KubernetesTime.seconds(clock.instant()));
         context.requester().writeTo(review.putObject("status").putObject("userInfo"));
     }
 

@@ -51,12 +51,20 @@ record AccessStage(
         Closer closer = context.closer();
         var catalog = new DeferredCatalog();
         var lookup = new CatalogLookup(catalog);
-        var authentication = AuthenticationWiring.of(trust, api, lookup, closer);
+        var authentication = AuthenticationWiring.of(trust, api, lookup, context);
         var fences = new QuotaFences(storage.caches().uncached());
-        var quotas = closer.add(new ResourceQuotaController(catalog, fences, context.clock()));
+        var quotas =
+                closer.add(
+                        new ResourceQuotaController(
+                                catalog, fences, context.clock(), context.nanoTime()));
         var authorization =
                 new AuthorizationWiring(
-                        api.authorization(), api.anonymous(), api.release().features(), closer);
+                        api.authorization(),
+                        api.anonymous(),
+                        api.release().features(),
+                        closer,
+                        context.wallClock(),
+                        context.nanoTime());
 
         Authorizer authorizer = authorization.authorizer();
         var simulation = new DeferredSimulation();
@@ -69,7 +77,9 @@ record AccessStage(
                         lookup,
                         authorizer,
                         context.metrics(),
-                        new SecureRandom());
+                        new SecureRandom(),
+                        context.wallClock(),
+                        context.nanoTime());
         var rules = closer.add(new AdmissionRules(inputs, types, services));
         AdmissionWiring.Chains admission =
                 new AdmissionWiring(inputs).beginningWith(simulation).chains(rules, quotas);

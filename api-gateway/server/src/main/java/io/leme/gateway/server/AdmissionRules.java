@@ -59,7 +59,7 @@ final class AdmissionRules implements AutoCloseable {
     private final List<PeriodicTask> reloads = new CopyOnWriteArrayList<>();
 
     AdmissionRules(AdmissionWiring.Inputs inputs, CatalogTypes types, ServiceResolver services) {
-        var language = new RequestExpressions(System::nanoTime);
+        var language = new RequestExpressions(inputs.nanoTime());
         var permissions = new AuthorizerCheck(inputs.authorizer());
         Function<BuiltInPlugin, WebhookContext> ofWebhooks =
                 plugin ->

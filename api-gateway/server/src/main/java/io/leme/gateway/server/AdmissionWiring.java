@@ -63,6 +63,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -103,7 +104,9 @@ final class AdmissionWiring {
             CatalogLookup lookup,
             Authorizer authorizer,
             AdmissionMetrics metrics,
-            RandomGenerator random) {
+            RandomGenerator random,
+            InstantSource wallClock,
+            LongSupplier nanoTime) {
         /// Reads the configuration file.
         Inputs(
                 AdmissionSettings settings,
@@ -111,7 +114,9 @@ final class AdmissionWiring {
                 CatalogLookup lookup,
                 Authorizer authorizer,
                 RequestMetrics metrics,
-                RandomGenerator random) {
+                RandomGenerator random,
+                InstantSource wallClock,
+                LongSupplier nanoTime) {
             this(
                     settings,
                     release.features(),
@@ -119,7 +124,9 @@ final class AdmissionWiring {
                     lookup,
                     authorizer,
                     new AdmissionMetrics(metrics),
-                    random);
+                    random,
+                    wallClock,
+                    nanoTime);
         }
     }
 
@@ -230,7 +237,7 @@ final class AdmissionWiring {
                 .ifPresent(backend ->
                         addForClients(
                                 BuiltInPlugin.IMAGE_POLICY,
-                                new ImagePolicyWebhook(backend, InstantSource.system())));
+                                new ImagePolicyWebhook(backend, inputs.wallClock())));
         addForClients(
                 BuiltInPlugin.POD_SECURITY,
                 new PodSecurityAdmission(
@@ -238,7 +245,7 @@ final class AdmissionWiring {
                         configured.podSecurity(),
                         inputs.features().release(),
                         inputs.metrics(),
-                        System::nanoTime));
+                        inputs.nanoTime()));
         addForClients(
                 BuiltInPlugin.POD_NODE_SELECTOR,
                 new PodNodeSelector(lookup, configured.nodeSelectors()));
@@ -253,7 +260,7 @@ final class AdmissionWiring {
                 new PodTolerationRestriction(lookup, configured.tolerations()));
         addForClients(
                 BuiltInPlugin.EVENT_RATE_LIMIT,
-                new EventRateLimit(configured.eventLimits(), System::nanoTime));
+                new EventRateLimit(configured.eventLimits(), inputs.nanoTime()));
         add(BuiltInPlugin.EXTENDED_RESOURCE_TOLERATION, new ExtendedResourceToleration());
     }
 

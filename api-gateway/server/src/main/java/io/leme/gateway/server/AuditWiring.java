@@ -15,7 +15,7 @@ import io.leme.gateway.server.access.WebhookKubeconfig;
 import io.leme.gateway.telemetry.AuditMetrics;
 import io.leme.machinery.memory.MemoryBudget;
 import java.io.IOException;
-import java.time.Clock;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +48,7 @@ final class AuditWiring {
         settings.log()
                 .ifPresent(log ->
                         backends.add(
-                                new LogSink(output(log)),
+                                new LogSink(output(log, context.wallClock())),
                                 log.legacy()
                                         ? AuditBackend.Format.LEGACY_LINE
                                         : AuditBackend.Format.JSON_LINE,
@@ -69,7 +69,7 @@ final class AuditWiring {
                                         List.copyOf(backends.opened()),
                                         context.memory().totalBytes() / LIST_SHARE_DIVISOR,
                                         backends.metrics(),
-                                        Clock.systemUTC())));
+                                        context.wallClock())));
     }
 
     private record Backends(MemoryBudget memory, AuditMetrics metrics, List<AuditBackend> opened) {
@@ -83,12 +83,12 @@ final class AuditWiring {
         }
     }
 
-    private static LogOutput output(AuditSettings.Log log) {
+    private static LogOutput output(AuditSettings.Log log, InstantSource clock) {
         if (log.file().isEmpty()) {
             return LogOutput.standardOutput();
         }
         try {
-            return RotatingFile.open(log.file().get(), log.rotation(), Clock.systemUTC());
+            return RotatingFile.open(log.file().get(), log.rotation(), clock);
         } catch (IOException e) {
             throw new StartupException(
                     "--audit-log-path: " + log.file().get() + " can't be written: " + e, e);

@@ -1,6 +1,5 @@
 package io.leme.gateway.server;
 
-import io.leme.common.lifecycle.Closer;
 import io.leme.gateway.authn.AuthenticationResult;
 import io.leme.gateway.authn.Authenticator;
 import io.leme.gateway.authn.BootstrapTokenAuthenticator;
@@ -32,8 +31,8 @@ import io.leme.machinery.meta.User;
 import io.leme.machinery.pki.PemFiles;
 import io.leme.machinery.workqueue.PeriodicTask;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,26 +48,25 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
     /// Pause between two looks at the files of authentication and authorization.
     static final Duration RELOAD_INTERVAL = Duration.ofSeconds(2);
 
-    /// @param closer receives all that is started
     static AuthenticationWiring of(
-            TrustSettings trust, ApiSettings api, CatalogLookup objects, Closer closer) {
+            TrustSettings trust, ApiSettings api, CatalogLookup objects, WiringContext context) {
         TokenScope scope = scope(api.tokens());
         TokenObjects tokenObjects = new CatalogTokenObjects(objects, api.activity().maintains());
         var accounts =
                 new ServiceAccountTokens(
                         CredentialFiles.keys(trust.serviceAccounts()),
                         scope,
-                        Clock.systemUTC(),
+                        context.wallClock(),
                         UUID::randomUUID,
                         tokenObjects);
         List<Authenticator> authenticators = new ArrayList<>();
         trust.believedProxy()
                 .map(proxy ->
                         new FrontProxyAuthenticator(
-                                certificates(proxy.authority(), closer), proxy.names()))
+                                certificates(proxy.authority(), context), proxy.names()))
                 .ifPresent(authenticators::add);
         trust.clientAuthority()
-                .map(file -> certificates(file, closer))
+                .map(file -> certificates(file, context))
                 .ifPresent(authenticators::add);
         trust.tokens()
                 .map(file -> CredentialFiles.tokenFile(file, scope))
@@ -76,55 +74,69 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
         authenticators.add(accounts);
         if (api.bootstrapTokens()) {
             authenticators.add(
-                    new BootstrapTokenAuthenticator(tokenObjects, scope, Clock.systemUTC()));
+                    new BootstrapTokenAuthenticator(tokenObjects, scope, context.wallClock()));
         }
         return new AuthenticationWiring(
-                withProviders(authenticators, api, scope, closer), accounts);
+                withProviders(authenticators, api, scope, context), accounts);
     }
 
     /// Verifies certificates by the authorities that a file has at the time.
-    private static CertificateAuthenticator certificates(Path file, Closer closer) {
+    private static CertificateAuthenticator certificates(Path file, WiringContext context) {
         var authorities = ReloadedPem.certificates(file);
-        var authenticator = new CertificateAuthenticator(authorities, Clock.systemUTC());
-        closer.add(
-                PeriodicTask.start(
-                        "authorities",
-                        ReloadedPem.INTERVAL,
-                        () -> {
-                            if (authorities.reload()) {
-                                authenticator.forget();
-                            }
-                        }));
+        var authenticator = new CertificateAuthenticator(authorities, context.wallClock());
+        context.closer()
+                .add(
+                        PeriodicTask.start(
+                                "authorities",
+                                ReloadedPem.INTERVAL,
+                                () -> {
+                                    if (authorities.reload()) {
+                                        authenticator.forget();
+                                    }
+                                }));
         return authenticator;
     }
 
     /// Asks the identity providers after the gateway's own authenticators.
     private static Authenticator withProviders(
-            List<Authenticator> own, ApiSettings api, TokenScope scope, Closer closer) {
+            List<Authenticator> own, ApiSettings api, TokenScope scope, WiringContext context) {
         IdentityProviders providers = api.providers();
         List<Authenticator> authenticators = new ArrayList<>(own);
-        providers.openId().map(each -> openId(each, scope)).ifPresent(authenticators::add);
+        providers
+                .openId()
+                .map(each -> openId(each, scope, context.wallClock()))
+                .ifPresent(authenticators::add);
         Optional<AuthenticationResult> anonymous = Optional.empty();
         if (providers.file().isPresent()) {
-            var file = new AuthenticationFile(providers.file().get(), scope, Clock.systemUTC());
-            closer.add(PeriodicTask.start("authentication-config", RELOAD_INTERVAL, file::reload));
+            var file =
+                    new AuthenticationFile(
+                            providers.file().get(), scope, context.wallClock(), context.nanoTime());
+            context.closer()
+                    .add(
+                            PeriodicTask.start(
+                                    "authentication-config", RELOAD_INTERVAL, file::reload));
             authenticators.add(file);
             anonymous = file.anonymous();
         }
-        providers.webhook().map(each -> webhook(each, scope)).ifPresent(authenticators::add);
+        providers
+                .webhook()
+                .map(each -> webhook(each, scope, context.wallClock()))
+                .ifPresent(authenticators::add);
         return Authenticator.firstOf(authenticators)
                 .orWithoutCredentials(anonymousResult(api.anonymous(), anonymous));
     }
 
-    private static Authenticator webhook(WebhookSettings settings, TokenScope scope) {
+    private static Authenticator webhook(
+            WebhookSettings settings, TokenScope scope, InstantSource clock) {
         return new WebhookTokenAuthenticator(
                 WebhookKubeconfig.webhook(settings),
-                new ReviewCache(Clock.systemUTC()),
+                new ReviewCache(clock),
                 settings.acceptedTtl(),
                 scope);
     }
 
-    private static Authenticator openId(OpenIdSettings settings, TokenScope scope) {
+    private static Authenticator openId(
+            OpenIdSettings settings, TokenScope scope, InstantSource clock) {
         var issuer =
                 new OpenIdIssuer(
                         settings.issuer(),
@@ -143,7 +155,7 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
                                 .map(AuthenticationWiring::attribute),
                         Map.of());
         var claims = new OpenIdClaims(Set.of(settings.clientId()), required, mapping, List.of());
-        return OpenIdAuthenticator.start(issuer, claims, scope, Clock.systemUTC());
+        return OpenIdAuthenticator.start(issuer, claims, scope, clock);
     }
 
     private static UserMapping.Attribute attribute(OpenIdSettings.ClaimMapping mapping) {

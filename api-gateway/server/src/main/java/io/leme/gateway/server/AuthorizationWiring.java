@@ -19,10 +19,11 @@ import io.leme.gateway.server.access.AuthorizerChain;
 import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.workqueue.PeriodicTask;
 import java.nio.file.Path;
-import java.time.Clock;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// The authorizers of the gateway, and the roles that it creates for them.
@@ -40,7 +41,9 @@ final class AuthorizationWiring {
             AuthorizationSettings settings,
             AnonymousAccess anonymous,
             Features features,
-            Closer closer) {
+            Closer closer,
+            InstantSource clock,
+            LongSupplier nanoTime) {
         this.features = features;
         this.nodes = new NodeAuthorizer(features);
         boolean opensHealth = anonymous == AnonymousAccess.HEALTH_AND_VERSION;
@@ -54,14 +57,12 @@ final class AuthorizationWiring {
         this.chain =
                 switch (settings) {
                     case AuthorizationSettings.ByFlags flags ->
-                            AuthorizerChain.of(flags, watching, Clock.systemUTC());
+                            AuthorizerChain.of(flags, watching, clock);
                     case AuthorizationSettings.OfSimulation _ ->
                             AuthorizerChain.of(
-                                    AuthorizationSettings.ByFlags.STANDARD,
-                                    watching,
-                                    Clock.systemUTC());
+                                    AuthorizationSettings.ByFlags.STANDARD, watching, clock);
                     case AuthorizationSettings.ByFile(Path path) -> {
-                        var file = new AuthorizationFile(path, watching, Clock.systemUTC());
+                        var file = new AuthorizationFile(path, watching, clock, nanoTime);
                         closer.add(
                                 PeriodicTask.start(
                                         "authorization-config",

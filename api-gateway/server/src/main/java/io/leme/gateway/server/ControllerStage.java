@@ -32,7 +32,6 @@ import io.leme.gateway.server.serving.AuthorityPublisher;
 import io.leme.gateway.server.serving.Lifecycle;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PemFiles;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -41,6 +40,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -70,6 +70,8 @@ record ControllerStage(
         private final TrustSettings trust;
         private final Closer closer;
         private final Lifecycle lifecycle;
+        private final InstantSource wallClock;
+        private final LongSupplier nanoTime;
 
         /// Whether the work of a controller manager is left undone.
         private final boolean withoutControllers;
@@ -93,6 +95,8 @@ record ControllerStage(
             this.trust = settings.trust();
             this.closer = context.closer();
             this.lifecycle = context.lifecycle();
+            this.wallClock = context.wallClock();
+            this.nanoTime = context.nanoTime();
             var system = new SystemObjectsBootstrap(registry.builtIn().catalog());
             if (activity.maintains()) {
                 storage.retry().untilDone(system::run);
@@ -114,10 +118,7 @@ record ControllerStage(
             var rules = new RuleCaches(storage.caches(), deciding, storage.stores()::endpointsOf);
             var freshness =
                     new RuleFreshness(
-                            rules,
-                            settings.api().maxRuleAge(),
-                            System::nanoTime,
-                            storage.openedNanos());
+                            rules, settings.api().maxRuleAge(), nanoTime, storage.openedNanos());
             closer.add(freshness);
             Optional<BootstrapRoles> roles =
                     activity.maintains()
@@ -147,11 +148,12 @@ record ControllerStage(
                             address.host(services.network().address().family()),
                             settings.serving().advertisedPort().orElse(address.listen().getPort()),
                             storage.connection().client(),
-                            storage.caches().uncached());
+                            storage.caches().uncached(),
+                            wallClock);
             ServiceUpkeep upkeep =
                     closer.add(ServiceUpkeep.start(registry.builtIn(), services, server));
             lifecycle.onShutdown("endpoints", upkeep::leave);
-            closer.add(AuthorityPublisher.start(builtIn(), trust));
+            closer.add(AuthorityPublisher.start(builtIn(), trust, wallClock));
             return upkeep;
         }
 
@@ -238,7 +240,7 @@ record ControllerStage(
                     access.services(),
                     activity.maintains() ? lookup : (_, _, _) -> OptionalLong.empty(),
                     () -> identity.map(IdentityFiles::read),
-                    Clock.systemUTC(),
+                    wallClock,
                     registry.catalog()::setRemote);
         }
 

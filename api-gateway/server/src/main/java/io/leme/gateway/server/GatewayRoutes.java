@@ -109,7 +109,8 @@ final class GatewayRoutes {
                         new ObjectDecoder(schemas),
                         new PatchReader(schemas.builtIn()),
                         new ProtobufWriter(schemas.builtIn()),
-                        api.context().clock());
+                        api.context().clock(),
+                        api.context().nanoTime());
         // Only simulated webhooks send warnings with their conversions.
         Handler objects =
                 simulation.isEmpty()

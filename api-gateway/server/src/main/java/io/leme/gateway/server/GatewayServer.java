@@ -37,13 +37,13 @@ import io.leme.machinery.workqueue.WorkGate;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,6 +53,11 @@ public final class GatewayServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GatewayServer.class);
 
     private static final Duration MEMORY_SWEEP_INTERVAL = Duration.ofSeconds(2);
+
+    /// The clocks of the system. All parts receive them from here.
+    private static final InstantSource WALL_CLOCK = InstantSource.system();
+
+    private static final LongSupplier NANO_TIME = System::nanoTime;
 
     private final ServerSettings settings;
     private final MemoryBudget memory;
@@ -85,7 +90,7 @@ public final class GatewayServer implements AutoCloseable {
         this.port = port;
         this.console =
                 settings.serving().browsers().console()
-                        ? Optional.of(new WebConsole(InstantSource.system()))
+                        ? Optional.of(new WebConsole(WALL_CLOCK))
                         : Optional.empty();
     }
 
@@ -119,14 +124,14 @@ public final class GatewayServer implements AutoCloseable {
     /// @throws IOException if the port is not available
     public static GatewayServer open(ServerSettings settings, KindSchemas schemas)
             throws IOException {
-        var checks = new ReadinessChecks(settings.serving().livezGracePeriod());
+        var checks = new ReadinessChecks(settings.serving().livezGracePeriod(), NANO_TIME);
         Features features = settings.api().release().features();
         var writer = new ProtobufWriter(schemas.builtIn());
         var handler =
                 new AtomicReference<>(
                         HandlerChain.beforeStart(
                                 GatewayRoutes.beforeStart(checks, features), writer));
-        var memory = MemoryBudget.ofHeap();
+        var memory = MemoryBudget.ofHeap(NANO_TIME);
         var certificates = ServingCertificates.of(settings);
         Handler current = exchange -> handler.get().handle(exchange);
         var port =
@@ -148,7 +153,7 @@ public final class GatewayServer implements AutoCloseable {
     /// @throws IOException if the store refuses the gateway
     /// @throws InterruptedException also when the gateway is closed while it waits
     public void serve() throws IOException, InterruptedException {
-        serve(InstantSource.system(), WorkGate.NONE, _ -> ApiExtension.NONE);
+        serve(WALL_CLOCK, WorkGate.NONE, _ -> ApiExtension.NONE);
     }
 
     /// Like [#serve()], with an extension.
@@ -171,7 +176,9 @@ public final class GatewayServer implements AutoCloseable {
                             schemas,
                             memory,
                             clock,
-                            new RequestMetrics(),
+                            WALL_CLOCK,
+                            NANO_TIME,
+                            new RequestMetrics(NANO_TIME),
                             checks.lifecycle(),
                             new Closer(),
                             gate);
@@ -203,9 +210,7 @@ public final class GatewayServer implements AutoCloseable {
         var flows = new FlowControl(limits.seats(), limits.seatWait(), metrics.flows());
         boolean maintains = settings.api().activity().maintains();
         var flowConfig =
-                closer.add(
-                        FlowConfigController.start(
-                                catalog.get(), flows, Clock.systemUTC(), maintains));
+                closer.add(FlowConfigController.start(catalog.get(), flows, WALL_CLOCK, maintains));
         var served =
                 new ServedApi(catalog, api.access().authorizer(), schemas, memory)
                         .audited(api.audit())
@@ -238,7 +243,8 @@ public final class GatewayServer implements AutoCloseable {
                 storage.caches(),
                 api.context().gate(),
                 memory,
-                participant);
+                participant,
+                NANO_TIME);
     }
 
     /// Adds the API group of the history to the catalog and the routes, if it is served.
@@ -251,12 +257,13 @@ public final class GatewayServer implements AutoCloseable {
                         storage.connection().client(),
                         storage.stores(),
                         catalog::enabled,
-                        schemas);
+                        schemas,
+                        WALL_CLOCK);
         history.ifPresent(each -> catalog.addComputed(each.resources()));
         Handler past =
                 history.map(each -> each.before(routes, api.context().clock())).orElse(routes);
-        return StoresWiring.before(
-                past, settings, storage.stores(), catalog::enabled, catalog::addComputed);
+        return new StoresWiring(WALL_CLOCK, NANO_TIME)
+                .before(past, settings, storage.stores(), catalog::enabled, catalog::addComputed);
     }
 
     private void sweep(CachedObjectStores caches) {
@@ -267,7 +274,7 @@ public final class GatewayServer implements AutoCloseable {
     private Handler chain(
             ApiWiring api, FlowControl flows, RequestMetrics metrics, ApiExtension extension) {
         RequestLimits limits = settings.serving().limits();
-        var deadlines = closer.add(new RequestDeadlineFilter(limits));
+        var deadlines = closer.add(new RequestDeadlineFilter(limits, NANO_TIME));
         var writer = new ProtobufWriter(schemas.builtIn());
         Optional<String> keysUri = settings.api().tokens().keysUri();
         Handler routes =
@@ -294,7 +301,7 @@ public final class GatewayServer implements AutoCloseable {
                                                 limits.maxReading(), limits.maxMutating()),
                                 api.audit(),
                                 deadlines,
-                                Clock.systemUTC()),
+                                WALL_CLOCK),
                         metrics,
                         writer,
                         schemas.features(),

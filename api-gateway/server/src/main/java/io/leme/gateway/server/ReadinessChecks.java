@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -16,12 +17,15 @@ import org.jspecify.annotations.Nullable;
 final class ReadinessChecks {
     private static final String HOOK = "poststarthook/";
 
+    private final LongSupplier nanoTime;
     private final Lifecycle lifecycle = new Lifecycle();
-    private final long startNanos = System.nanoTime();
+    private final long startNanos;
     private final Duration livezGracePeriod;
     private volatile @Nullable ApiWiring api;
 
-    ReadinessChecks(Duration livezGracePeriod) {
+    ReadinessChecks(Duration livezGracePeriod, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+        this.startNanos = nanoTime.getAsLong();
         this.livezGracePeriod = livezGracePeriod;
     }
 
@@ -46,7 +50,7 @@ final class ReadinessChecks {
     }
 
     private boolean isPastGrace() {
-        return System.nanoTime() - startNanos >= livezGracePeriod.toNanos();
+        return nanoTime.getAsLong() - startNanos >= livezGracePeriod.toNanos();
     }
 
     /// The checks of `/readyz`.

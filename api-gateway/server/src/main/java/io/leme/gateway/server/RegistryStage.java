@@ -15,7 +15,6 @@ import io.leme.gateway.registry.generic.ReadableRulesAdmission;
 import io.leme.gateway.registry.generic.ResourceDependencies;
 import io.leme.gateway.review.Reviews;
 import java.security.SecureRandom;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,12 +40,13 @@ record RegistryStage(
                                 writes,
                                 context.clock(),
                                 new SecureRandom(),
-                                AuditedWrites.to(audit))
+                                AuditedWrites.to(audit),
+                                context.nanoTime())
                         .withFirstPlugin(
                                 new ReadableRulesAdmission(storage.caches()::firstReadError));
         var lookup = new CatalogLookup(access.catalog());
         var tokens =
-                new TokenRequests(lookup, access.authentication().accounts(), Clock.systemUTC());
+                new TokenRequests(lookup, access.authentication().accounts(), context.wallClock());
         BuiltInKinds.Served builtIn =
                 BuiltInKinds.serve(
                         dependencies,
@@ -56,7 +56,9 @@ record RegistryStage(
                         access.admission().namespaceLifecycle());
         var catalog =
                 new ServedCatalog(
-                        builtIn.catalog(), computed(storage, access), release.runtimeConfig());
+                        builtIn.catalog(),
+                        computed(storage, access, context),
+                        release.runtimeConfig());
         access.catalog().bind(catalog);
 
         List<ResourceInformer> roleInformers = access.authorization().follow(builtIn.catalog());
@@ -64,12 +66,17 @@ record RegistryStage(
     }
 
     /// The resources that are not stored.
-    private static List<Resource> computed(StorageStage storage, AccessStage access) {
+    private static List<Resource> computed(
+            StorageStage storage, AccessStage access, WiringContext context) {
         AdmissionChain admission = access.admission().reviews();
         var reviews =
-                new Reviews(access.authorization().authorizer(), access.authenticator(), admission);
+                new Reviews(
+                        access.authorization().authorizer(),
+                        access.authenticator(),
+                        admission,
+                        context.wallClock());
         List<Resource> computed = new ArrayList<>(reviews.resources());
-        computed.add(ComponentStatuses.resource(storage::fault));
+        computed.add(ComponentStatuses.resource(storage::fault, context.nanoTime()));
         return computed;
     }
 }

@@ -44,12 +44,7 @@ record StorageStage(
         StoreAccess main = settings.store();
         StorageSettings storage = settings.storage();
         Activity activity = settings.api().activity();
-        Encryption encryption =
-                closer.add(EncryptionFile.open(storage.encryption(), context.metrics()));
-        if (encryption.hasHealthCheck()) {
-            context.lifecycle()
-                    .addCheck(new HealthCheck(Encryption.HEALTH_CHECK, encryption::fault));
-        }
+        Encryption encryption = openEncryption(storage, context);
         var format =
                 new StorageFormat(
                         context.schemas(),
@@ -62,7 +57,8 @@ record StorageStage(
                 Stream.concat(Stream.of(main.endpoints()), storage.overrides().values().stream())
                         .distinct()
                         .toList()) {
-            StoreConnection connection = closer.add(StoreConnection.to(main.at(endpoints)));
+            StoreConnection connection =
+                    closer.add(StoreConnection.to(main.at(endpoints), context.wallClock()));
             retry(endpoints)
                     .untilDone(
                             activity.writable()
@@ -79,19 +75,44 @@ record StorageStage(
         }
         var stores =
                 new ResourceStores(
-                        settings, clients, format, window, new StoreCallMetrics(context.metrics()));
+                        settings,
+                        clients,
+                        format,
+                        window,
+                        new StoreCallMetrics(context.metrics()),
+                        context.nanoTime());
         var caches =
                 closer.add(
-                        new CachedObjectStores(stores, CacheSettings.STANDARD, context.memory()));
+                        new CachedObjectStores(
+                                stores,
+                                CacheSettings.STANDARD,
+                                context.memory(),
+                                context.nanoTime()));
         encryption.onNewKeys(caches::retryUnreadable);
-        StoreCompaction.start(settings, clients, window, caches::requestProgress, closer);
+        StoreCompaction.start(
+                settings, clients, window, caches::requestProgress, closer, context.wallClock());
         return new StorageStage(
                 connections.getFirst(),
                 connections,
                 retry(main.endpoints()),
                 stores,
                 caches,
-                System.nanoTime());
+                context.nanoTime().getAsLong());
+    }
+
+    private static Encryption openEncryption(StorageSettings storage, WiringContext context) {
+        Encryption encryption =
+                context.closer()
+                        .add(
+                                EncryptionFile.open(
+                                        storage.encryption(),
+                                        context.metrics(),
+                                        context.wallClock()));
+        if (encryption.hasHealthCheck()) {
+            context.lifecycle()
+                    .addCheck(new HealthCheck(Encryption.HEALTH_CHECK, encryption::fault));
+        }
+        return encryption;
     }
 
     private static StoreRetry retry(List<String> endpoints) {

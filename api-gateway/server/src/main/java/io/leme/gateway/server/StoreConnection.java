@@ -14,6 +14,7 @@ import io.leme.gateway.config.serving.KeyPairFiles;
 import io.leme.machinery.pki.ClientTls;
 import io.leme.machinery.pki.PkiException;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -28,16 +29,16 @@ record StoreConnection(LemeClient client, ByteSequence probedKey) implements Aut
     /// Creates the client; connections are opened on first use.
     ///
     /// @throws LaunchException if an endpoint or a file is invalid
-    static StoreConnection to(StoreAccess access) {
+    static StoreConnection to(StoreAccess access, InstantSource clock) {
         try {
             return new StoreConnection(
-                    client(access), ByteSequence.utf8(access.prefix() + "/health"));
+                    client(access, clock), ByteSequence.utf8(access.prefix() + "/health"));
         } catch (IllegalArgumentException | PkiException e) {
             throw new StartupException("the store can't be used: " + e.getMessage(), e);
         }
     }
 
-    private static LemeClient client(StoreAccess access) {
+    private static LemeClient client(StoreAccess access, InstantSource clock) {
         var builder =
                 LemeClient.builder()
                         .endpoints(access.endpoints().toArray(String[]::new))
@@ -50,7 +51,10 @@ record StoreConnection(LemeClient client, ByteSequence probedKey) implements Aut
             Path key = access.identity().map(KeyPairFiles::key).orElse(null);
             builder.tls(
                     new TlsMaterial(
-                            null, certificate, key, ClientTls.trustManager(access.authority())));
+                            null,
+                            certificate,
+                            key,
+                            ClientTls.trustManager(access.authority(), clock)));
         }
         return builder.build();
     }

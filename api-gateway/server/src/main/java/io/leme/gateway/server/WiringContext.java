@@ -7,10 +7,13 @@ import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.workqueue.WorkGate;
 import java.time.InstantSource;
+import java.util.function.LongSupplier;
 
 /// The parts that exist before the first stage, and that all stages share.
 ///
 /// @param clock of the timestamps in objects
+/// @param wallClock of tokens, certificates, leases and audit events; no simulation advances it
+/// @param nanoTime measures durations
 /// @param metrics in which all parts register theirs
 /// @param lifecycle receives health checks and shutdown hooks
 /// @param closer receives all that a stage starts
@@ -19,6 +22,8 @@ record WiringContext(
         KindSchemas schemas,
         MemoryBudget memory,
         InstantSource clock,
+        InstantSource wallClock,
+        LongSupplier nanoTime,
         RequestMetrics metrics,
         Lifecycle lifecycle,
         Closer closer,

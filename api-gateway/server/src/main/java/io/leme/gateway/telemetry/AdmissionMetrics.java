@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 
 /// The metrics of admission webhooks and of Pod Security, with the names and labels of
@@ -25,6 +26,7 @@ public final class AdmissionMetrics {
                     .mapToObj(Duration::ofMillis)
                     .toArray(Duration[]::new);
 
+    private final LongSupplier nanoTime;
     private final MeterRegistry registry;
     private final Set<String> webhooks = ConcurrentHashMap.newKeySet();
     private final Map<Tags, AtomicLong> rejections = new ConcurrentHashMap<>();
@@ -72,7 +74,13 @@ public final class AdmissionMetrics {
 
     /// @param scraped with which these are scraped
     public AdmissionMetrics(RequestMetrics scraped) {
+        this.nanoTime = scraped.nanoClock();
         this.registry = scraped.registry();
+    }
+
+    /// The time by which callers measure what they record.
+    public long nanoTime() {
+        return nanoTime.getAsLong();
     }
 
     /// @param code the HTTP status of the refusal or the failure; 200 if the request is allowed

@@ -6,11 +6,13 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.LongSupplier;
 
 /// The metrics `apiserver_audit_*` of kube-apiserver. Thread-safe.
 public final class AuditMetrics {
     private static final String PREFIX = "apiserver_audit_";
 
+    private final LongSupplier nanoTime;
     private final MeterRegistry registry;
     private final Counter events;
     private final Counter rejected;
@@ -18,12 +20,18 @@ public final class AuditMetrics {
 
     /// @param scraped with which these metrics are scraped
     public AuditMetrics(RequestMetrics scraped) {
+        this.nanoTime = scraped.nanoClock();
         registry = scraped.registry();
         events = registry.counter(PREFIX + "event");
         rejected = registry.counter(PREFIX + "requests_rejected");
         for (AuditLevel level : AuditLevel.values()) {
             levels.put(level, registry.counter(PREFIX + "level", "level", level.text()));
         }
+    }
+
+    /// The time by which callers measure what they record.
+    public long nanoTime() {
+        return nanoTime.getAsLong();
     }
 
     /// Counts an event that is passed to the backends.

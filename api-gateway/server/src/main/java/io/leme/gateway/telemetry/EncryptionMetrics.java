@@ -7,6 +7,8 @@ import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.core.metrics.Info;
+import java.time.InstantSource;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// The metrics of encryption at rest, with the names of kube-apiserver. The values of their labels
@@ -17,6 +19,8 @@ public final class EncryptionMetrics {
     private static final String TYPE = "transformation_type";
     private static final String PREFIX = "transformer_prefix";
 
+    private final InstantSource clock;
+    private final LongSupplier nanoTime;
     private final Counter operations;
     private final Histogram durations;
     private final Counter cacheMisses;
@@ -26,7 +30,9 @@ public final class EncryptionMetrics {
     private final Info config;
 
     /// At most one for each gateway.
-    public EncryptionMetrics(RequestMetrics metrics) {
+    public EncryptionMetrics(RequestMetrics metrics, InstantSource clock) {
+        this.clock = clock;
+        this.nanoTime = metrics.nanoClock();
         MetricFamilies families = metrics.families();
         operations =
                 families.counter(
@@ -72,6 +78,11 @@ public final class EncryptionMetrics {
                         "hash");
     }
 
+    /// The time by which callers measure what they record.
+    public long nanoTime() {
+        return nanoTime.getAsLong();
+    }
+
     /// Its series appear with their first value.
     public OfPrefix ofPrefix(GroupResource resource, String prefix) {
         return new OfPrefix(
@@ -90,7 +101,7 @@ public final class EncryptionMetrics {
     public void recordReload(boolean applied) {
         String status = applied ? "success" : "failure";
         reloads.labelValues(status).inc();
-        reloadTimes.labelValues(status).set(System.currentTimeMillis() / 1000.0);
+        reloadTimes.labelValues(status).set(clock.millis() / 1000.0);
     }
 
     public void showConfig(String hash) {
@@ -98,13 +109,18 @@ public final class EncryptionMetrics {
     }
 
     /// Counts and times what one provider does for one resource.
-    public static final class OfPrefix {
+    public final class OfPrefix {
         private final Direction reads;
         private final Direction writes;
 
         private OfPrefix(Direction reads, Direction writes) {
             this.reads = reads;
             this.writes = writes;
+        }
+
+        /// See [EncryptionMetrics#nanoTime].
+        public long nanoTime() {
+            return nanoTime.getAsLong();
         }
 
         public void recordRead(boolean done, long nanos) {

@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
@@ -26,12 +27,19 @@ public final class FlowMetrics {
     private static final String PREFIX = "apiserver_flowcontrol_";
     private static final String LEVEL = "priority_level";
 
+    private final LongSupplier nanoTime;
     private final MeterRegistry registry;
     private final Map<Tags, OfSchema> schemas = new ConcurrentHashMap<>();
     private final Map<String, MultiGauge> limits = new ConcurrentHashMap<>();
 
-    FlowMetrics(MeterRegistry registry) {
+    FlowMetrics(MeterRegistry registry, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
         this.registry = registry;
+    }
+
+    /// The time by which callers measure what they record.
+    public long nanoTime() {
+        return nanoTime.getAsLong();
     }
 
     /// The limits of a priority level, in seats.
@@ -94,12 +102,12 @@ public final class FlowMetrics {
             own.dispatched().increment();
             own.waiting().record(waitedNanos, TimeUnit.NANOSECONDS);
             executing.incrementAndGet();
-            long start = System.nanoTime();
+            long start = nanoTime.getAsLong();
             try {
                 return request.get();
             } finally {
                 executing.decrementAndGet();
-                own.execution().record(System.nanoTime() - start, TimeUnit.NANOSECONDS);
+                own.execution().record(nanoTime.getAsLong() - start, TimeUnit.NANOSECONDS);
             }
         }
 

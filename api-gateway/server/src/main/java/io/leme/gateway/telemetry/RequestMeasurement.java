@@ -1,5 +1,6 @@
 package io.leme.gateway.telemetry;
 
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /// What the inner parts of the gateway tell the metrics about the request of the current thread.
@@ -9,13 +10,15 @@ import java.util.function.Supplier;
 public final class RequestMeasurement {
     private static final ScopedValue<RequestMeasurement> CURRENT = ScopedValue.newInstance();
 
+    private final LongSupplier nanoTime;
     private final HighWaterMark inFlight;
     private final ProbeMetrics probes;
     private long excludedNanos;
     private boolean admitted;
     private boolean terminated;
 
-    RequestMeasurement(HighWaterMark inFlight, ProbeMetrics probes) {
+    RequestMeasurement(HighWaterMark inFlight, ProbeMetrics probes, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
         this.inFlight = inFlight;
         this.probes = probes;
     }
@@ -43,13 +46,15 @@ public final class RequestMeasurement {
 
     /// Runs work whose time the server does not answer for, such as the call of a webhook.
     public static <T> T excluding(Supplier<T> work) {
-        long start = System.nanoTime();
+        if (!CURRENT.isBound()) {
+            return work.get();
+        }
+        RequestMeasurement current = CURRENT.get();
+        long start = current.nanoTime.getAsLong();
         try {
             return work.get();
         } finally {
-            if (CURRENT.isBound()) {
-                CURRENT.get().excludedNanos += System.nanoTime() - start;
-            }
+            current.excludedNanos += current.nanoTime.getAsLong() - start;
         }
     }
 

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 
 /// Counts requests and measures their duration. Thread-safe.
@@ -46,6 +47,7 @@ public final class RequestMetrics {
         31_104_000
     };
 
+    private final LongSupplier nanoTime;
     private final PrometheusMeterRegistry registry =
             new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 
@@ -53,10 +55,10 @@ public final class RequestMetrics {
     private final PrometheusMeterRegistry apart =
             new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 
-    private final FlowMetrics flows = new FlowMetrics(registry);
+    private final FlowMetrics flows;
     private final ProbeMetrics probes = new ProbeMetrics();
-    private final HighWaterMark readsInFlight = new HighWaterMark(System::nanoTime);
-    private final HighWaterMark writesInFlight = new HighWaterMark(System::nanoTime);
+    private final HighWaterMark readsInFlight;
+    private final HighWaterMark writesInFlight;
     private final Histogram sli;
     private final Histogram certificates;
     private final Gauge longRunning;
@@ -65,7 +67,12 @@ public final class RequestMetrics {
     /// each look-up.
     private final Map<Labels, RequestMeters> meters = new ConcurrentHashMap<>();
 
-    public RequestMetrics() {
+    /// @param nanoTime measures durations, also for the other classes of metrics
+    public RequestMetrics(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+        flows = new FlowMetrics(registry, nanoTime);
+        readsInFlight = new HighWaterMark(nanoTime);
+        writesInFlight = new HighWaterMark(nanoTime);
         new JvmMemoryMetrics().bindTo(registry);
         new ProcessorMetrics().bindTo(registry);
         MetricFamilies families = families();
@@ -145,7 +152,7 @@ public final class RequestMetrics {
 
     /// @param reading whether the request changes nothing
     public RequestMeasurement begin(boolean reading) {
-        return new RequestMeasurement(reading ? readsInFlight : writesInFlight, probes);
+        return new RequestMeasurement(reading ? readsInFlight : writesInFlight, probes, nanoTime);
     }
 
     /// Past the limit, new labels lose all but their verb.
@@ -189,6 +196,10 @@ public final class RequestMetrics {
     /// For the other classes of metrics, which are scraped with these.
     MeterRegistry registry() {
         return registry;
+    }
+
+    LongSupplier nanoClock() {
+        return nanoTime;
     }
 
     MetricFamilies families() {

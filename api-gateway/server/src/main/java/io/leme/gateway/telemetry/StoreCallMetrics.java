@@ -7,6 +7,7 @@ import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Histogram;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class StoreCallMetrics {
     private static final String[] LABELS = {"operation", "group", "resource"};
 
+    private final LongSupplier nanoTime;
     private final Histogram durations;
     private final Counter calls;
     private final Counter failures;
@@ -24,6 +26,7 @@ public final class StoreCallMetrics {
 
     /// At most one for each gateway.
     public StoreCallMetrics(RequestMetrics metrics) {
+        this.nanoTime = metrics.nanoClock();
         MetricFamilies families = metrics.families();
         durations =
                 families.histogram(
@@ -68,7 +71,7 @@ public final class StoreCallMetrics {
         }
 
         public <T> T measure(Supplier<T> call) {
-            long start = System.nanoTime();
+            long start = nanoTime.getAsLong();
             try {
                 return call.get();
             } catch (RuntimeException e) {
@@ -76,7 +79,7 @@ public final class StoreCallMetrics {
                 series().times().recordFailure();
                 throw e;
             } finally {
-                long nanos = System.nanoTime() - start;
+                long nanos = nanoTime.getAsLong() - start;
                 Series known = series();
                 known.count().inc();
                 known.duration().observe(MetricFamilies.seconds(nanos));

@@ -1,5 +1,6 @@
 package io.leme.gateway.webhook;
 
+import io.leme.machinery.clock.WaitLimit;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.nio.ByteBuffer;
@@ -34,8 +35,8 @@ public final class BoundedBody implements HttpResponse.BodySubscriber<byte[]> {
 
     /// @param timeout counts from now
     public static HttpResponse.BodyHandler<byte[]> handler(long maxBytes, Duration timeout) {
-        long endNanos = System.nanoTime() + timeout.toNanos();
-        return _ -> new BoundedBody(maxBytes, endNanos - System.nanoTime());
+        var limit = new WaitLimit(timeout);
+        return _ -> new BoundedBody(maxBytes, limit.leftNanos());
     }
 
     private void finish(byte @Nullable [] read, @Nullable Throwable failure) {

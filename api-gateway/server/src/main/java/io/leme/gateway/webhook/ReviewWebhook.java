@@ -2,6 +2,7 @@ package io.leme.gateway.webhook;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.machinery.clock.WaitLimit;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 
@@ -64,14 +65,14 @@ public final class ReviewWebhook {
     }
 
     private ObjectNode post(ObjectNode review) throws WebhookCallException, InterruptedException {
-        long start = System.nanoTime();
+        var limit = new WaitLimit(timeout);
         Duration left = timeout;
         Duration pause = firstPause;
         for (int attempt = 1; ; attempt++) {
             try {
                 return client.post(review, "", left);
             } catch (WebhookCallException failure) {
-                left = timeout.minusNanos(System.nanoTime() - start).minus(pause);
+                left = limit.left().minus(pause);
                 if (!failure.isTemporary() || attempt == MAX_ATTEMPTS || !left.isPositive()) {
                     throw failure;
                 }

@@ -26,7 +26,7 @@ public final class RecordingTrail implements AuditSink {
     public static final int MAX_LIST_BYTES = 4096;
 
     private final List<String> lines = new CopyOnWriteArrayList<>();
-    private final RequestMetrics scraped = new RequestMetrics();
+    private final RequestMetrics scraped = new RequestMetrics(() -> 0);
     private final AuditTrail trail;
     private volatile boolean failing;
     private volatile Instant now = NOW;
@@ -48,7 +48,7 @@ public final class RecordingTrail implements AuditSink {
                         this,
                         new AuditSettings.Mode.Blocking(true),
                         Long.MAX_VALUE,
-                        new MemoryBudget(1 << 30),
+                        new MemoryBudget(1 << 30, System::nanoTime),
                         metrics);
         var backend = new AuditBackend(format, maxEventBytes, delivery, metrics);
         trail =

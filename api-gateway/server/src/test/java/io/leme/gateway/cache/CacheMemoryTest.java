@@ -49,11 +49,12 @@ class CacheMemoryTest {
                     Duration.ofHours(1));
 
     /// The history has room for five objects.
-    private final MemoryBudget budget = new MemoryBudget(12 << 20);
+    private final MemoryBudget budget = new MemoryBudget(12 << 20, System::nanoTime);
 
     private final AtomicLong nanos = new AtomicLong();
     private final CacheMemory memory = new CacheMemory(budget, nanos::get);
-    private final ObjectStore below = new KeyObjectStore(new HeapKeySpace(), TYPE);
+    private final ObjectStore below =
+            new KeyObjectStore(new HeapKeySpace(), TYPE, System::nanoTime);
     private final WatchCache busy = memory.open(TYPE, CacheSettings.STANDARD, below);
     private final WatchCache quiet = memory.open(TYPE, CacheSettings.STANDARD, below);
     private long revision;

@@ -33,9 +33,10 @@ class CachedObjectStoreTest extends ObjectStoreContract {
     private final HeapKeySpace keys = new HeapKeySpace();
     private final CachedObjectStores stores =
             new CachedObjectStores(
-                    type -> new KeyObjectStore(keys, type),
+                    type -> new KeyObjectStore(keys, type, System::nanoTime),
                     settings(PATIENT),
-                    new MemoryBudget(12 << 20));
+                    new MemoryBudget(12 << 20, System::nanoTime),
+                    System::nanoTime);
     private final ObjectStore store = stores.open(TYPE);
 
     @AfterEach
@@ -55,7 +56,7 @@ class CachedObjectStoreTest extends ObjectStoreContract {
 
     @Test
     void aGetReturnsACachedStateOnlyWhileTheStoreHasIt() {
-        var below = new KeyObjectStore(keys, TYPE);
+        var below = new KeyObjectStore(keys, TYPE, System::nanoTime);
         var recent = new ReadVersion.MostRecent();
         ApiObject red = create("default", "a", "red");
         assertThat(below.get(red.name(), recent, red)).containsSame(red);
@@ -250,9 +251,10 @@ class CachedObjectStoreTest extends ObjectStoreContract {
 
     private CachedObjectStores hastyStores() {
         return new CachedObjectStores(
-                type -> new KeyObjectStore(keys, type),
+                type -> new KeyObjectStore(keys, type, System::nanoTime),
                 settings(HASTY),
-                new MemoryBudget(12 << 20));
+                new MemoryBudget(12 << 20, System::nanoTime),
+                System::nanoTime);
     }
 
     private static CacheSettings settings(Duration freshWait) {

@@ -71,10 +71,11 @@ final class WatchCacheInterleavingTest {
     /// A cache between the watch of the store and one client, which polls like an event loop.
     private static final class Cached {
         private final WatchQuery query = Values.query();
-        private final BufferedWatch feed = BufferedWatch.open(query, (_, _) -> "", List.of(), 1);
+        private final BufferedWatch feed =
+                BufferedWatch.open(query, (_, _) -> "", List.of(), 1, () -> 0);
         private final RevisionReader signals = new RevisionReader(feed);
         private final WatchCache cache =
-                new CacheMemory(new MemoryBudget(12 << 20), () -> 0)
+                new CacheMemory(new MemoryBudget(12 << 20, System::nanoTime), () -> 0)
                         .open(Values.type(), CacheSettings.STANDARD, Values.store());
         private final List<ApiObject> received = new ArrayList<>();
         private ObjectWatch watch;
@@ -147,7 +148,7 @@ final class WatchCacheInterleavingTest {
         }
 
         static ObjectStore store() {
-            return new KeyObjectStore(new HeapKeySpace(), type());
+            return new KeyObjectStore(new HeapKeySpace(), type(), System::nanoTime);
         }
 
         static WatchQuery query() {

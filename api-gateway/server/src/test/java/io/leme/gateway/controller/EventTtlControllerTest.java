@@ -35,7 +35,7 @@ class EventTtlControllerTest {
                             new AdmissionChain(List.of()),
                             InstantSource.fixed(START),
                             new Random(7)),
-                    type -> new KeyObjectStore(keys, type));
+                    type -> new KeyObjectStore(keys, type, System::nanoTime));
     private final Resource events =
             catalog.find(new GroupVersionResource("", "v1", "events")).orElseThrow();
 

@@ -51,11 +51,12 @@ class ResourceQuotaControllerTest {
     private final HeapKeySpace keys = new HeapKeySpace();
     private final AtomicReference<ResourceCatalog> catalog =
             new AtomicReference<>(new ResourceCatalog(List.of()));
-    private final QuotaFences fences = new QuotaFences(type -> new KeyObjectStore(keys, type));
+    private final QuotaFences fences =
+            new QuotaFences(type -> new KeyObjectStore(keys, type, System::nanoTime));
     private final ResourceQuotaReconciler reconciler =
             new ResourceQuotaReconciler(catalog::get, fences, InstantSource.fixed(NOW));
     private final ResourceQuotaController keeper =
-            new ResourceQuotaController(catalog::get, fences, InstantSource.fixed(NOW));
+            new ResourceQuotaController(catalog::get, fences, InstantSource.fixed(NOW), () -> 0);
 
     @BeforeEach
     void serve() {
@@ -73,7 +74,7 @@ class ResourceQuotaControllerTest {
                                                         fences::key))),
                                 InstantSource.fixed(NOW),
                                 new Random(7)),
-                        type -> new KeyObjectStore(keys, type)));
+                        type -> new KeyObjectStore(keys, type, System::nanoTime)));
         new SystemObjectsBootstrap(catalog.get()).run();
     }
 

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -36,8 +37,9 @@ class ConfiguredEncryptionTest {
             "apiserver_encryption_config_controller_automatic_reloads_total";
 
     private final Closer closer = new Closer();
-    private final RequestMetrics scraped = new RequestMetrics();
-    private final EncryptionMetrics metrics = new EncryptionMetrics(scraped);
+    private final RequestMetrics scraped = new RequestMetrics(() -> 0);
+    private final EncryptionMetrics metrics =
+            new EncryptionMetrics(scraped, InstantSource.system());
     private Path file;
 
     @BeforeEach

@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.InstantSource;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
@@ -99,7 +100,10 @@ class RecordedValuesTest {
     private static ActiveProviders open(EncryptionConfig config, SecureRandom random)
             throws IOException {
         return new ActiveProviders(
-                config, random, new EncryptionMetrics(new RequestMetrics()), () -> {});
+                config,
+                random,
+                new EncryptionMetrics(new RequestMetrics(() -> 0), InstantSource.system()),
+                () -> {});
     }
 
     /// Returns given bytes in place of random ones.

@@ -15,6 +15,7 @@ import io.leme.gateway.authz.Decision;
 import io.leme.gateway.authz.Rule;
 import io.leme.gateway.cache.CacheSettings;
 import io.leme.gateway.cache.CachedObjectStores;
+import io.leme.gateway.config.serving.RequestLimits;
 import io.leme.gateway.flow.InFlightLimits;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
@@ -179,9 +180,10 @@ final class FaultyApi implements AutoCloseable {
         var keys = new HeapKeySpace();
         var caches =
                 new CachedObjectStores(
-                        type -> new KeyObjectStore(keys, type),
+                        type -> new KeyObjectStore(keys, type, System::nanoTime),
                         CacheSettings.STANDARD,
-                        new MemoryBudget(1L << 30));
+                        new MemoryBudget(1L << 30, System::nanoTime),
+                        System::nanoTime);
         InstantSource clock = InstantSource.system();
         var random = new Random(7);
         var dependencies =
@@ -190,8 +192,8 @@ final class FaultyApi implements AutoCloseable {
                 type ->
                         type.resource().resource().equals("configmaps")
                                 ? caches.open(type)
-                                : new KeyObjectStore(keys, type);
-        var rules = new FaultRules();
+                                : new KeyObjectStore(keys, type, System::nanoTime);
+        var rules = new FaultRules(InstantSource.system(), System::nanoTime);
         List<Resource> resources =
                 new ArrayList<>(BuiltInKinds.catalog(dependencies, stores).all());
         resources.add(new MemoryResource<>(rules, clock, random));
@@ -200,7 +202,12 @@ final class FaultyApi implements AutoCloseable {
         var writer = new ProtobufWriter(builtIn);
         return HandlerChain.around(
                 new ResourceHandler(
-                        () -> catalog, decoder, new PatchReader(builtIn), writer, clock),
+                        () -> catalog,
+                        decoder,
+                        new PatchReader(builtIn),
+                        writer,
+                        clock,
+                        System::nanoTime),
                 new HandlerChain.Parts(
                         credentials ->
                                 new AuthenticationResult.Known(
@@ -212,9 +219,9 @@ final class FaultyApi implements AutoCloseable {
                         new RuleFreshness(() -> true, Duration.ZERO, () -> 0, 0),
                         new InFlightLimits(1, 1),
                         AuditTrail.NONE,
-                        new RequestDeadlineFilter(),
+                        new RequestDeadlineFilter(RequestLimits.STANDARD, System::nanoTime),
                         clock),
-                new RequestMetrics(),
+                new RequestMetrics(() -> 0),
                 writer,
                 Features.STANDARD,
                 Optional.of(new FaultInjector(rules, () -> catalog, decoder)));

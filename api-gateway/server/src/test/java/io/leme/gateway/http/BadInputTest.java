@@ -11,6 +11,7 @@ import io.leme.gateway.authn.Credentials;
 import io.leme.gateway.authn.TokenFileAuthenticator;
 import io.leme.gateway.authn.TokenScope;
 import io.leme.gateway.authz.BuiltInRules;
+import io.leme.gateway.config.serving.RequestLimits;
 import io.leme.gateway.controller.SystemObjectsBootstrap;
 import io.leme.gateway.flow.TestFlows;
 import io.leme.gateway.http.filter.HandlerChain;
@@ -68,8 +69,9 @@ class BadInputTest {
     private static final String JSON = "application/json";
     private static final int FUZZED = 1500;
 
-    private final RequestDeadlineFilter deadlines = new RequestDeadlineFilter();
-    private final RequestMetrics metrics = new RequestMetrics();
+    private final RequestDeadlineFilter deadlines =
+            new RequestDeadlineFilter(RequestLimits.STANDARD, System::nanoTime);
+    private final RequestMetrics metrics = new RequestMetrics(() -> 0);
     private ResourceCatalog catalog = new ResourceCatalog(List.of());
     private Handler chain = _ -> NotFoundPage.reply();
 
@@ -83,7 +85,7 @@ class BadInputTest {
                 BuiltInKinds.catalog(
                         new ResourceDependencies(
                                 schemas, new AdmissionChain(List.of()), clock, new Random(7)),
-                        type -> new KeyObjectStore(keys, type));
+                        type -> new KeyObjectStore(keys, type, System::nanoTime));
         ResourceCatalog served = catalog;
         new SystemObjectsBootstrap(served).run();
         chain =
@@ -93,7 +95,8 @@ class BadInputTest {
                                 new ObjectDecoder(schemas),
                                 new PatchReader(schemas.builtIn()),
                                 new ProtobufWriter(schemas.builtIn()),
-                                clock),
+                                clock,
+                                System::nanoTime),
                         new HandlerChain.Parts(
                                 TokenFileAuthenticator.read(tokens, TokenScope.STANDARD),
                                 new BuiltInRules(),

@@ -10,6 +10,7 @@ import io.leme.gateway.authz.Action;
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.Decision;
 import io.leme.gateway.authz.Rule;
+import io.leme.gateway.config.serving.RequestLimits;
 import io.leme.gateway.controller.SystemObjectsBootstrap;
 import io.leme.gateway.flow.TestFlows;
 import io.leme.gateway.http.filter.HandlerChain;
@@ -48,7 +49,8 @@ import java.util.Random;
 final class InProcessApi implements AutoCloseable {
     private static final ProtobufSchemas SCHEMAS = ProtobufSchemas.load();
 
-    private final RequestDeadlineFilter deadlines = new RequestDeadlineFilter();
+    private final RequestDeadlineFilter deadlines =
+            new RequestDeadlineFilter(RequestLimits.STANDARD, System::nanoTime);
     private final Handler chain;
 
     /// @param folder for the file of tokens
@@ -68,7 +70,7 @@ final class InProcessApi implements AutoCloseable {
                                 new AdmissionChain(List.of(plugins)),
                                 clock,
                                 new Random(7)),
-                        type -> new KeyObjectStore(keys, type));
+                        type -> new KeyObjectStore(keys, type, System::nanoTime));
         new SystemObjectsBootstrap(catalog).run();
         chain =
                 HandlerChain.around(
@@ -77,7 +79,8 @@ final class InProcessApi implements AutoCloseable {
                                 new ObjectDecoder(schemas),
                                 new PatchReader(SCHEMAS),
                                 new ProtobufWriter(SCHEMAS),
-                                clock),
+                                clock,
+                                System::nanoTime),
                         new HandlerChain.Parts(
                                 TokenFileAuthenticator.read(tokens, TokenScope.STANDARD),
                                 new NoCreationForWriter(),
@@ -86,7 +89,7 @@ final class InProcessApi implements AutoCloseable {
                                 AuditTrail.NONE,
                                 deadlines,
                                 clock),
-                        new RequestMetrics(),
+                        new RequestMetrics(() -> 0),
                         new ProtobufWriter(SCHEMAS),
                         features,
                         Optional.empty());

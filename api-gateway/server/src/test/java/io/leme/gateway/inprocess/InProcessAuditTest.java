@@ -45,10 +45,15 @@ class InProcessAuditTest extends EngineFixture {
                             new AdmissionChain(List.of()),
                             () -> NOW,
                             new Random(7),
-                            AuditedWrites.to(log.trail())),
+                            AuditedWrites.to(log.trail()),
+                            () -> 0),
                     stores);
     private final ServedApi api =
-            new ServedApi(() -> audited, new BuiltInRules(), kinds, new MemoryBudget(1 << 30))
+            new ServedApi(
+                            () -> audited,
+                            new BuiltInRules(),
+                            kinds,
+                            new MemoryBudget(1 << 30, System::nanoTime))
                     .audited(log.trail());
 
     @Test

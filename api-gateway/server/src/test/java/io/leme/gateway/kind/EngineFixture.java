@@ -50,7 +50,7 @@ public abstract class EngineFixture {
 
     protected final ProtobufSchemas schemas = ProtobufSchemas.load();
     protected final HeapKeySpace keys = new HeapKeySpace();
-    protected final ObjectStores stores = type -> new KeyObjectStore(keys, type);
+    protected final ObjectStores stores = type -> new KeyObjectStore(keys, type, System::nanoTime);
     protected final BuiltInKinds.Served served =
             BuiltInKinds.serve(
                     new ResourceDependencies(

@@ -39,7 +39,8 @@ class ConvertedObjectsTest {
     }
 
     private List<ApiObject> convert(int count, UnaryOperator<ApiObject> conversion) {
-        try (Reservation request = new MemoryBudget(16 << 20).requests().open(() -> {})) {
+        try (Reservation request =
+                new MemoryBudget(16 << 20, System::nanoTime).requests().open(() -> {})) {
             return RequestMemory.with(
                     request,
                     () -> ConvertedObjects.of(Collections.nCopies(count, object), conversion));

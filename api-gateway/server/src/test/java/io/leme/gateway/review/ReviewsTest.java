@@ -21,6 +21,7 @@ import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.status.ApiErrors;
 import java.io.IOException;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -272,7 +273,8 @@ class ReviewsTest {
         return new Reviews(
                         AUTHORIZER,
                         _ -> new AuthenticationResult.Absent(),
-                        new AdmissionChain(List.of(plugin)))
+                        new AdmissionChain(List.of(plugin)),
+                        InstantSource.system())
                 .resources()
                 .getLast()
                 .create(ANNA, "n", tree(question), WriteOptions.DEFAULT)
@@ -305,7 +307,8 @@ class ReviewsTest {
                 new Reviews(
                                 AUTHORIZER,
                                 _ -> new AuthenticationResult.Absent(),
-                                new AdmissionChain(List.of()))
+                                new AdmissionChain(List.of()),
+                                InstantSource.system())
                         .resources().stream()
                                 .filter(each -> each.definition().kind().kind().equals(kind))
                                 .findFirst()

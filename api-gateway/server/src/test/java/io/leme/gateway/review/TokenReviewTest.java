@@ -13,6 +13,7 @@ import io.leme.gateway.registry.Resource;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.option.WriteOptions;
 import java.io.IOException;
+import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,7 +74,11 @@ class TokenReviewTest {
 
     private static ObjectNode review(String question) throws IOException {
         Resource reviews =
-                new Reviews(new BuiltInRules(), BY_AUDIENCE, new AdmissionChain(List.of()))
+                new Reviews(
+                                new BuiltInRules(),
+                                BY_AUDIENCE,
+                                new AdmissionChain(List.of()),
+                                InstantSource.system())
                         .resources().stream()
                                 .filter(each ->
                                         each.definition().kind().kind().equals("TokenReview"))

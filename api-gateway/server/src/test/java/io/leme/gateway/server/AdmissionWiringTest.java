@@ -83,8 +83,10 @@ class AdmissionWiringTest extends EngineFixture {
     private final ResourceQuotaController quotas =
             new ResourceQuotaController(
                     current::get,
-                    new QuotaFences(type -> new KeyObjectStore(new HeapKeySpace(), type)),
-                    InstantSource.fixed(NOW));
+                    new QuotaFences(
+                            type -> new KeyObjectStore(new HeapKeySpace(), type, System::nanoTime)),
+                    InstantSource.fixed(NOW),
+                    () -> 0);
     private final AdmissionRules rules =
             new AdmissionRules(
                     inputs(Set.of(), PrivilegedGroupAuthorizer.ALWAYS_ALLOW),
@@ -281,8 +283,10 @@ class AdmissionWiringTest extends EngineFixture {
                 ReleaseSettings.STANDARD,
                 lookup,
                 authorizer,
-                new RequestMetrics(),
-                new Random(7));
+                new RequestMetrics(() -> 0),
+                new Random(7),
+                InstantSource.system(),
+                () -> 0);
     }
 
     private AdmissionChain install(Set<BuiltInPlugin> plugins) {

@@ -16,6 +16,7 @@ import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.release.Features;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -89,7 +90,12 @@ class AuthorizationWiringTest extends EngineFixture {
 
     private AuthorizationWiring wiring(AnonymousAccess anonymous) {
         return new AuthorizationWiring(
-                AuthorizationSettings.ByFlags.STANDARD, anonymous, Features.STANDARD, closer);
+                AuthorizationSettings.ByFlags.STANDARD,
+                anonymous,
+                Features.STANDARD,
+                closer,
+                InstantSource.system(),
+                () -> 0);
     }
 
     private Authorizer start(AnonymousAccess anonymous) throws InterruptedException {

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// What the `authorizer` of expressions asks, and what it tells of the answers.
 class AuthorizerCheckTest {
-    private static final RequestExpressions LANGUAGE = new RequestExpressions(System::nanoTime);
+    private static final RequestExpressions LANGUAGE = new RequestExpressions(() -> 0);
 
     private final List<Action> actions = new ArrayList<>();
     private final List<User> users = new ArrayList<>();

@@ -38,7 +38,7 @@ abstract class ConfiguredAdmissionFixture extends AdmissionFixture {
     static final String CONFIG = "apiVersion: apiserver.config.k8s.io/v1";
 
     @TempDir Path folder;
-    final RequestMetrics metrics = new RequestMetrics();
+    final RequestMetrics metrics = new RequestMetrics(() -> 0);
     Features features = Features.STANDARD;
 
     /// Those of the last request.
@@ -69,14 +69,17 @@ abstract class ConfiguredAdmissionFixture extends AdmissionFixture {
                         lookup,
                         PrivilegedGroupAuthorizer.ALWAYS_ALLOW,
                         metrics,
-                        new Random(7));
+                        new Random(7),
+                        InstantSource.system(),
+                        () -> 0);
         var rules = closer.add(new AdmissionRules(inputs, types, new NoServices()));
         var quotas =
                 closer.add(
                         new ResourceQuotaController(
                                 lookup.catalog(),
                                 new QuotaFences(stores),
-                                InstantSource.fixed(NOW)));
+                                InstantSource.fixed(NOW),
+                                () -> 0));
         AdmissionWiring.Chains chains = new AdmissionWiring(inputs).chains(rules, quotas);
         chains.gate().openWhen(() -> true);
         use(chains.writes().plugins().toArray(AdmissionPlugin[]::new));

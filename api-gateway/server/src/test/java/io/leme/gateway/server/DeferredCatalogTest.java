@@ -17,7 +17,7 @@ class DeferredCatalogTest {
 
         var served = new ServedCatalog(new ResourceCatalog(List.of()), List.of());
         deferred.bind(served);
-        served.addComputed(List.of(ComponentStatuses.resource(Optional::empty)));
+        served.addComputed(List.of(ComponentStatuses.resource(Optional::empty, System::nanoTime)));
 
         assertThat(deferred.get().all()).hasSize(1);
         assertThat(served.registered().all())

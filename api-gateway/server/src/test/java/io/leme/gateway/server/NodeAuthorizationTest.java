@@ -15,6 +15,7 @@ import io.leme.gateway.kind.EngineFixture;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.release.Features;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -86,7 +87,12 @@ class NodeAuthorizationTest extends EngineFixture {
     void onlyWithStoredNodesIsTheGraphReadAtTheStart() {
         var wiring =
                 new AuthorizationWiring(
-                        STANDARD, AnonymousAccess.BY_ROLES, Features.STANDARD, closer);
+                        STANDARD,
+                        AnonymousAccess.BY_ROLES,
+                        Features.STANDARD,
+                        closer,
+                        InstantSource.system(),
+                        () -> 0);
         wiring.follow(catalog);
         assertThat(wiring.followNodes(catalog)).isEmpty();
 
@@ -113,7 +119,12 @@ class NodeAuthorizationTest extends EngineFixture {
     private Authorizer start(AuthorizationSettings settings) throws InterruptedException {
         var wiring =
                 new AuthorizationWiring(
-                        settings, AnonymousAccess.BY_ROLES, Features.STANDARD, closer);
+                        settings,
+                        AnonymousAccess.BY_ROLES,
+                        Features.STANDARD,
+                        closer,
+                        InstantSource.system(),
+                        () -> 0);
         wiring.follow(catalog);
         wiring.startRoles(Set.of(), catalog).awaitDone();
         return wiring.authorizer();

@@ -5,17 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.gateway.http.probe.HealthCheck;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class ReadinessChecksTest {
     @Test
     void theGracePeriodExcusesOnlyTheCachesAndOnlyForLiveness() {
-        var patient = new ReadinessChecks(Duration.ofDays(1));
+        var nanos = new AtomicLong();
+        var checks = new ReadinessChecks(Duration.ofDays(1), nanos::get);
 
-        assertThat(failing(patient.liveness())).containsExactly("etcd");
-        assertThat(failing(patient.readiness())).contains("informer-sync");
-        assertThat(failing(new ReadinessChecks(Duration.ZERO).liveness()))
-                .containsExactly("etcd", "informer-sync");
+        assertThat(failing(checks.liveness())).containsExactly("etcd");
+        assertThat(failing(checks.readiness())).contains("informer-sync");
+
+        nanos.addAndGet(Duration.ofDays(1).toNanos());
+        assertThat(failing(checks.liveness())).containsExactly("etcd", "informer-sync");
     }
 
     private static List<String> failing(List<HealthCheck> checks) {

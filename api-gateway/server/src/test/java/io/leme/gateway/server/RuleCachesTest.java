@@ -45,9 +45,10 @@ class RuleCachesTest extends EngineFixture {
         KeySpace stalling = stalling(progress);
         try (var caches =
                         new CachedObjectStores(
-                                type -> new KeyObjectStore(stalling, type),
+                                type -> new KeyObjectStore(stalling, type, System::nanoTime),
                                 new CacheSettings(10, HASTY, HASTY, HASTY, HASTY),
-                                new MemoryBudget(12 << 20));
+                                new MemoryBudget(12 << 20, System::nanoTime),
+                                System::nanoTime);
                 var informer = ResourceInformer.start(cachedRoles(caches), new Names(inEffect))) {
             var rules = new RuleCaches(caches, List.of(informer), _ -> "main");
             awaitConfirmed(rules);

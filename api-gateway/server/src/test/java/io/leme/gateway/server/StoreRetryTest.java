@@ -10,6 +10,7 @@ import io.leme.machinery.pki.PkiDirectory;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,7 @@ class StoreRetryTest {
                         Optional.of(keys.authorityCertificate()),
                         Optional.empty(),
                         StoreAccess.DEFAULT_PREFIX);
-        try (var connection = StoreConnection.to(access)) {
+        try (var connection = StoreConnection.to(access, InstantSource.system())) {
             StoreException failure =
                     catchThrowableOfType(StoreException.class, connection::requireWritable);
 

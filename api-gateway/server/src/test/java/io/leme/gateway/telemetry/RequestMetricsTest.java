@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Test;
 class RequestMetricsTest {
     private static final GroupResource DEPLOYMENTS = new GroupResource("apps", "deployments");
 
-    private final RequestMetrics metrics = new RequestMetrics();
+    private final AtomicLong nanos = new AtomicLong();
+    private final RequestMetrics metrics = new RequestMetrics(nanos::get);
 
     private Samples samples() {
         return new Samples(metrics.scrape());
@@ -29,7 +30,6 @@ class RequestMetricsTest {
 
     @Test
     void theHighestCountIsShownForASecondAfterItHasFallen() {
-        var nanos = new AtomicLong();
         var mark = new HighWaterMark(nanos::get);
         mark.add(5);
         mark.add(-4);
@@ -59,11 +59,12 @@ class RequestMetricsTest {
     @Test
     void theDurationOfTheSloLeavesOutWhatWasExcludedAlsoOnAnotherThread() {
         RequestMeasurement measurement = metrics.begin(false);
-        Supplier<String> webhook = () -> RequestMeasurement.excluding(metrics::scrape);
+        Supplier<Long> webhook =
+                () -> RequestMeasurement.excluding(() -> nanos.addAndGet(5_000_000));
         var _ =
                 measurement.around(() ->
                         CompletableFuture.supplyAsync(RequestMeasurement.carry(webhook)).join());
-        assertThat(measurement.excludedNanos()).isPositive();
+        assertThat(measurement.excludedNanos()).isEqualTo(5_000_000);
 
         metrics.of(labels("pods"))
                 .time(

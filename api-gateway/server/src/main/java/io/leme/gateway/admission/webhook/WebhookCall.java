@@ -85,7 +85,7 @@ record WebhookCall(
     ///   be called and fails closed
     boolean run(
             RequestVariables variables, Consumer<String> warnings, Predicate<ObjectPatch> patcher) {
-        long start = System.nanoTime();
+        long start = context.metrics().nanoTime();
         Outcome outcome = Outcome.INTERNAL_ERROR;
         int code = 0;
         boolean changed = false;
@@ -114,7 +114,10 @@ record WebhookCall(
                             variables.attributes().path("operation").asText());
             context.metrics()
                     .webhookCalled(
-                            labels, outcome, code, Duration.ofNanos(System.nanoTime() - start));
+                            labels,
+                            outcome,
+                            code,
+                            Duration.ofNanos(context.metrics().nanoTime() - start));
             if (type == Type.MUTATING && audit.isEnabled()) {
                 audit.add("mutation" + ANNOTATIONS, position, names().put("mutated", changed));
             }

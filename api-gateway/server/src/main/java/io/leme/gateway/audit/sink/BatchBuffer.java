@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 
 /// Holds events until their batch is full or has waited long enough. Its memory includes the
 /// batches that are being written, and counts as resident in the gateway's budget.
@@ -24,6 +25,7 @@ final class BatchBuffer {
     /// The headers of an event's array and of its entry.
     private static final int ENTRY_BYTES = 64;
 
+    private final LongSupplier nanoTime;
     private final AuditSettings.Mode.Batch settings;
     private final MemoryBudget memory;
     private final long maxBytes;
@@ -39,12 +41,18 @@ final class BatchBuffer {
     @SuppressWarnings("ArrayRecordComponent") // Entries are never compared.
     private record Entry(byte[] event, long addedNanos) {}
 
-    BatchBuffer(AuditSettings.Mode.Batch settings, long maxBatchBytes, MemoryBudget memory) {
+    BatchBuffer(
+            AuditSettings.Mode.Batch settings,
+            long maxBatchBytes,
+            MemoryBudget memory,
+            LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
         this.settings = settings;
         this.memory = memory;
         this.maxBytes = memory.totalBytes() / SHARE_DIVISOR;
         this.maxBatchBytes = Math.min(maxBatchBytes, maxBytes / BATCH_DIVISOR);
-        this.throttle = settings.throttle().map(each -> new BatchThrottle(each, System.nanoTime()));
+        this.throttle =
+                settings.throttle().map(each -> new BatchThrottle(each, nanoTime.getAsLong()));
     }
 
     /// @return false if the buffer is full or closed
@@ -56,7 +64,7 @@ final class BatchBuffer {
                 return false;
             }
             boolean wasDue = hasFullBatch();
-            queue.add(new Entry(event, System.nanoTime()));
+            queue.add(new Entry(event, nanoTime.getAsLong()));
             queuedBytes += event.length;
             hold(bytes);
             if (queue.size() == 1 || (!wasDue && hasFullBatch())) {
@@ -90,11 +98,11 @@ final class BatchBuffer {
                     queue.isEmpty()
                             ? 0
                             : settings.maxWait().toNanos()
-                                    - (System.nanoTime() - queue.element().addedNanos());
+                                    - (nanoTime.getAsLong() - queue.element().addedNanos());
             while (!closed && left > 0 && !hasFullBatch()) {
                 left = changed.awaitNanos(left);
             }
-            left = throttle.map(each -> each.reserve(System.nanoTime())).orElse(0L);
+            left = throttle.map(each -> each.reserve(nanoTime.getAsLong())).orElse(0L);
             while (!closed && left > 0) {
                 left = changed.awaitNanos(left);
             }

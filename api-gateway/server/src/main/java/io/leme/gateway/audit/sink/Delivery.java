@@ -27,7 +27,7 @@ public interface Delivery extends AutoCloseable {
             case AuditSettings.Mode.Batch batch ->
                     BatchDelivery.start(
                             sink,
-                            new BatchBuffer(batch, maxBatchBytes, memory),
+                            new BatchBuffer(batch, maxBatchBytes, memory, metrics::nanoTime),
                             metrics,
                             BatchDelivery.FLUSH_LIMIT);
         };

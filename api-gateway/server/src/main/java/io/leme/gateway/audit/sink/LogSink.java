@@ -1,5 +1,6 @@
 package io.leme.gateway.audit.sink;
 
+import io.leme.machinery.clock.WaitLimit;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -61,7 +62,7 @@ public final class LogSink implements AuditSink {
     @Override
     public void write(List<byte[]> events) throws IOException, InterruptedException {
         var own = new Write(events);
-        long deadline = System.nanoTime() + maxWait.toNanos();
+        var limit = new WaitLimit(maxWait);
         waiting.add(own);
         while (!own.done) {
             if (writer.tryLock()) {
@@ -72,7 +73,7 @@ public final class LogSink implements AuditSink {
                     wakeNextWriter();
                 }
             } else {
-                await(own, deadline);
+                await(own, limit);
             }
         }
         if (own.failure != null) {
@@ -80,9 +81,9 @@ public final class LogSink implements AuditSink {
         }
     }
 
-    private void await(Write own, long deadline) throws IOException, InterruptedException {
-        LockSupport.parkNanos(this, deadline - System.nanoTime());
-        if (own.done || (!own.caller.isInterrupted() && deadline - System.nanoTime() > 0)) {
+    private void await(Write own, WaitLimit limit) throws IOException, InterruptedException {
+        LockSupport.parkNanos(this, limit.leftNanos());
+        if (own.done || (!own.caller.isInterrupted() && !limit.isOver())) {
             return;
         }
         waiting.remove(own);

@@ -18,18 +18,19 @@ public final class LostEvents {
     private final String plugin;
     private final AuditMetrics metrics;
     private final AtomicLong total = new AtomicLong();
-    private final AtomicLong nextLogNanos = new AtomicLong(System.nanoTime());
+    private final AtomicLong nextLogNanos;
 
     public LostEvents(String plugin, AuditMetrics metrics) {
         this.plugin = plugin;
         this.metrics = metrics;
+        this.nextLogNanos = new AtomicLong(metrics.nanoTime());
         metrics.countErrors(plugin, 0);
     }
 
     public void add(int events, String why) {
         metrics.countErrors(plugin, events);
         long lost = total.addAndGet(events);
-        long now = System.nanoTime();
+        long now = metrics.nanoTime();
         long next = nextLogNanos.get();
         if (now - next >= 0 && nextLogNanos.compareAndSet(next, now + LOG_INTERVAL_NANOS)) {
             LOG.error(

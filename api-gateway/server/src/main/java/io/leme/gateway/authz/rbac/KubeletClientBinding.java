@@ -7,6 +7,7 @@ import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.Decision;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.machinery.clock.WaitLimit;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.status.ApiException;
@@ -31,8 +32,8 @@ public record KubeletClientBinding(Supplier<ResourceCatalog> catalog, Authorizer
         if (isAllowed(user) || !create(userName)) {
             return;
         }
-        long end = System.nanoTime() + LONGEST_WAIT.toNanos();
-        while (!isAllowed(user) && System.nanoTime() - end < 0) {
+        var limit = new WaitLimit(LONGEST_WAIT);
+        while (!isAllowed(user) && !limit.isOver()) {
             LockSupport.parkNanos(POLL.toNanos());
         }
     }

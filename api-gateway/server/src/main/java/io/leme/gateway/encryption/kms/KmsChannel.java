@@ -100,7 +100,7 @@ final class KmsChannel implements AutoCloseable {
         channel.resetConnectBackoff();
         CallOptions options =
                 CallOptions.DEFAULT.withWaitForReady().withDeadlineAfter(endpoint.timeout());
-        long start = System.nanoTime();
+        long start = metrics.nanoTime();
         Status.Code code = Status.Code.OK;
         try {
             return ClientCalls.blockingUnaryCall(channel, method(name), options, request);
@@ -112,7 +112,7 @@ final class KmsChannel implements AutoCloseable {
                     endpoint.name(),
                     "/" + SERVICE + "/" + name,
                     KmsFailure.nameOf(code),
-                    System.nanoTime() - start);
+                    metrics.nanoTime() - start);
         }
     }
 

@@ -3,7 +3,6 @@ package io.leme.gateway.history.store;
 import io.leme.client.LemeClient;
 import io.leme.common.top.TrafficMeter;
 import io.leme.machinery.meta.GroupResource;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
 
 /// One store of the gateway.
@@ -12,8 +11,4 @@ import java.util.function.Predicate;
 /// @param holds whether the objects of a resource are in this store
 /// @param meter counts the reads and watches of those objects at the gateway's port
 public record ServedStore(
-        String name, LemeClient client, Predicate<GroupResource> holds, TrafficMeter meter) {
-    public ServedStore(String name, LemeClient client, Predicate<GroupResource> holds) {
-        this(name, client, holds, new TrafficMeter(System::nanoTime, ThreadLocalRandom::current));
-    }
-}
+        String name, LemeClient client, Predicate<GroupResource> holds, TrafficMeter meter) {}

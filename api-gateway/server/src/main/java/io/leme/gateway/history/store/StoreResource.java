@@ -42,7 +42,7 @@ public final class StoreResource implements Resource {
         this.sources = sources;
         this.exchange = null;
         String since = now();
-        this.objects = new ComputedResource(describe(), () -> objects(since));
+        this.objects = new ComputedResource(describe(), () -> objects(since), sources.nanoTime());
     }
 
     private StoreResource(StoreResource unbound, Exchange exchange) {

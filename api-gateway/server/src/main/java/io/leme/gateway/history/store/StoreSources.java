@@ -4,6 +4,7 @@ import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.telemetry.StoreCallMetrics;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /// What the resource `stores` reads.
@@ -16,4 +17,5 @@ public record StoreSources(
         String root,
         Supplier<ResourceCatalog> catalog,
         StoreCallMetrics calls,
-        InstantSource clock) {}
+        InstantSource clock,
+        LongSupplier nanoTime) {}

@@ -10,6 +10,7 @@ import com.linecorp.armeria.server.ServerPort;
 import io.leme.gateway.config.ServingSettings;
 import io.leme.gateway.config.serving.ConnectionSettings;
 import io.leme.gateway.http.Handler;
+import io.leme.machinery.clock.WaitLimit;
 import io.leme.machinery.memory.MemoryBudget;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
@@ -152,8 +153,8 @@ public final class ArmeriaServer implements AutoCloseable {
     /// Waits until the port and all connections are closed. Armeria's own future completes two
     /// seconds later, after the quiet period of the thread that accepts connections.
     private void awaitClosed(CompletableFuture<Void> stopped) {
-        long end = System.nanoTime() + STOP_TIMEOUT.toNanos();
-        while (!stopped.isDone() && System.nanoTime() < end) {
+        var limit = new WaitLimit(STOP_TIMEOUT);
+        while (!stopped.isDone() && !limit.isOver()) {
             if (server.activePorts().isEmpty() && server.numConnections() == 0) {
                 return;
             }

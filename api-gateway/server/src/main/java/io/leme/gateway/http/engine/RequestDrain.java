@@ -2,6 +2,7 @@ package io.leme.gateway.http.engine;
 
 import io.leme.gateway.config.serving.ShutdownSettings;
 import io.leme.gateway.http.Reply;
+import io.leme.machinery.clock.WaitLimit;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -53,10 +54,9 @@ final class RequestDrain {
     /// Ends the streams, and returns when the requests have ended or their time is over.
     void drain(ShutdownSettings settings) {
         draining = true;
-        long start = System.nanoTime();
-        stopStreams(start, settings.watchGracePeriod());
-        while (requests.get() > 0
-                && System.nanoTime() - start < settings.drainTimeout().toNanos()) {
+        var limit = new WaitLimit(settings.drainTimeout());
+        stopStreams(settings.watchGracePeriod());
+        while (requests.get() > 0 && !limit.isOver()) {
             LockSupport.parkNanos(POLL_NANOS);
         }
         if (requests.get() > 0 && settings.drainTimeout().isPositive()) {
@@ -65,16 +65,17 @@ final class RequestDrain {
     }
 
     /// Spreads the ends over the period, because each client comes back to another server at once.
-    private void stopStreams(long start, Duration period) {
+    private void stopStreams(Duration period) {
         List<Reply.Source> open = List.copyOf(streams);
         long pause = Math.min(MAX_STREAM_PAUSE_NANOS, period.toNanos() / Math.max(1, open.size()));
-        long due = start;
+        var limit = new WaitLimit(period);
+        long leftWhenDue = period.toNanos();
         for (Reply.Source stream : open) {
-            while (due - System.nanoTime() > 0) {
-                LockSupport.parkNanos(due - System.nanoTime());
+            while (limit.leftNanos() > leftWhenDue) {
+                LockSupport.parkNanos(limit.leftNanos() - leftWhenDue);
             }
             stream.stop();
-            due += pause;
+            leftWhenDue -= pause;
         }
     }
 }

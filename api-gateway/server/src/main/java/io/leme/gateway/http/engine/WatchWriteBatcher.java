@@ -54,7 +54,7 @@ final class WatchWriteBatcher {
     WatchWriteBatcher(EventLoop loop, double phase) {
         this.loop = loop;
         this.phase = phase;
-        this.lastNanos = System.nanoTime();
+        this.lastNanos = loop.ticker().nanoTime();
     }
 
     /// Writes a source until it ends or the client disconnects.
@@ -69,7 +69,7 @@ final class WatchWriteBatcher {
         if (!roundScheduled.compareAndSet(false, true)) {
             return;
         }
-        long left = pauseNanos - (System.nanoTime() - lastNanos);
+        long left = pauseNanos - (loop.ticker().nanoTime() - lastNanos);
         long wait = Math.max(left, pauseNanos / BATCH_DELAY_DIVISOR);
         try {
             if (wait > 0) {
@@ -85,7 +85,7 @@ final class WatchWriteBatcher {
     /// Runs a round. Streams that become ready meanwhile are written in the next one.
     private void writeAll() {
         roundScheduled.set(false);
-        lastNanos = roundStart(System.nanoTime());
+        lastNanos = roundStart(loop.ticker().nanoTime());
         List<Stream> streams = new ArrayList<>();
         for (Stream next = ready.poll(); next != null; next = ready.poll()) {
             streams.add(next);

@@ -10,6 +10,7 @@ import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.LongSupplier;
 
 /// Cancels requests that take too long: after the client's `timeout` parameter, and after the
 /// configured time at most.
@@ -20,14 +21,11 @@ import java.util.concurrent.ThreadLocalRandom;
 public final class RequestDeadlineFilter implements Filter, AutoCloseable {
     private final RequestLimits limits;
 
-    private final RequestDeadlines deadlines = new RequestDeadlines();
+    private final RequestDeadlines deadlines;
 
-    public RequestDeadlineFilter() {
-        this(RequestLimits.STANDARD);
-    }
-
-    public RequestDeadlineFilter(RequestLimits limits) {
+    public RequestDeadlineFilter(RequestLimits limits, LongSupplier nanoTime) {
         this.limits = limits;
+        this.deadlines = new RequestDeadlines(nanoTime);
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,6 +19,7 @@ import org.slf4j.LoggerFactory;
 final class RequestDeadlines implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RequestDeadlines.class);
 
+    private final LongSupplier nanoTime;
     private final Set<Deadline> open = ConcurrentHashMap.newKeySet();
     private final ScheduledThreadPoolExecutor timer;
     private volatile @Nullable Alarm alarm;
@@ -25,7 +27,8 @@ final class RequestDeadlines implements AutoCloseable {
     /// The time that the timer is set to.
     private record Alarm(long nanos, Future<?> task) {}
 
-    RequestDeadlines() {
+    RequestDeadlines(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
         timer =
                 new ScheduledThreadPoolExecutor(
                         1, Thread.ofPlatform().daemon().name("deadlines").factory());
@@ -63,7 +66,8 @@ final class RequestDeadlines implements AutoCloseable {
 
     /// Interrupts the current thread after this time, unless [#end] is called before.
     Deadline start(long nanosFromNow) {
-        Deadline deadline = new Deadline(Thread.currentThread(), System.nanoTime() + nanosFromNow);
+        Deadline deadline =
+                new Deadline(Thread.currentThread(), nanoTime.getAsLong() + nanosFromNow);
         open.add(deadline);
         Alarm next = alarm;
         if (next == null || deadline.nanos - next.nanos < 0) {
@@ -84,7 +88,7 @@ final class RequestDeadlines implements AutoCloseable {
         }
         clearAlarm();
         try {
-            long delay = nanos - System.nanoTime();
+            long delay = nanos - nanoTime.getAsLong();
             alarm = new Alarm(nanos, timer.schedule(this::check, delay, TimeUnit.NANOSECONDS));
         } catch (RejectedExecutionException stopping) {
             LOG.debug("The gateway stops; its requests have no deadline any more", stopping);
@@ -105,7 +109,7 @@ final class RequestDeadlines implements AutoCloseable {
     /// either read here, or finds no alarm and sets it.
     private synchronized void check() {
         clearAlarm();
-        long now = System.nanoTime();
+        long now = nanoTime.getAsLong();
         Deadline earliest = null;
         for (Deadline each : open) {
             if (each.nanos - now <= 0) {

@@ -21,6 +21,7 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /// Dispatches requests for resources to the handler of their verb.
@@ -40,7 +41,8 @@ public final class ResourceHandler implements Handler {
             ObjectDecoder decoder,
             PatchReader patches,
             ProtobufWriter writer,
-            InstantSource clock) {
+            InstantSource clock,
+            LongSupplier nanoTime) {
         this.catalogs = catalogs;
         this.writer = writer;
         ProtobufWriter reusing = writer.reusing(new FragmentCache(FRAGMENT_BYTES));
@@ -52,7 +54,9 @@ public final class ResourceHandler implements Handler {
                 Map.of(
                         "get", simple::get,
                         "list", simple::list,
-                        "watch", new WatchHandler(reusing, responses, encodings, clock)::handle,
+                        "watch",
+                                new WatchHandler(reusing, responses, encodings, clock, nanoTime)
+                                        ::handle,
                         "create", simple::create,
                         "update", simple::update,
                         "patch", new PatchHandler(patches, bodies, responses)::handle,

@@ -12,24 +12,27 @@ import io.leme.machinery.meta.status.ApiErrors;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /// Streams changes of objects from a resource version on, as JSON lines or protobuf frames.
 final class WatchHandler {
     private final ProtobufWriter writer;
     private final ResponseEncoder responses;
     private final InstantSource clock;
-    private final WatchWriteInterval pace = new WatchWriteInterval(System::nanoTime);
+    private final WatchWriteInterval pace;
     private final SharedEncodings encodings;
 
     WatchHandler(
             ProtobufWriter writer,
             ResponseEncoder responses,
             SharedEncodings encodings,
-            InstantSource clock) {
+            InstantSource clock,
+            LongSupplier nanoTime) {
         this.encodings = encodings;
         this.writer = writer;
         this.responses = responses;
         this.clock = clock;
+        this.pace = new WatchWriteInterval(nanoTime);
     }
 
     Reply handle(ResourceCall call) {

@@ -59,7 +59,7 @@ final class WatchSource implements Reply.Source, Reply.NonBlockingSource {
             return open;
         }
         events.complete(messages);
-        long now = System.nanoTime();
+        long now = pace.nanoTime();
         boolean there = sink.write(messages);
         if (open && there && bytes < pace.writeBytes()) {
             pace.await(now);

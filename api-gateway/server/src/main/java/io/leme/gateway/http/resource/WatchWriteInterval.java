@@ -81,9 +81,13 @@ final class WatchWriteInterval {
         }
     }
 
+    long nanoTime() {
+        return nanoTime.getAsLong();
+    }
+
     /// Sleeps until the next write is due.
     ///
-    /// @param lastNanos time of the last write
+    /// @param lastNanos the [#nanoTime] of the last write
     void await(long lastNanos) throws InterruptedException {
         long left = pauseNanos() - (nanoTime.getAsLong() - lastNanos);
         if (left > NANOS_EACH) {

@@ -250,7 +250,7 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
     }
 
     private CustomResourceStrategy strategy(CustomResourceDefinitionVersion version) {
-        return new CustomResourceStrategy(version, parts.schemas().settled(), System::nanoTime);
+        return new CustomResourceStrategy(version, parts.schemas().settled(), parts.nanoTime());
     }
 
     /// The objects of a definition in their stored version, for the finalizer.

@@ -46,7 +46,8 @@ public final class AdmissionPolicyRules implements KindRules {
         }
         if (!object.errors().isEmpty()) {
             // Admission won't see this object, and its writer wants all errors at once.
-            var expressions = new PolicyExpressionCheck(new RequestExpressions(System::nanoTime));
+            // The expressions are only compiled, which reads no time.
+            var expressions = new PolicyExpressionCheck(new RequestExpressions(() -> 0));
             object.errors().addAll(expressions.errors(object.tree()));
         }
     }

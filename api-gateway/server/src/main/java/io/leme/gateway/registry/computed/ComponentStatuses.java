@@ -9,6 +9,7 @@ import io.leme.gateway.registry.TableColumn;
 import io.leme.machinery.meta.GroupVersion;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /// `componentstatuses`: the health of the store. The scheduler and the controller manager, which
@@ -17,7 +18,7 @@ public final class ComponentStatuses {
     private ComponentStatuses() {}
 
     /// @param storeFault error of the store; empty when it is healthy
-    public static Resource resource(Supplier<Optional<String>> storeFault) {
+    public static Resource resource(Supplier<Optional<String>> storeFault, LongSupplier nanoTime) {
         return new ComputedResource(
                 new ResourceDefinitionBuilder(
                                 new GroupVersion("", "v1"), "componentstatuses", "ComponentStatus")
@@ -43,7 +44,8 @@ public final class ComponentStatuses {
                                         "What is wrong.",
                                         each -> condition(each, "error")))
                         .build(),
-                () -> List.of(store(storeFault.get())));
+                () -> List.of(store(storeFault.get())),
+                nanoTime);
     }
 
     private static String condition(ObjectNode component, String field) {

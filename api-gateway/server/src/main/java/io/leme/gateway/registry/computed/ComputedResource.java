@@ -19,6 +19,7 @@ import io.leme.machinery.meta.status.ApiErrors;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /// A cluster-scoped, read-only resource whose objects are computed for each request.
@@ -28,11 +29,16 @@ public final class ComputedResource implements Resource {
 
     private static final long LONGEST_WATCH_SECONDS = 1800;
 
+    private final LongSupplier nanoTime;
     private final ResourceDefinition definition;
     private final Supplier<List<ObjectNode>> objects;
 
     /// @param objects computes all objects, sorted by name
-    public ComputedResource(ResourceDefinition definition, Supplier<List<ObjectNode>> objects) {
+    public ComputedResource(
+            ResourceDefinition definition,
+            Supplier<List<ObjectNode>> objects,
+            LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
         this.definition = definition;
         this.objects = objects;
     }
@@ -76,7 +82,7 @@ public final class ComputedResource implements Resource {
                         Duration.ofSeconds(seconds));
         boolean fromNow = options.version().orElse(0L) > VERSION;
         return BufferedWatch.open(
-                query, this::text, fromNow ? List.of() : selected(options), VERSION);
+                query, this::text, fromNow ? List.of() : selected(options), VERSION, nanoTime);
     }
 
     private List<ApiObject> selected(ListOptions options) {

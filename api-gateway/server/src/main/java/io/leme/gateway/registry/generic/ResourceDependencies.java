@@ -7,6 +7,7 @@ import io.leme.machinery.meta.release.Features;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /// Dependencies that all resources share.
@@ -17,19 +18,21 @@ import java.util.random.RandomGenerator;
 /// @param random for generated names, uids and the default timeouts of watches; must be thread-safe
 ///   and hard to guess
 /// @param audit records the writes of the gateway's own controllers
+/// @param nanoTime limits the time of validation rules
 public record ResourceDependencies(
         KindSchemas schemas,
         AdmissionChain admission,
         InstantSource clock,
         RandomGenerator random,
-        WriteAudit audit) {
-    /// Dependencies without audit.
+        WriteAudit audit,
+        LongSupplier nanoTime) {
+    /// Dependencies without audit, whose validation rules are limited in steps only.
     public ResourceDependencies(
             KindSchemas schemas,
             AdmissionChain admission,
             InstantSource clock,
             RandomGenerator random) {
-        this(schemas, admission, clock, random, WriteAudit.NONE);
+        this(schemas, admission, clock, random, WriteAudit.NONE, () -> 0);
     }
 
     /// The release that is served, with its feature gates.
@@ -41,6 +44,7 @@ public record ResourceDependencies(
     public ResourceDependencies withFirstPlugin(AdmissionPlugin first) {
         List<AdmissionPlugin> plugins = new ArrayList<>(List.of(first));
         plugins.addAll(admission.plugins());
-        return new ResourceDependencies(schemas, new AdmissionChain(plugins), clock, random, audit);
+        return new ResourceDependencies(
+                schemas, new AdmissionChain(plugins), clock, random, audit, nanoTime);
     }
 }

@@ -22,12 +22,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 
 /// Authenticates by the issuers of an AuthenticationConfiguration (`--authentication-config`).
 public final class AuthenticationFile implements Authenticator {
     private static final int MAX_ISSUERS = 64;
     private static final Set<String> ALGORITHMS = Set.copyOf(SigningAlgorithm.RSA_AND_ECDSA);
 
+    private final LongSupplier nanoTime;
     private final TokenScope scope;
     private final InstantSource clock;
     private final ReloadedFile<Issuers> current;
@@ -45,7 +47,9 @@ public final class AuthenticationFile implements Authenticator {
     /// Reads the file, and begins to fetch the keys of its issuers.
     ///
     /// @throws AccessFileException if it can't be used
-    public AuthenticationFile(Path file, TokenScope scope, InstantSource clock) {
+    public AuthenticationFile(
+            Path file, TokenScope scope, InstantSource clock, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
         this.scope = scope;
         this.clock = clock;
         this.current = new ReloadedFile<>(file, this::read);
@@ -56,7 +60,8 @@ public final class AuthenticationFile implements Authenticator {
     /// @throws AccessFileException if it can't be used
     public static Optional<AuthenticationResult> check(Path file, TokenScope scope) {
         ConfigField top = ConfigField.parse(file, ReloadedFile.read(file));
-        Content content = content(top, scope);
+        // The expressions are only compiled, which reads no time.
+        Content content = content(top, scope, () -> 0);
         top.requireValid();
         return content.anonymous();
     }
@@ -77,8 +82,8 @@ public final class AuthenticationFile implements Authenticator {
         current.reload();
     }
 
-    private static Content content(ConfigField top, TokenScope scope) {
-        var rules = new JwtRulesReader();
+    private static Content content(ConfigField top, TokenScope scope, LongSupplier nanoTime) {
+        var rules = new JwtRulesReader(nanoTime);
         top.only("apiVersion", "kind", "jwt", "anonymous")
                 .requireKind("AuthenticationConfiguration");
         Map<OpenIdIssuer, OpenIdClaims> configured = new LinkedHashMap<>();
@@ -96,7 +101,7 @@ public final class AuthenticationFile implements Authenticator {
     }
 
     private Issuers read(ConfigField top, Optional<Issuers> before) {
-        Content content = content(top, scope);
+        Content content = content(top, scope, nanoTime);
         Optional<AuthenticationResult> anonymous = content.anonymous();
         if (before.isPresent() && !before.get().anonymous().equals(anonymous)) {
             top.at("anonymous").forbidden("changed from initial configuration file");

@@ -23,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /// Authorizes as an AuthorizationConfiguration says (`--authorization-config`).
@@ -33,11 +34,16 @@ public final class AuthorizationFile implements Authorizer {
 
     private final AuthorizerChain.Watching watching;
     private final InstantSource clock;
-    private final AccessExpressions language = AccessExpressions.ofAccessReview(System::nanoTime);
+    private final AccessExpressions language;
     private final ReloadedFile<AuthorizerChain> current;
 
     /// @throws AccessFileException if the file can't be used
-    public AuthorizationFile(Path file, AuthorizerChain.Watching watching, InstantSource clock) {
+    public AuthorizationFile(
+            Path file,
+            AuthorizerChain.Watching watching,
+            InstantSource clock,
+            LongSupplier nanoTime) {
+        this.language = AccessExpressions.ofAccessReview(nanoTime);
         this.watching = watching;
         this.clock = clock;
         this.current = new ReloadedFile<>(file, this::read);

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -39,14 +40,15 @@ public final class EncryptionFile {
     /// Starts the encryption that is configured. The caller closes it.
     ///
     /// @throws AccessFileException if the file is wrong
-    public static Encryption open(EncryptionSettings settings, RequestMetrics metrics) {
+    public static Encryption open(
+            EncryptionSettings settings, RequestMetrics metrics, InstantSource clock) {
         if (settings.file().isEmpty()) {
             return Encryption.NONE;
         }
         Path file = settings.file().get();
         try {
             return new ConfiguredEncryption(
-                    () -> read(file), settings.reloads(), new EncryptionMetrics(metrics));
+                    () -> read(file), settings.reloads(), new EncryptionMetrics(metrics, clock));
         } catch (IOException e) {
             throw new AccessFileException(file, e);
         }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
 /// Reads the audiences, validation rules and claim mappings of one `jwt` of an
@@ -38,8 +39,14 @@ final class JwtRulesReader {
     private static final Pattern KEY_PATH = Pattern.compile("[a-z0-9/\\-._~%!$&'()*+,;=:]+");
     private static final Pattern RESERVED = Pattern.compile("(.*\\.)?(k8s|kubernetes)\\.io");
 
-    private final AccessExpressions ofClaims = AccessExpressions.ofClaims(System::nanoTime);
-    private final AccessExpressions ofUser = AccessExpressions.ofUser(System::nanoTime);
+    private final AccessExpressions ofClaims;
+    private final AccessExpressions ofUser;
+
+    /// @param nanoTime limits the time of an evaluation
+    JwtRulesReader(LongSupplier nanoTime) {
+        this.ofClaims = AccessExpressions.ofClaims(nanoTime);
+        this.ofUser = AccessExpressions.ofUser(nanoTime);
+    }
 
     OpenIdClaims read(ConfigField jwt) {
         requireVerifiedEmail(jwt);

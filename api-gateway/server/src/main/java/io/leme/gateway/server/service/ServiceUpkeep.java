@@ -25,8 +25,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Objects;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -64,7 +64,11 @@ public final class ServiceUpkeep implements AutoCloseable {
     /// @param client of the main store
     /// @param stores without caches
     public record Server(
-            Optional<String> address, int port, LemeClient client, ObjectStores stores) {}
+            Optional<String> address,
+            int port,
+            LemeClient client,
+            ObjectStores stores,
+            InstantSource wallClock) {}
 
     private ServiceUpkeep(BuiltInKinds.Served builtIn, ServiceSettings settings, Server server) {
         this.builtIn = builtIn;
@@ -168,7 +172,7 @@ public final class ServiceUpkeep implements AutoCloseable {
 
     private void startIdentity() {
         var identity =
-                new IdentityLease(builtIn.catalog(), hostName(), server.port(), Clock.systemUTC());
+                new IdentityLease(builtIn.catalog(), hostName(), server.port(), server.wallClock());
         run(
                 "identity-lease",
                 server.address().isPresent() ? INTERVAL : LOCAL_INTERVAL,

@@ -7,7 +7,7 @@ import io.leme.gateway.controller.AuthenticationConfigMaps;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.machinery.workqueue.PeriodicTask;
 import java.security.cert.X509Certificate;
-import java.time.Clock;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,8 +24,8 @@ public final class AuthorityPublisher {
     /// The version of the config map before the authorities were last added to it.
     private Optional<String> checked = Optional.empty();
 
-    private AuthorityPublisher(ResourceCatalog catalog, TrustSettings trust) {
-        maps = new AuthenticationConfigMaps(catalog, Clock.systemUTC());
+    private AuthorityPublisher(ResourceCatalog catalog, TrustSettings trust, InstantSource clock) {
+        maps = new AuthenticationConfigMaps(catalog, clock);
         this.trust = trust;
         clients = trust.clientAuthority().map(ReloadedPem::certificates);
         proxies =
@@ -35,8 +35,9 @@ public final class AuthorityPublisher {
     }
 
     /// Publishes the authorities now, and after each change until the result is closed.
-    public static PeriodicTask start(ResourceCatalog catalog, TrustSettings trust) {
-        var publisher = new AuthorityPublisher(catalog, trust);
+    public static PeriodicTask start(
+            ResourceCatalog catalog, TrustSettings trust, InstantSource clock) {
+        var publisher = new AuthorityPublisher(catalog, trust, clock);
         boolean _ = publisher.publish();
         return PeriodicTask.start("authority-publisher", ReloadedPem.INTERVAL, publisher::sync);
     }

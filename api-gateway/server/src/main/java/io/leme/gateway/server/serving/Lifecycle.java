@@ -2,6 +2,7 @@ package io.leme.gateway.server.serving;
 
 import io.leme.common.lifecycle.Closer;
 import io.leme.gateway.http.probe.HealthCheck;
+import io.leme.machinery.clock.WaitLimit;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -52,13 +53,13 @@ public final class Lifecycle {
     ///
     /// @param delay in which load balancers notice that the gateway is not ready
     public void beginShutdown(Duration delay) {
-        long start = System.nanoTime();
+        var limit = new WaitLimit(delay);
         if (delay.isPositive()) {
             LOG.info("Not ready any more; requests are served for another {} ms", delay.toMillis());
         }
         hooks.close();
         try {
-            Thread.sleep(delay.minusNanos(System.nanoTime() - start));
+            Thread.sleep(limit.left());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

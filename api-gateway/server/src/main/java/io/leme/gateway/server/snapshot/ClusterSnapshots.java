@@ -14,6 +14,7 @@ import io.leme.gateway.registry.memory.StrictField;
 import io.leme.gateway.storage.etcd.KeyJournal;
 import io.leme.gateway.storage.etcd.KeyRestorer;
 import io.leme.gateway.storage.keyed.StorageFailure;
+import io.leme.machinery.clock.WaitLimit;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.status.ApiErrors;
@@ -29,6 +30,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// The kind `ClusterSnapshot`, and the resets to its objects.
@@ -50,6 +52,7 @@ public final class ClusterSnapshots implements MemoryKind<Boolean>, AutoCloseabl
 
     private static final Duration DELIVERY_WAIT = Duration.ofSeconds(30);
 
+    private final LongSupplier nanoTime;
     private final ServerSettings settings;
     private final LemeClient client;
     private final CachedObjectStores caches;
@@ -68,7 +71,9 @@ public final class ClusterSnapshots implements MemoryKind<Boolean>, AutoCloseabl
             CachedObjectStores caches,
             WorkGate gate,
             MemoryBudget memory,
-            ResetParticipant participant) {
+            ResetParticipant participant,
+            LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
         this.settings = settings;
         this.client = client;
         this.caches = caches;
@@ -136,7 +141,7 @@ public final class ClusterSnapshots implements MemoryKind<Boolean>, AutoCloseabl
     /// @return a revision after which no controller had anything left to do; empty if there was
     ///   none in time
     private OptionalLong awaitIdle() throws InterruptedException {
-        long start = System.nanoTime();
+        var limit = new WaitLimit(IDLE_WAIT);
         do {
             if (isIdle()) {
                 long revision = keys().revision();
@@ -147,7 +152,7 @@ public final class ClusterSnapshots implements MemoryKind<Boolean>, AutoCloseabl
                 }
             }
             Thread.sleep(IDLE_POLL);
-        } while (System.nanoTime() - start < IDLE_WAIT.toNanos());
+        } while (!limit.isOver());
         return OptionalLong.empty();
     }
 
@@ -232,7 +237,10 @@ public final class ClusterSnapshots implements MemoryKind<Boolean>, AutoCloseabl
         if (keys == null) {
             keys =
                     new KeyRestorer(
-                            client, settings.store().prefix(), settings.storage().eventTtl());
+                            client,
+                            settings.store().prefix(),
+                            settings.storage().eventTtl(),
+                            nanoTime);
         }
         return keys;
     }

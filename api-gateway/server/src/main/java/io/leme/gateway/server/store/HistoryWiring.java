@@ -31,7 +31,8 @@ public final class HistoryWiring {
             LemeClient client,
             ResourceStores stores,
             Supplier<ResourceCatalog> catalog,
-            KindSchemas schemas) {
+            KindSchemas schemas,
+            InstantSource wallClock) {
         if (!settings.storage().history().isOn()) {
             return Optional.empty();
         }
@@ -45,7 +46,8 @@ public final class HistoryWiring {
                                                 .equals(settings.store().endpoints()),
                                 catalog,
                                 stores.format(),
-                                schemas)));
+                                schemas,
+                                wallClock)));
     }
 
     public List<Resource> resources() {

@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,6 +43,7 @@ public final class ResourceStores implements ObjectStores {
                     new GroupResource("", "rangeallocations"),
                     new GroupResource("", "services"));
 
+    private final LongSupplier nanoTime;
     private final ServerSettings settings;
     private final StorageFormat format;
     private final ReadWindow window;
@@ -59,13 +61,16 @@ public final class ResourceStores implements ObjectStores {
             Map<List<String>, LemeClient> clients,
             StorageFormat format,
             ReadWindow window,
-            StoreCallMetrics metrics) {
+            StoreCallMetrics metrics,
+            LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
         this.window = window;
         this.clients = Map.copyOf(clients);
         this.metrics = metrics;
         this.settings = settings;
         this.format = format;
-        clients.forEach((endpoints, client) -> stores.put(endpoints, new EtcdKeySpace(client)));
+        clients.forEach(
+                (endpoints, client) -> stores.put(endpoints, new EtcdKeySpace(client, nanoTime)));
         this.main = store(settings.store().endpoints());
         this.routes = new KeyRoutes(main);
     }
@@ -101,7 +106,8 @@ public final class ResourceStores implements ObjectStores {
         return new KeyObjectStore(
                 store.equals(main) ? new WindowedKeySpace(keys, window::oldest) : keys,
                 type,
-                format);
+                format,
+                nanoTime);
     }
 
     private KeySpace writer(GroupResource resource, EtcdKeySpace store) {

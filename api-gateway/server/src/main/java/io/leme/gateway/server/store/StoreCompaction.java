@@ -9,6 +9,7 @@ import io.leme.gateway.storage.etcd.ReadWindow;
 import io.leme.gateway.storage.etcd.RetainingCompactor;
 import io.leme.machinery.workqueue.PeriodicTask;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,7 +31,8 @@ public final class StoreCompaction {
             Map<List<String>, LemeClient> clients,
             ReadWindow window,
             Runnable afterRecording,
-            Closer closer) {
+            Closer closer,
+            InstantSource clock) {
         LemeClient main = Objects.requireNonNull(clients.get(settings.store().endpoints()));
         HistoryRetention retention = settings.storage().history();
         Duration interval = settings.storage().compactionInterval();
@@ -46,7 +48,7 @@ public final class StoreCompaction {
         closer.add(
                 retention.isOn()
                         ? RetainingCompactor.start(
-                                main, window, retention, interval, afterRecording)
+                                main, window, retention, interval, afterRecording, clock)
                         : Compactor.start(main.kv(), window, interval, afterRecording));
         clients.values().stream()
                 .filter(each -> !each.equals(main))

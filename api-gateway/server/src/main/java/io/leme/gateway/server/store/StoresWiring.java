@@ -1,5 +1,6 @@
 package io.leme.gateway.server.store;
 
+import io.leme.common.top.TrafficMeter;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.history.store.ServedStore;
 import io.leme.gateway.history.store.StoreResource;
@@ -12,14 +13,16 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /// Connects the resource `stores` with the stores of the gateway.
-public final class StoresWiring {
+///
+/// @param nanoTime measures traffic
+public record StoresWiring(InstantSource wallClock, LongSupplier nanoTime) {
     private static final String MAIN = "main";
-
-    private StoresWiring() {}
 
     /// Serves `stores` if the gateway has a history or a console. Otherwise it would be the only
     /// resource of a group that kube-apiserver does not have.
@@ -27,7 +30,7 @@ public final class StoresWiring {
     /// @param catalog the resources that clients are served
     /// @param serve adds resources to that catalog
     /// @return the handler in the place of `routes`
-    public static Handler before(
+    public Handler before(
             Handler routes,
             ServerSettings settings,
             ResourceStores stores,
@@ -43,15 +46,16 @@ public final class StoresWiring {
                                 new ServedStore(
                                         name(settings, endpoints),
                                         client,
-                                        resource ->
-                                                stores.endpointsOf(resource).equals(endpoints))));
+                                        resource -> stores.endpointsOf(resource).equals(endpoints),
+                                        new TrafficMeter(nanoTime, ThreadLocalRandom::current))));
         var sources =
                 new StoreSources(
                         served,
                         settings.store().prefix() + "/",
                         catalog,
                         stores.metrics(),
-                        InstantSource.system());
+                        wallClock,
+                        nanoTime);
         var resource = new StoreResource(sources);
         serve.accept(List.of(resource));
         return new StoresHandler(sources, resource, routes);

@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,16 +34,21 @@ import org.jspecify.annotations.Nullable;
 /// reads. A write conflict therefore returns the newer state without a second round trip.
 public final class EtcdKeySpace implements KeySpace {
     private final LemeClient client;
+    private final LongSupplier nanoTime;
     private final ProgressSupport progress;
     private final @Nullable SharedLeases leases;
 
-    public EtcdKeySpace(LemeClient client) {
-        this(client, new ProgressSupport(client.maintenance()), null);
+    public EtcdKeySpace(LemeClient client, LongSupplier nanoTime) {
+        this(client, new ProgressSupport(client.maintenance(), nanoTime), null, nanoTime);
     }
 
     private EtcdKeySpace(
-            LemeClient client, ProgressSupport progress, @Nullable SharedLeases leases) {
+            LemeClient client,
+            ProgressSupport progress,
+            @Nullable SharedLeases leases,
+            LongSupplier nanoTime) {
         this.client = client;
+        this.nanoTime = nanoTime;
         this.progress = progress;
         this.leases = leases;
     }
@@ -55,10 +61,8 @@ public final class EtcdKeySpace implements KeySpace {
                 client,
                 progress,
                 new SharedLeases(
-                        seconds -> client.leases().grant(seconds).id(),
-                        System::nanoTime,
-                        ttl,
-                        reuse));
+                        seconds -> client.leases().grant(seconds).id(), nanoTime, ttl, reuse),
+                nanoTime);
     }
 
     @Override

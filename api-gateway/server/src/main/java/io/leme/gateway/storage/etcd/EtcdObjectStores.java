@@ -5,21 +5,24 @@ import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.ObjectStores;
 import io.leme.gateway.storage.StoredType;
 import io.leme.gateway.storage.keyed.KeyObjectStore;
+import java.util.function.LongSupplier;
 
 /// Opens object stores that share one client. The owner of the client closes it.
 public final class EtcdObjectStores implements ObjectStores {
 
+    private final LongSupplier nanoTime;
     private final EtcdKeySpace keys;
     private final String prefix;
 
     /// @param prefix of all keys, in the place of `/registry`
-    public EtcdObjectStores(LemeClient client, String prefix) {
-        this.keys = new EtcdKeySpace(client);
+    public EtcdObjectStores(LemeClient client, String prefix, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+        this.keys = new EtcdKeySpace(client, nanoTime);
         this.prefix = prefix;
     }
 
     @Override
     public ObjectStore open(StoredType type) {
-        return new KeyObjectStore(keys, type.withRoot(prefix));
+        return new KeyObjectStore(keys, type.withRoot(prefix), nanoTime);
     }
 }

@@ -11,6 +11,7 @@ import io.leme.client.watch.WatchRequest;
 import io.leme.client.watch.Watcher;
 import io.leme.client.watch.Watches;
 import io.leme.gateway.storage.keyed.StorageFailure;
+import io.leme.machinery.clock.WaitLimit;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -92,9 +93,9 @@ public final class KeyJournal implements WatchListener, AutoCloseable {
     /// @throws StorageFailure if the journal has failed, or the event does not come in time
     synchronized List<Difference> differencesAt(long atLeast, Duration bound)
             throws InterruptedException {
-        long end = System.nanoTime() + bound.toNanos();
+        var limit = new WaitLimit(bound);
         while (failure == null && revision < atLeast) {
-            long left = end - System.nanoTime();
+            long left = limit.leftNanos();
             if (left <= 0) {
                 throw new StorageFailure(
                         StorageFailure.Kind.UNAVAILABLE, "the store does not report its changes");

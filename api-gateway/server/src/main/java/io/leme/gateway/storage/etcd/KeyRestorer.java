@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongPredicate;
+import java.util.function.LongSupplier;
 
 /// Opens [KeyJournal]s of the gateway's keys, and writes their saved values back as new revisions.
 /// Values are not decoded, so encrypted ones come back as they were.
@@ -44,12 +45,12 @@ public final class KeyRestorer {
 
     /// @param prefix of all keys, in the place of `/registry`
     /// @param ttl of restored keys that had a lease, which may have expired since
-    public KeyRestorer(LemeClient client, String prefix, Duration ttl) {
+    public KeyRestorer(LemeClient client, String prefix, Duration ttl, LongSupplier nanoTime) {
         this.client = client;
         this.keys = KeyRange.prefix(ByteSequence.utf8(prefix + "/"));
         this.leases =
                 new SharedLeases(
-                        seconds -> client.leases().grant(seconds).id(), System::nanoTime, ttl, ttl);
+                        seconds -> client.leases().grant(seconds).id(), nanoTime, ttl, ttl);
         this.marker = ByteSequence.utf8(prefix + "/reset");
         this.masterLeases = ByteSequence.utf8(prefix + "/masterleases/");
         this.heartbeats =

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,14 +28,17 @@ final class ProgressSupport {
 
     private static final Duration FIRST_WAIT = Duration.ofSeconds(1);
 
+    private final LongSupplier nanoTime;
     private final Maintenance maintenance;
     private final Map<Endpoint, Boolean> known = new ConcurrentHashMap<>();
     private final ReentrantLock lock = new ReentrantLock();
-    private long nextQueryNanos = System.nanoTime();
+    private long nextQueryNanos;
     private boolean queried;
 
-    ProgressSupport(Maintenance maintenance) {
+    ProgressSupport(Maintenance maintenance, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
         this.maintenance = maintenance;
+        this.nextQueryNanos = nanoTime.getAsLong();
     }
 
     /// Whether all members are known to send correct progress.
@@ -73,8 +77,8 @@ final class ProgressSupport {
         }
 
         try {
-            if (System.nanoTime() - nextQueryNanos >= 0) {
-                nextQueryNanos = System.nanoTime() + QUERY_INTERVAL.toNanos();
+            if (nanoTime.getAsLong() - nextQueryNanos >= 0) {
+                nextQueryNanos = nanoTime.getAsLong() + QUERY_INTERVAL.toNanos();
                 var answers =
                         CompletableFuture.allOf(
                                 maintenance.endpoints().stream()

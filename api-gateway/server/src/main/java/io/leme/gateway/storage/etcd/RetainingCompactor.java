@@ -52,14 +52,11 @@ public final class RetainingCompactor {
             ReadWindow window,
             HistoryRetention retention,
             Duration interval,
-            Runnable afterRecording) {
+            Runnable afterRecording,
+            InstantSource clock) {
         var history =
                 new RetainedHistory(
-                        client.history(),
-                        () -> space(client),
-                        retention,
-                        InstantSource.system(),
-                        LOG::warn);
+                        client.history(), () -> space(client), retention, clock, LOG::warn);
         Duration pause = Duration.ofMillis(Math.max(1, interval.toMillis() / ROUNDS_PER_INTERVAL));
         return PeriodicTask.start(
                 "compaction",

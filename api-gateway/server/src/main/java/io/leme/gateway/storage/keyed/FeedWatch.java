@@ -16,6 +16,7 @@ import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.ApiStatus;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// A watch with its own feed from the key space: a slow reader slows down only that feed, and is
@@ -37,38 +38,45 @@ final class FeedWatch implements ObjectWatch, KeySpace.Listener {
         this.session = session;
     }
 
-    static ObjectWatch open(KeySpace keys, StoredType type, WatchQuery query, PageReader pages) {
-        return switch (query.start()) {
-            case WatchQuery.Start.After(long revision) ->
-                    start(keys, type, query, pages, null, revision);
-            case WatchQuery.Start.Now now ->
-                    start(keys, type, query, pages, null, keys.read(type.keyPrefix()).revision());
-            case WatchQuery.Start.WithState state -> {
-                ObjectPage page =
-                        pages.read(new ListQuery(query.stateSelection(), state.version(), 0, ""));
-                yield start(keys, type, query, pages, page, page.resourceVersion());
-            }
-        };
-    }
-
-    /// As [io.leme.gateway.storage.ObjectStore#follow].
-    static ObjectWatch follow(KeySpace keys, StoredType type, PageReader pages, long revision) {
-        BufferedWatch session =
-                BufferedWatch.open(
-                        WatchQuery.everythingAfter(revision), type.fields(), List.of(), revision);
-        return new FeedWatch(type, session, pages, true).openFeed(keys, revision);
-    }
-
-    private static FeedWatch start(
+    static ObjectWatch open(
             KeySpace keys,
             StoredType type,
             WatchQuery query,
             PageReader pages,
-            @Nullable ObjectPage state,
-            long revision) {
-        List<ApiObject> items = state == null ? List.of() : state.items();
-        BufferedWatch session = BufferedWatch.open(query, type.fields(), items, revision);
+            LongSupplier nanoTime) {
+        List<ApiObject> items = List.of();
+        long revision =
+                switch (query.start()) {
+                    case WatchQuery.Start.After(long after) -> after;
+                    case WatchQuery.Start.Now _ -> keys.read(type.keyPrefix()).revision();
+                    case WatchQuery.Start.WithState state -> {
+                        ObjectPage page =
+                                pages.read(
+                                        new ListQuery(
+                                                query.stateSelection(), state.version(), 0, ""));
+                        items = page.items();
+                        yield page.resourceVersion();
+                    }
+                };
+        BufferedWatch session = BufferedWatch.open(query, type.fields(), items, revision, nanoTime);
         return new FeedWatch(type, session, pages, false).openFeed(keys, revision);
+    }
+
+    /// As [io.leme.gateway.storage.ObjectStore#follow].
+    static ObjectWatch follow(
+            KeySpace keys,
+            StoredType type,
+            PageReader pages,
+            long revision,
+            LongSupplier nanoTime) {
+        BufferedWatch session =
+                BufferedWatch.open(
+                        WatchQuery.everythingAfter(revision),
+                        type.fields(),
+                        List.of(),
+                        revision,
+                        nanoTime);
+        return new FeedWatch(type, session, pages, true).openFeed(keys, revision);
     }
 
     private FeedWatch openFeed(KeySpace keys, long revision) {

@@ -24,6 +24,7 @@ import io.leme.machinery.meta.status.ApiException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// An object store on a key space. Each object has one key, `prefix + namespace/name`, which is
@@ -33,6 +34,7 @@ public final class KeyObjectStore implements ObjectStore {
             "what was reserved for the object has been released; please try again";
 
     private final KeySpace keys;
+    private final LongSupplier nanoTime;
     private final StoredType type;
     private final ObjectValues values;
     private final StorageErrors errors;
@@ -43,21 +45,24 @@ public final class KeyObjectStore implements ObjectStore {
     ///
     /// @param keys key space that contains the objects
     /// @param type type of the objects
-    public KeyObjectStore(KeySpace keys, StoredType type) {
-        this(keys, type, ObjectValues.ofJson(type), null);
+    public KeyObjectStore(KeySpace keys, StoredType type, LongSupplier nanoTime) {
+        this(keys, type, ObjectValues.ofJson(type), null, nanoTime);
     }
 
     /// A store that shares its values with kube-apiserver.
-    public KeyObjectStore(KeySpace keys, StoredType type, StorageFormat format) {
-        this(keys, type, format.of(type), null);
+    public KeyObjectStore(
+            KeySpace keys, StoredType type, StorageFormat format, LongSupplier nanoTime) {
+        this(keys, type, format.of(type), null, nanoTime);
     }
 
     private KeyObjectStore(
             KeySpace keys,
             StoredType type,
             ObjectValues values,
-            @Nullable CreatePrecondition precondition) {
+            @Nullable CreatePrecondition precondition,
+            LongSupplier nanoTime) {
         this.keys = keys;
+        this.nanoTime = nanoTime;
         this.type = type;
         this.values = values;
         this.errors = new StorageErrors(type.resource());
@@ -165,7 +170,7 @@ public final class KeyObjectStore implements ObjectStore {
 
     @Override
     public ObjectStore withPrecondition(CreatePrecondition precondition) {
-        return new KeyObjectStore(keys, type, values, precondition);
+        return new KeyObjectStore(keys, type, values, precondition, nanoTime);
     }
 
     @Override
@@ -175,19 +180,20 @@ public final class KeyObjectStore implements ObjectStore {
                         new PastKeySpace(keys.withoutWindow(), revision),
                         type,
                         values.reportingTo(onUnreadable),
-                        null);
+                        null,
+                        nanoTime);
         past.pages.expectValuesOf(pages);
         return past;
     }
 
     @Override
     public ObjectWatch watch(WatchQuery query) {
-        return errors.call("watch", () -> FeedWatch.open(keys, type, query, pages));
+        return errors.call("watch", () -> FeedWatch.open(keys, type, query, pages, nanoTime));
     }
 
     @Override
     public ObjectWatch follow(long revision) {
-        return errors.call("watch", () -> FeedWatch.follow(keys, type, pages, revision));
+        return errors.call("watch", () -> FeedWatch.follow(keys, type, pages, revision, nanoTime));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.leme.gateway.storage.keyed;
 import io.leme.gateway.storage.ChangeFeed;
 import io.leme.gateway.storage.StoredType;
 import io.leme.gateway.storage.format.ObjectValues;
+import io.leme.machinery.clock.WaitLimit;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.status.ApiErrors;
 import java.time.Duration;
@@ -39,11 +40,11 @@ final class PastChanges implements ChangeFeed {
 
     @Override
     public @Nullable Revision next(long after, Duration timeout) throws InterruptedException {
-        long end = System.nanoTime() + timeout.toNanos();
+        var limit = new WaitLimit(timeout);
         long silence = FIRST_SILENCE.toNanos();
         while (true) {
             StorageFailure ended = failure;
-            long left = end - System.nanoTime();
+            long left = limit.leftNanos();
             long wait = ended == null ? Math.min(left, silence) : 0;
             Received next = received.poll(wait, TimeUnit.NANOSECONDS);
             if (next != null) {

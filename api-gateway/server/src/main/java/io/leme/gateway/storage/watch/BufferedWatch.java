@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// A watch with a small buffer, for a feed that serves only this watch and waits for its reader.
@@ -26,8 +27,11 @@ public final class BufferedWatch extends TimedWatch {
     private long revision;
 
     private BufferedWatch(
-            WatchQuery query, BiFunction<ObjectNode, String, String> fields, long after) {
-        super(query);
+            WatchQuery query,
+            BiFunction<ObjectNode, String, String> fields,
+            long after,
+            LongSupplier nanoTime) {
+        super(query, nanoTime);
         this.selection = query.selection();
         this.fields = fields;
         this.revision = after;
@@ -41,8 +45,9 @@ public final class BufferedWatch extends TimedWatch {
             WatchQuery query,
             BiFunction<ObjectNode, String, String> fields,
             List<ApiObject> state,
-            long after) {
-        var watch = new BufferedWatch(query, fields, after);
+            long after,
+            LongSupplier nanoTime) {
+        var watch = new BufferedWatch(query, fields, after, nanoTime);
         state.forEach(
                 each -> watch.add(new WatchSignal.Changed(WatchSignal.ChangeType.ADDED, each)));
         if (query.start() instanceof WatchQuery.Start.WithState start && start.endBookmark()) {

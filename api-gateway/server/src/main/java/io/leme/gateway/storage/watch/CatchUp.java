@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
@@ -36,9 +37,10 @@ public final class CatchUp implements AutoCloseable {
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
     private static final Duration KEEP_FOR = Duration.ofSeconds(10);
 
+    private final LongSupplier nanoTime;
     private final long readBytes;
     private final ReadBack held;
-    private final IdleFeeds feeds = new IdleFeeds();
+    private final IdleFeeds feeds;
     private final ScheduledThreadPoolExecutor changeReader = readers("watch-catch-up", 1);
     private final ScheduledThreadPoolExecutor stateReaders = readers("watch-state", 2);
 
@@ -48,9 +50,11 @@ public final class CatchUp implements AutoCloseable {
     }
 
     /// @param limitBytes for what has been read
-    public CatchUp(long limitBytes) {
+    public CatchUp(long limitBytes, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
         this.readBytes = limitBytes / READS_IN_LIMIT;
-        this.held = new ReadBack(limitBytes);
+        this.held = new ReadBack(limitBytes, nanoTime);
+        this.feeds = new IdleFeeds(nanoTime);
     }
 
     private static ScheduledThreadPoolExecutor readers(String name, int threads) {
@@ -70,7 +74,7 @@ public final class CatchUp implements AutoCloseable {
 
     /// Releases what was read some time ago. To be called periodically.
     public void sweep() {
-        long oldest = System.nanoTime() - KEEP_FOR.toNanos();
+        long oldest = nanoTime.getAsLong() - KEEP_FOR.toNanos();
         feeds.closeBefore(oldest);
         held.releaseBefore(oldest);
     }

@@ -45,7 +45,7 @@ public final class CursorWatch extends TimedWatch {
     private boolean awaitsStore;
 
     CursorWatch(WatchedType source, WatchQuery query, List<ApiObject> snapshot, long after) {
-        super(query);
+        super(query, source.nanoTime());
         this.source = source;
         this.selection = query.selection();
         this.endBookmark =

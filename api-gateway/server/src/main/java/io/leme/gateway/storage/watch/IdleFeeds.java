@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.function.LongSupplier;
 
 /// The few feeds that stay open between two reads, because a new one costs the store what it reads
 /// ahead.
@@ -17,10 +18,15 @@ final class IdleFeeds {
     private static final int MAX_SKIPPED_REVISIONS = 256;
 
     private final Queue<Idle> idle = new ArrayDeque<>();
+    private final LongSupplier nanoTime;
     private boolean closed;
 
     /// @param position the last revision that was read from it
     private record Idle(ChangeHistory history, long position, ChangeFeed feed, long nanos) {}
+
+    IdleFeeds(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+    }
 
     /// Takes the nearest feed of a type that has not passed a revision.
     synchronized Optional<ChangeFeed> take(ChangeHistory history, long after) {
@@ -34,7 +40,7 @@ final class IdleFeeds {
     }
 
     synchronized void put(ChangeHistory history, long position, ChangeFeed feed) {
-        idle.add(new Idle(history, position, feed, System.nanoTime()));
+        idle.add(new Idle(history, position, feed, nanoTime.getAsLong()));
         if (idle.size() > MAX_FEEDS || closed) {
             idle.remove().feed.close();
         }
@@ -48,6 +54,6 @@ final class IdleFeeds {
 
     synchronized void close() {
         closed = true;
-        closeBefore(System.nanoTime());
+        closeBefore(nanoTime.getAsLong());
     }
 }

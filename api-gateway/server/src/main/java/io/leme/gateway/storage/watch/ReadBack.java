@@ -2,19 +2,22 @@ package io.leme.gateway.storage.watch;
 
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.function.LongSupplier;
 
 /// Bounds the memory of what was read back from the stores. The oldest is released first, whoever
 /// still needs it; the latest is kept whatever its size.
 ///
 /// Threads: any that holds no lock of a watch.
 final class ReadBack {
+    private final LongSupplier nanoTime;
     private final long limitBytes;
     private final Queue<Held> held = new ArrayDeque<>();
     private long bytes;
 
     private record Held(long bytes, Runnable release, long nanos) {}
 
-    ReadBack(long limitBytes) {
+    ReadBack(long limitBytes, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
         this.limitBytes = limitBytes;
     }
 
@@ -26,7 +29,7 @@ final class ReadBack {
         while (!held.isEmpty() && bytes + addedBytes > limitBytes) {
             releaseOldest();
         }
-        held.add(new Held(addedBytes, release, System.nanoTime()));
+        held.add(new Held(addedBytes, release, nanoTime.getAsLong()));
         bytes += addedBytes;
     }
 

@@ -7,6 +7,7 @@ import io.leme.machinery.meta.status.ApiStatus;
 import java.time.Duration;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// What all watches have in common: a lifetime, periodic bookmarks, and a reader that waits or
@@ -25,6 +26,7 @@ public abstract sealed class TimedWatch implements ObjectWatch permits BufferedW
     final Condition changed = lock.newCondition();
     final boolean bookmarks;
 
+    private final LongSupplier nanoTime;
     private final long endNanos;
     private long bookmarkNanos;
     private boolean lastBookmarkSent;
@@ -38,8 +40,9 @@ public abstract sealed class TimedWatch implements ObjectWatch permits BufferedW
     private boolean lastPollEmpty;
     private boolean yielded;
 
-    TimedWatch(WatchQuery query) {
-        long now = System.nanoTime();
+    TimedWatch(WatchQuery query, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+        long now = nanoTime.getAsLong();
         this.bookmarks = query.bookmarks();
         this.endNanos = now + query.lifetime().toNanos();
         this.bookmarkNanos = now + BOOKMARK_EVERY.toNanos();
@@ -118,7 +121,7 @@ public abstract sealed class TimedWatch implements ObjectWatch permits BufferedW
         lock.lock();
         try {
             return isResumable()
-                    ? Math.min(endNanos, nextBookmarkNanos()) - System.nanoTime()
+                    ? Math.min(endNanos, nextBookmarkNanos()) - nanoTime.getAsLong()
                     : RECHECK_EVERY.toNanos();
         } finally {
             lock.unlock();
@@ -173,7 +176,7 @@ public abstract sealed class TimedWatch implements ObjectWatch permits BufferedW
 
     private @Nullable WatchSignal due() {
         yielded = false;
-        long now = System.nanoTime();
+        long now = nanoTime.getAsLong();
         if (now - endNanos >= 0 && isResumable()) {
             end(null);
         }

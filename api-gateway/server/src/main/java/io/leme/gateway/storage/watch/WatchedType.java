@@ -4,19 +4,22 @@ import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.StoredType;
 import io.leme.machinery.codec.ApiObject;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
 /// Where the watches of one cached type find their events.
 ///
 /// @param store below the cache
 /// @param compact makes a state from the store as small as those of the cache
+/// @param nanoTime of lifetimes and bookmarks
 public record WatchedType(
         StoredType type,
         ChangeHistory history,
         ObjectStore store,
         UnaryOperator<ApiObject> compact,
         TextLoader texts,
-        CatchUp catchUp) {
+        CatchUp catchUp,
+        LongSupplier nanoTime) {
     /// Reads the texts of cached objects that have none in memory.
     @FunctionalInterface
     public interface TextLoader {

@@ -66,7 +66,7 @@ class PodSecurityAdmissionTest extends EngineFixture {
                                                             PodSecurityConfiguration.NONE,
                                                             KubernetesRelease.NEWEST,
                                                             new AdmissionMetrics(
-                                                                    new RequestMetrics()),
+                                                                    new RequestMetrics(() -> 0)),
                                                             nanoTime::get)))),
                             InstantSource.fixed(NOW),
                             new Random(7)),

@@ -23,7 +23,7 @@ class AdmissionPoliciesTest extends AdmissionFixture {
             "'matchConstraints':{'resourceRules':[{'apiGroups':[''],'apiVersions':['v1'],"
                     + "'operations':['CREATE','UPDATE'],'resources':['configmaps']}]}";
 
-    private final RequestExpressions language = new RequestExpressions(System::nanoTime);
+    private final RequestExpressions language = new RequestExpressions(() -> 0);
     private final PolicyContext context =
             new PolicyContext(lookup, types, language, new OnlyPods());
     private final ValidatingPolicies validating = new ValidatingPolicies(context);

@@ -12,8 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 /// The resource engine with both kinds of policies. In expressions, a backtick is a quote.
 abstract class PolicyFixture extends AdmissionFixture {
     final PolicyContext context =
-            new PolicyContext(
-                    lookup, types, new RequestExpressions(System::nanoTime), new OnlyPods());
+            new PolicyContext(lookup, types, new RequestExpressions(() -> 0), new OnlyPods());
     final ValidatingPolicies validating = new ValidatingPolicies(context);
     final MutatingPolicies mutating = new MutatingPolicies(context);
 

@@ -20,8 +20,7 @@ class SubresourceAdmissionTest extends AdmissionFixture {
     private static final String POD = "'spec':{'containers':[{'name':'c','image':'i'}]}";
 
     private final PolicyContext context =
-            new PolicyContext(
-                    lookup, types, new RequestExpressions(System::nanoTime), new OnlyPods());
+            new PolicyContext(lookup, types, new RequestExpressions(() -> 0), new OnlyPods());
     private final ValidatingPolicies validating = new ValidatingPolicies(context);
     private final MutatingPolicies mutating = new MutatingPolicies(context);
 

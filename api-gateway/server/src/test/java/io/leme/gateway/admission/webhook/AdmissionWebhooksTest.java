@@ -39,10 +39,10 @@ class AdmissionWebhooksTest extends AdmissionFixture {
             new WebhookContext(
                     lookup,
                     types,
-                    new RequestExpressions(System::nanoTime),
+                    new RequestExpressions(() -> 0),
                     new OnlyPods(),
                     new WebhookConnections(new NoServices()),
-                    new AdmissionMetrics(new RequestMetrics()),
+                    new AdmissionMetrics(new RequestMetrics(() -> 0)),
                     new Random(7));
     private final MutatingWebhooks mutating = new MutatingWebhooks(context);
     private final ValidatingWebhooks validating = new ValidatingWebhooks(context);

@@ -29,12 +29,12 @@ class WebhookReportsTest extends AdmissionFixture {
 
     private static final String REFUSAL = "{'status':{'code':409},'auditAnnotations':{'why':'no'}}";
 
-    private final RequestMetrics metrics = new RequestMetrics();
+    private final RequestMetrics metrics = new RequestMetrics(() -> 0);
     private final WebhookContext context =
             new WebhookContext(
                     lookup,
                     types,
-                    new RequestExpressions(System::nanoTime),
+                    new RequestExpressions(() -> 0),
                     new OnlyPods(),
                     new WebhookConnections(new NoServices()),
                     new AdmissionMetrics(metrics),

@@ -19,8 +19,8 @@ class BatchDeliveryTest {
     private static final Duration NEVER = Duration.ofDays(1);
     private static final long BUFFER_BYTES = 32 * 1024;
 
-    private final MemoryBudget memory = new MemoryBudget(32 * BUFFER_BYTES);
-    private final RequestMetrics scraped = new RequestMetrics();
+    private final MemoryBudget memory = new MemoryBudget(32 * BUFFER_BYTES, System::nanoTime);
+    private final RequestMetrics scraped = new RequestMetrics(() -> 0);
     private final List<Integer> batches = new CopyOnWriteArrayList<>();
     private volatile CountDownLatch receiver = new CountDownLatch(0);
 
@@ -127,7 +127,7 @@ class BatchDeliveryTest {
                 };
         return BatchDelivery.start(
                 sink,
-                new BatchBuffer(mode, batchBytes, memory),
+                new BatchBuffer(mode, batchBytes, memory, () -> 0),
                 new AuditMetrics(scraped),
                 flushLimit);
     }

@@ -31,7 +31,7 @@ class WebhookSinkTest {
 
     private final List<String> bodies = new CopyOnWriteArrayList<>();
     private final AtomicInteger failures = new AtomicInteger();
-    private final RequestMetrics scraped = new RequestMetrics();
+    private final RequestMetrics scraped = new RequestMetrics(() -> 0);
     private WebhookClient client;
     private HttpServer receiver;
 
@@ -113,7 +113,7 @@ class WebhookSinkTest {
                 new WebhookSink(client, backoff),
                 mode,
                 Long.MAX_VALUE,
-                new MemoryBudget(1 << 30),
+                new MemoryBudget(1 << 30, System::nanoTime),
                 new AuditMetrics(scraped));
     }
 }

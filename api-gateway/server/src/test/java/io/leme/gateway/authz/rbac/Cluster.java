@@ -67,7 +67,7 @@ final class Cluster implements AutoCloseable {
                                                 new Refusals())),
                                 InstantSource.fixed(Instant.parse("2026-12-20T00:00:00Z")),
                                 new Random(7)),
-                        type -> new KeyObjectStore(keys, type));
+                        type -> new KeyObjectStore(keys, type, System::nanoTime));
         served.set(catalog);
         new SystemObjectsBootstrap(catalog).run();
         granted.follow(catalog);

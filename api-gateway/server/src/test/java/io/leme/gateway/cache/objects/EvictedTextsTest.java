@@ -42,8 +42,8 @@ class EvictedTextsTest {
     private static final NamespacedName STUB = name(1);
 
     private final HeapKeySpace keys = new HeapKeySpace();
-    private final ObjectStore below = new KeyObjectStore(keys, TestPods.TYPE);
-    private final MemoryBudget budget = new MemoryBudget(600_000);
+    private final ObjectStore below = new KeyObjectStore(keys, TestPods.TYPE, System::nanoTime);
+    private final MemoryBudget budget = new MemoryBudget(600_000, System::nanoTime);
     private final CachedObjectStores stores =
             new CachedObjectStores(
                     _ -> below,
@@ -53,7 +53,8 @@ class EvictedTextsTest {
                             Duration.ofMillis(10),
                             Duration.ofMillis(1),
                             Duration.ofMillis(20)),
-                    budget);
+                    budget,
+                    System::nanoTime);
     private ObjectStore cache = below;
 
     @BeforeEach
@@ -155,7 +156,7 @@ class EvictedTextsTest {
             for (; next < 10 * PODS; next++) {
                 int number = next;
                 RequestMemory.with(
-                        new MemoryBudget(1 << 30).requests().open(() -> {}),
+                        new MemoryBudget(1 << 30, System::nanoTime).requests().open(() -> {}),
                         () -> cache.create(name(number), TestPods.pod(name(number), number, "")));
                 cache.list(ListQuery.mostRecent(SelectionPredicate.namespace("other")));
             }

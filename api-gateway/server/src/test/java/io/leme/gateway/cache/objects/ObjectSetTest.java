@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class ObjectSetTest {
-    private final MemoryBudget budget = new MemoryBudget(1 << 30);
+    private final MemoryBudget budget = new MemoryBudget(1 << 30, System::nanoTime);
     private final ObjectSet pods = new ObjectSet(TestPods.TYPE, budget);
     private long revision;
 

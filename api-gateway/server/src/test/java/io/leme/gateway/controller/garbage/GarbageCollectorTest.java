@@ -58,7 +58,7 @@ class GarbageCollectorTest {
                             new AdmissionChain(List.of(new DeletionHook())),
                             InstantSource.fixed(Instant.parse("2026-11-23T00:00:00Z")),
                             new Random(7)),
-                    type -> new KeyObjectStore(keys, type));
+                    type -> new KeyObjectStore(keys, type, System::nanoTime));
 
     @Test
     void aKindThatCannotBeConvertedHoldsNothingElseUp() {

@@ -19,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -43,8 +44,9 @@ class KmsTransformerTest {
     private final Closer closer = new Closer();
     private final AtomicLong nanos = new AtomicLong();
     private final AtomicInteger announcements = new AtomicInteger();
-    private final RequestMetrics scraped = new RequestMetrics();
-    private final EncryptionMetrics metrics = new EncryptionMetrics(scraped);
+    private final RequestMetrics scraped = new RequestMetrics(() -> 0);
+    private final EncryptionMetrics metrics =
+            new EncryptionMetrics(scraped, InstantSource.system());
     private String socket = "";
     private FakeKmsPlugin plugin;
 

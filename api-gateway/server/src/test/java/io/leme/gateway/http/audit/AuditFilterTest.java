@@ -81,7 +81,7 @@ class AuditFilterTest {
 
     @Test
     void aLargeRequestKeepsItsAnnotationsOnItsPlatformThread() throws Exception {
-        Reservation memory = new MemoryBudget(1 << 30).requests().open(() -> {});
+        Reservation memory = new MemoryBudget(1 << 30, System::nanoTime).requests().open(() -> {});
         Handler large =
                 _ ->
                         RequestMemory.preemptibly(

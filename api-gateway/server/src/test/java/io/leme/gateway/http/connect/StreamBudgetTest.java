@@ -52,7 +52,7 @@ import org.junit.jupiter.api.Test;
 class StreamBudgetTest {
     private static final String EXEC = "/exec?command=true&stdout=true";
 
-    private final MemoryBudget memory = new MemoryBudget(3 << 20);
+    private final MemoryBudget memory = new MemoryBudget(3 << 20, System::nanoTime);
     private final ResourceCatalog catalog = catalog();
     private int dials;
 
@@ -121,7 +121,7 @@ class StreamBudgetTest {
                         new AdmissionChain(List.of()),
                         Clock.systemUTC(),
                         new Random(7)),
-                type -> new KeyObjectStore(store, type));
+                type -> new KeyObjectStore(store, type, System::nanoTime));
     }
 
     @BeforeEach

@@ -38,7 +38,10 @@ class ArmeriaServerTest {
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try (var server =
                 ArmeriaServer.start(
-                        address, before, _ -> Reply.text(200, "fine"), MemoryBudget.ofHeap())) {
+                        address,
+                        before,
+                        _ -> Reply.text(200, "fine"),
+                        MemoryBudget.ofHeap(System::nanoTime))) {
             assertThat(greeting(server.address())).isEqualTo(expected(before));
 
             server.updateTls(after);

@@ -65,7 +65,8 @@ record TestPort(ArmeriaServer server) implements AutoCloseable {
                         false);
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
         return new TestPort(
-                ArmeriaServer.start(address, tls, serving, handler, MemoryBudget.ofHeap()));
+                ArmeriaServer.start(
+                        address, tls, serving, handler, MemoryBudget.ofHeap(System::nanoTime)));
     }
 
     static Identity identity(Path folder, String name) {

@@ -8,6 +8,7 @@ import io.leme.gateway.authn.Credentials;
 import io.leme.gateway.authn.TokenFileAuthenticator;
 import io.leme.gateway.authn.TokenScope;
 import io.leme.gateway.authz.BuiltInRules;
+import io.leme.gateway.config.serving.RequestLimits;
 import io.leme.gateway.flow.FlowControl;
 import io.leme.gateway.flow.TestFlows;
 import io.leme.gateway.http.Exchange;
@@ -42,7 +43,8 @@ class HandlerChainTest {
     private static final Handler FINE = _ -> Reply.text(200, "fine");
     private static final ProtobufSchemas SCHEMAS = ProtobufSchemas.load();
 
-    private final RequestDeadlineFilter deadlines = new RequestDeadlineFilter();
+    private final RequestDeadlineFilter deadlines =
+            new RequestDeadlineFilter(RequestLimits.STANDARD, System::nanoTime);
 
     @TempDir Path temporary;
     private Path tokens;
@@ -274,7 +276,7 @@ class HandlerChainTest {
                         AuditTrail.NONE,
                         deadlines,
                         InstantSource.system()),
-                new RequestMetrics(),
+                new RequestMetrics(() -> 0),
                 new ProtobufWriter(SCHEMAS));
     }
 

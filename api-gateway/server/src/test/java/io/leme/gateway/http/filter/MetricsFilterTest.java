@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class MetricsFilterTest {
     private static final String DEPLOYMENTS = "/apis/apps/v1/namespaces/n/deployments";
 
-    private final RequestMetrics metrics = new RequestMetrics();
+    private final RequestMetrics metrics = new RequestMetrics(() -> 0);
     private final MetricsFilter measuring = new MetricsFilter(metrics, InstantSource.system());
 
     @Test

@@ -18,7 +18,7 @@ class RequestDeadlineFilterTest {
     @Test
     void aClientCannotAskForMoreThanTheConfiguredTime() {
         var limits = new RequestLimits(Duration.ofMillis(1), Duration.ofMinutes(30), 1, 1, true);
-        try (var deadlines = new RequestDeadlineFilter(limits)) {
+        try (var deadlines = new RequestDeadlineFilter(limits, System::nanoTime)) {
             Handler chain =
                     Filter.chain(
                             List.of(new RequestInfoFilter(), deadlines),

@@ -43,7 +43,8 @@ class LongListsTest {
         JsonNode schema = json("{'items':{'properties':{'a':{'default':" + NUMBERS + "}}}}");
         JsonNode list = json(Collections.nCopies(100, "{}").toString());
 
-        try (Reservation memory = new MemoryBudget(8 << 20).requests().open(() -> {})) {
+        try (Reservation memory =
+                new MemoryBudget(8 << 20, System::nanoTime).requests().open(() -> {})) {
             Supplier<JsonNode> defaulting =
                     () -> {
                         new SchemaDefaults(schema, new SettledParts()).applyCharged(list);

@@ -204,7 +204,8 @@ class WriteShortcutsTest {
         }
 
         private ObjectStore open(StoredType type) {
-            return new ConvertingStore(new KeyObjectStore(keys, type), new Reading(skips));
+            return new ConvertingStore(
+                    new KeyObjectStore(keys, type, System::nanoTime), new Reading(skips));
         }
 
         void define(ObjectNode definition) {

@@ -64,9 +64,10 @@ final class StoreFixture implements AutoCloseable {
                         encoding);
         caches =
                 new CachedObjectStores(
-                        type -> new KeyObjectStore(keys, type, format),
+                        type -> new KeyObjectStore(keys, type, format, System::nanoTime),
                         CacheSettings.STANDARD,
-                        new MemoryBudget(1L << 30));
+                        new MemoryBudget(1L << 30, System::nanoTime),
+                        System::nanoTime);
         var admission =
                 new AdmissionChain(List.of(new ReadableRulesAdmission(caches::firstReadError)));
         catalog =

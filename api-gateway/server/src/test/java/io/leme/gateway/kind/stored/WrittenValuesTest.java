@@ -48,7 +48,7 @@ class WrittenValuesTest {
                         new SecureRandom()),
                 type -> {
                     types.add(type);
-                    return new KeyObjectStore(keys, type);
+                    return new KeyObjectStore(keys, type, System::nanoTime);
                 });
         List<RecordedCluster.Value> recorded =
                 RecordedCluster.values().stream()

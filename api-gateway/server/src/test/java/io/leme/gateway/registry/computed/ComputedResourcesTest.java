@@ -26,7 +26,7 @@ class ComputedResourcesTest extends EngineFixture {
                                         "timeoutSeconds",
                                         "60")));
 
-        Resource components = ComponentStatuses.resource(Optional::empty);
+        Resource components = ComponentStatuses.resource(Optional::empty, System::nanoTime);
 
         assertThat(names(components.list("", one))).containsExactly("etcd-0");
         try (ObjectWatch watch = components.watch("", one)) {
@@ -44,7 +44,7 @@ class ComputedResourcesTest extends EngineFixture {
     }
 
     private static String health(Optional<String> fault) {
-        Resource components = ComponentStatuses.resource(() -> fault);
+        Resource components = ComponentStatuses.resource(() -> fault, System::nanoTime);
         ResourceList list = components.list("", ListOptions.ALL);
         assertThat(list.items().getFirst().meta().resourceVersion()).isEmpty();
         return cells(components, list.items().getFirst().tree());

@@ -51,7 +51,7 @@ final class RecordingEngine implements AdmissionPlugin {
                         new Random(7));
         ObjectStores stores =
                 type -> {
-                    var store = new KeyObjectStore(keys, type);
+                    var store = new KeyObjectStore(keys, type, System::nanoTime);
                     return wholeTrees ? withWholeTrees(store) : store;
                 };
         catalog =

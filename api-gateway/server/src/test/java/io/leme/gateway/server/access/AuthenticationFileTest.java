@@ -241,7 +241,10 @@ class AuthenticationFileTest {
     private static AuthenticationFile open(String text) throws Exception {
         var file =
                 new AuthenticationFile(
-                        server.write("authn.yaml", text), TokenScope.STANDARD, Clock.systemUTC());
+                        server.write("authn.yaml", text),
+                        TokenScope.STANDARD,
+                        Clock.systemUTC(),
+                        () -> 0);
         result(file, "/a", "");
         result(file, "/b", "");
         return file;

@@ -222,6 +222,7 @@ class AuthorizationFileTest {
         return new AuthorizationFile(
                 server.write("authz.yaml", text.replace("$FILE", server.kubeconfig("").toString())),
                 new AuthorizerChain.Watching(roles, roles),
-                () -> now);
+                () -> now,
+                () -> 0);
     }
 }

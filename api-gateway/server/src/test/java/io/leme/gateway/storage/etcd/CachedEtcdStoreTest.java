@@ -39,9 +39,10 @@ class CachedEtcdStoreTest extends EtcdStoreContract {
     void open() {
         stores =
                 new CachedObjectStores(
-                        new EtcdObjectStores(client(), "/registry"),
+                        new EtcdObjectStores(client(), "/registry", System::nanoTime),
                         PATIENT,
-                        MemoryBudget.ofHeap());
+                        MemoryBudget.ofHeap(System::nanoTime),
+                        System::nanoTime);
         store = stores.open(TYPE);
     }
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class EtcdObjectStoreTest extends EtcdStoreContract {
     @Override
     protected ObjectStore store() {
-        return new EtcdObjectStores(client(), "/registry").open(TYPE);
+        return new EtcdObjectStores(client(), "/registry", System::nanoTime).open(TYPE);
     }
 
     @Test
@@ -38,7 +38,7 @@ class EtcdObjectStoreTest extends EtcdStoreContract {
 
     @Test
     void anotherPrefixIsAnotherCluster() {
-        ObjectStore other = new EtcdObjectStores(client(), "/k8s").open(TYPE);
+        ObjectStore other = new EtcdObjectStores(client(), "/k8s", System::nanoTime).open(TYPE);
         create("default", "a", "red");
 
         assertThat(other.get(new NamespacedName("default", "a"), new ReadVersion.MostRecent()))

@@ -16,7 +16,7 @@ class ProgressSupportTest {
     @Test
     void aMemberThatDoesNotAnswerHoldsUpNobody() {
         var silent = new SilentMember(new CompletableFuture<>());
-        var progress = new ProgressSupport(silent);
+        var progress = new ProgressSupport(silent, () -> 0);
 
         assertThat(progress.isReliable()).isFalse();
         assertThat(silent.status()).isNotDone();

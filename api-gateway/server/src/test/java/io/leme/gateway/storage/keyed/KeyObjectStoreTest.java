@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 class KeyObjectStoreTest extends ObjectStoreContract {
     private final HeapKeySpace keys = new HeapKeySpace();
-    private final ObjectStore store = new KeyObjectStore(keys, TYPE);
+    private final ObjectStore store = new KeyObjectStore(keys, TYPE, System::nanoTime);
 
     @Override
     protected ObjectStore store() {
@@ -94,7 +94,7 @@ class KeyObjectStoreTest extends ObjectStoreContract {
         try (ObjectWatch feed = store.follow(keys.revision())) {
             ApiObject created = create("default", "a", "red");
             ApiObject updated = paint("default", "a", "blue").object();
-            var other = new KeyObjectStore(keys, TYPE);
+            var other = new KeyObjectStore(keys, TYPE, System::nanoTime);
             var green = new ObjectUpdate.Decision.Write(painted(updated, "green"));
             ApiObject foreign = other.guaranteedUpdate(created.name(), _ -> green).object();
             ApiObject deleted = store.delete(created.name(), _ -> {});

@@ -25,7 +25,7 @@ class WindowedKeySpaceTest {
     private final HeapKeySpace keys = new HeapKeySpace();
     private long oldest;
     private final ObjectStore store =
-            new KeyObjectStore(new WindowedKeySpace(keys, () -> oldest), MAPS);
+            new KeyObjectStore(new WindowedKeySpace(keys, () -> oldest), MAPS, System::nanoTime);
     private final long old = keys.touch("/other");
 
     @Test

@@ -56,12 +56,47 @@ class CursorWatchTest {
 
     @Test
     void aReaderThatPollsKnowsWhenToPollAgain() {
-        Duration untilBookmark = Duration.ofSeconds(60);
-        long before = System.nanoTime();
-        Duration left = Duration.ofNanos(open("").nanosToNext());
-        Duration passed = Duration.ofNanos(System.nanoTime() - before);
+        ObjectWatch watch = open("");
+        advance(Duration.ofSeconds(59));
+        assertThat(watch.poll()).isNull();
+        assertThat(Duration.ofNanos(watch.nanosToNext())).hasSeconds(1);
 
-        assertThat(left).isBetween(untilBookmark.minus(passed), untilBookmark);
+        advance(Duration.ofSeconds(1));
+        assertThat(watch.poll()).isInstanceOf(WatchSignal.Bookmark.class);
+        assertThat(Duration.ofNanos(watch.nanosToNext())).hasSeconds(60);
+    }
+
+    @Test
+    void theLastBookmarkComesShortlyBeforeTheEnd() {
+        ObjectWatch watch = open("");
+        advance(LIFETIME.minusSeconds(3));
+        assertThat(watch.poll()).isInstanceOf(WatchSignal.Bookmark.class);
+
+        advance(Duration.ofSeconds(1));
+        assertThat(watch.poll()).isInstanceOf(WatchSignal.Bookmark.class);
+        assertThat(watch.poll()).isNull();
+
+        advance(Duration.ofSeconds(2));
+        assertThat(watch.poll()).isInstanceOf(WatchSignal.Ended.class);
+    }
+
+    @Test
+    void whatWasReadBackIsReleasedAfterTenSeconds() throws InterruptedException {
+        ObjectWatch watch = open("");
+        write("n1", 2);
+        pods.history.shrinkTo(0);
+        assertThat(revisionOf(watch.next())).isEqualTo(2);
+        assertThat(revisionOf(watch.next())).isEqualTo(3);
+        eventually(() -> pods.catchUp.bytes() > 0);
+
+        advance(Duration.ofSeconds(9));
+        pods.catchUp.sweep();
+        assertThat(pods.catchUp.bytes()).isPositive();
+
+        advance(Duration.ofSeconds(1));
+        pods.catchUp.sweep();
+        assertThat(pods.catchUp.bytes()).isZero();
+        eventually(() -> pods.keys.openFeeds() == 0);
     }
 
     @Test
@@ -148,6 +183,10 @@ class CursorWatchTest {
         ObjectWatch watch = pods.watches.open(query, List.of(), now);
         watch.whenReady(told::incrementAndGet);
         return watch;
+    }
+
+    private void advance(Duration time) {
+        pods.nanos.addAndGet(time.toNanos());
     }
 
     private void write(String node, int times) {

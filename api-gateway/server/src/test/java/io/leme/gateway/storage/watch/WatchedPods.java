@@ -34,6 +34,7 @@ final class WatchedPods implements AutoCloseable {
                     PREFIX,
                     (pod, field) -> pod.at("/" + field.replace('.', '/')).asText(""));
 
+    final AtomicLong nanos = new AtomicLong();
     final HeapKeySpace keys = new HeapKeySpace();
     final ChangeHistory history = new ChangeHistory(new AtomicLong());
     final CatchUp catchUp;
@@ -42,7 +43,7 @@ final class WatchedPods implements AutoCloseable {
     /// Every change so far.
     final List<Write> log = new ArrayList<>();
 
-    private final ObjectStore store = new KeyObjectStore(keys, TYPE);
+    private final ObjectStore store = new KeyObjectStore(keys, TYPE, nanos::get);
 
     record Pod(NamespacedName name, String color, String node) {
         byte[] json() {
@@ -88,10 +89,17 @@ final class WatchedPods implements AutoCloseable {
     }
 
     WatchedPods(long readBackBytes) {
-        catchUp = new CatchUp(readBackBytes);
+        catchUp = new CatchUp(readBackBytes, nanos::get);
         watches =
                 new OpenWatches(
-                        new WatchedType(TYPE, history, store, each -> each, this::texts, catchUp),
+                        new WatchedType(
+                                TYPE,
+                                history,
+                                store,
+                                each -> each,
+                                this::texts,
+                                catchUp,
+                                nanos::get),
                         _ -> {});
         watches.restartAt(keys.revision());
     }

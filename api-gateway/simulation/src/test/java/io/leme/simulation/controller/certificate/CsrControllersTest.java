@@ -29,6 +29,7 @@ import java.security.KeyPairGenerator;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +73,8 @@ class CsrControllersTest extends ClusterFixture {
                 new Reviews(
                                 new SubresourceRights(rights),
                                 _ -> new AuthenticationResult.Absent(),
-                                new AdmissionChain(List.of()))
+                                new AdmissionChain(List.of()),
+                                InstantSource.system())
                         .resources());
         run(context -> {
             ApiClient client = context.clientOf("certificate-controller");

@@ -23,7 +23,7 @@ abstract class DeviceFixture extends ClusterFixture {
     static final ApiKind CLAIM = DeviceClaims.CLAIM;
     static final ApiKind SLICE = DeviceClaims.SLICE;
     static final String ONE = "requests: [{name: r, exactly: {deviceClassName: gpu}}]";
-    private static final DeviceSelectors SELECTORS = new DeviceSelectors();
+    private static final DeviceSelectors SELECTORS = new DeviceSelectors(() -> 0);
 
     private ControllerContext running;
 
