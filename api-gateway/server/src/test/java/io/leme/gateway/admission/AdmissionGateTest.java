@@ -70,6 +70,7 @@ class AdmissionGateTest extends AdmissionFixture {
     @Test
     void theGatewayAndThoseWhoChangePoliciesDoNotWait() {
         use(new AdmissionGate(Duration.ZERO));
+        assertThatThrownBy(() -> create("configmaps", MAP)).hasMessageContaining("not yet ready");
 
         create(find("configmaps"), MAP);
         create(

@@ -1,6 +1,7 @@
 package io.leme.gateway.kind;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -156,6 +157,8 @@ class ServicesTest extends EngineFixture {
                 "'type':'LoadBalancer','externalTrafficPolicy':'Local',"
                         + "'healthCheckNodePort':30102,'clusterIP':'10.96.3.4'";
         ApiObject first = create("a", asked, port("a", 80, 30_101));
+        assertThatThrownBy(() -> create("b", asked, port("a", 80, 30_101)))
+                .hasMessageContaining("already allocated");
 
         services.delete(RequestContext.GATEWAY, first.name(), ApiDeleteOptions.DEFAULT);
 

@@ -59,6 +59,9 @@ class LimitRangerTest {
         String terminating =
                 "{'metadata':{'deletionTimestamp':'2026-01-01T00:00:00Z'},"
                         + CLAIM.formatted("6Gi").substring(1);
+        String live = CLAIM.formatted("6Gi");
+        var ofLive = AdmissionRequests.update("persistentvolumeclaims", live, live);
+        assertThatThrownBy(() -> plugin.validate(ofLive)).hasMessageContaining("maximum storage");
 
         plugin.validate(
                 AdmissionRequests.update("persistentvolumeclaims", terminating, terminating));

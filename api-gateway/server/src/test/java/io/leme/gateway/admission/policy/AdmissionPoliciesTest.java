@@ -104,11 +104,18 @@ class AdmissionPoliciesTest extends AdmissionFixture {
 
     @Test
     void aPolicyThatFailsOpenLetsRequestsPass() {
-        validate(
-                "'failurePolicy':'Ignore','validations':[{'expression':'object.none == 1'}]",
-                "'Deny'");
+        String spec = "'validations':[{'expression':'object.data.k == object.data.j'}]";
+        validate("'failurePolicy':'Fail'," + spec, "'Deny'");
+        assertThatThrownBy(() -> create("configmaps", "{'metadata':{'name':'a'}}"))
+                .hasMessageContaining("no such key: data");
+
+        validate("'failurePolicy':'Ignore'," + spec, "'Deny'");
 
         create("configmaps", "{'metadata':{'name':'a'}}");
+        assertThatThrownBy(() ->
+                        create("configmaps", "{'metadata':{'name':'b'},'data':{'k':'1','j':'2'}}"))
+                .as("the policy is in force")
+                .hasMessageContaining("failed expression");
     }
 
     @Test

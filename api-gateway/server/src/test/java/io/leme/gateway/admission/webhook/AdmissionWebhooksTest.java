@@ -35,14 +35,14 @@ class AdmissionWebhooksTest extends AdmissionFixture {
     private static final String LABELLED =
             "[{'op':'add','path':'/metadata/labels','value':{'hooked':'yes'}}]";
 
-    private final WebhookContext context =
+    private final RequestMetrics metrics = new RequestMetrics(() -> 0); private final WebhookContext context =
             new WebhookContext(
                     lookup,
                     types,
                     new RequestExpressions(() -> 0),
                     new OnlyPods(),
                     new WebhookConnections(new NoServices()),
-                    new AdmissionMetrics(new RequestMetrics(() -> 0)),
+                    new AdmissionMetrics(metrics),
                     new Random(7));
     private final MutatingWebhooks mutating = new MutatingWebhooks(context);
     private final ValidatingWebhooks validating = new ValidatingWebhooks(context);
@@ -171,7 +171,7 @@ class AdmissionWebhooksTest extends AdmissionFixture {
 
         Runnable create = () -> create("configmaps", "{'metadata':{'name':'a'}}");
         if (passes) {
-            create.run();
+            create.run(); assertThat(metrics.scrape()).containsPattern("webhook_fail_open_count.*} 1");
         } else {
             assertRefused(
                     500,
@@ -409,7 +409,7 @@ class AdmissionWebhooksTest extends AdmissionFixture {
             create.run();
         } else {
             assertThatThrownBy(create::run).hasMessageContaining(why);
-        }
+        } assertThat(server.requests()).hasSize(1);
     }
 
     @Test
@@ -432,6 +432,8 @@ class AdmissionWebhooksTest extends AdmissionFixture {
         validating.configurations().put("c", webhooks(webhook));
 
         create("configmaps", "{'metadata':{'name':'a'}}");
+
+assertThat(server.versions()).containsExactly("admission.k8s.io/v1beta1");
     }
 
     @Test

@@ -24,6 +24,7 @@ final class ReviewServer implements AutoCloseable {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Map<String, Webhook> webhooks = new ConcurrentHashMap<>();
     private final List<ObjectNode> requests = new CopyOnWriteArrayList<>();
+    private final List<String> versions = new CopyOnWriteArrayList<>();
 
     /// Fills the response to a request.
     @FunctionalInterface
@@ -51,6 +52,11 @@ final class ReviewServer implements AutoCloseable {
         return requests;
     }
 
+    /// The `apiVersion` of each review.
+    List<String> versions() {
+        return versions;
+    }
+
     /// Lets a request pass with a JSON patch.
     static void patch(ObjectNode response, String patch) {
         byte[] text = patch.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
@@ -63,6 +69,7 @@ final class ReviewServer implements AutoCloseable {
         ObjectNode review = (ObjectNode) JSON.readTree(exchange.getRequestBody().readAllBytes());
         ObjectNode request = (ObjectNode) review.get("request");
         requests.add(request);
+        versions.add(review.path("apiVersion").asText());
         ObjectNode answer = JSON.createObjectNode();
         answer.set("apiVersion", review.get("apiVersion"));
         answer.set("kind", review.get("kind"));
