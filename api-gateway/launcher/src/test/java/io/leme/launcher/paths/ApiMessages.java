@@ -4,6 +4,7 @@ import io.leme.machinery.codec.schema.FieldSchema;
 import io.leme.machinery.codec.schema.FieldType;
 import io.leme.machinery.codec.schema.ObjectSchema;
 import io.leme.machinery.codec.schema.ProtobufSchemas;
+import io.leme.machinery.codec.schema.SharedSchemas;
 import io.leme.machinery.meta.BundledText;
 import io.leme.machinery.meta.GroupVersionKind;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ final class ApiMessages {
     private final Set<String> added = new HashSet<>();
 
     ApiMessages() {
-        ProtobufSchemas schemas = ProtobufSchemas.load();
+        ProtobufSchemas schemas = SharedSchemas.BUILT_IN;
         List<String> parts = List.of();
         for (String line :
                 BundledText.read(ProtobufSchemas.class, "messages.txt").lines().toList()) {

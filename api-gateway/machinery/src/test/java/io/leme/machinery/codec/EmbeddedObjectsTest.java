@@ -3,7 +3,7 @@ package io.leme.machinery.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.leme.machinery.codec.schema.ProtobufSchemas;
+import io.leme.machinery.codec.schema.SharedSchemas;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.option.FieldValidation;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Objects inside of others: whole ones say their apiVersion and kind, and those that only have
 /// metadata do not.
 class EmbeddedObjectsTest {
-    private final ObjectDecoder decoder = new ObjectDecoder(ProtobufSchemas.load());
+    private final ObjectDecoder decoder = new ObjectDecoder(SharedSchemas.BUILT_IN);
 
     @ParameterizedTest
     @CsvSource(

@@ -11,6 +11,7 @@ import com.google.protobuf.UnknownFieldSet;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.codec.schema.ObjectSchema;
 import io.leme.machinery.codec.schema.ProtobufSchemas;
+import io.leme.machinery.codec.schema.SharedSchemas;
 import io.leme.machinery.codec.schema.StructuralSchema;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.option.FieldValidation;
@@ -27,7 +28,7 @@ class ObjectDecoderTest {
     private static final GroupVersionKind LEASE =
             new GroupVersionKind("coordination.k8s.io", "v1", "Lease");
 
-    private final ProtobufSchemas schemas = ProtobufSchemas.load();
+    private final ProtobufSchemas schemas = SharedSchemas.BUILT_IN;
     private final ObjectDecoder decoder = new ObjectDecoder(schemas);
 
     @Test

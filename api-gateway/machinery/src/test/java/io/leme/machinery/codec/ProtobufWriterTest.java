@@ -12,6 +12,7 @@ import io.leme.machinery.codec.schema.FieldType;
 import io.leme.machinery.codec.schema.MessageSchema;
 import io.leme.machinery.codec.schema.ObjectSchema;
 import io.leme.machinery.codec.schema.ProtobufSchemas;
+import io.leme.machinery.codec.schema.SharedSchemas;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.option.FieldValidation;
 import java.io.IOException;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ProtobufWriterTest {
     private static final ObjectMapper YAML = new ObjectMapper(new YAMLFactory());
 
-    private final ProtobufSchemas schemas = ProtobufSchemas.load();
+    private final ProtobufSchemas schemas = SharedSchemas.BUILT_IN;
     private final ProtobufWriter writer = new ProtobufWriter(schemas);
     private final ObjectDecoder decoder = new ObjectDecoder(schemas);
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.leme.machinery.codec.schema.ProtobufSchemas;
+import io.leme.machinery.codec.schema.SharedSchemas;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.option.FieldValidation;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class WrongTypesTest {
     private static final GroupVersionKind POD = new GroupVersionKind("", "v1", "Pod");
 
-    private final ObjectDecoder decoder = new ObjectDecoder(ProtobufSchemas.load());
+    private final ObjectDecoder decoder = new ObjectDecoder(SharedSchemas.BUILT_IN);
 
     @ParameterizedTest
     @CsvSource(

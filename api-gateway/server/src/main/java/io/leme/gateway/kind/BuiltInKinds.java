@@ -111,7 +111,7 @@ public final class BuiltInKinds {
                         guarded);
         kinds.addTableKinds(allocator);
         kinds.resources.sort(
-                Comparator.comparing((Resource each) ->
+                Comparator.comparingInt((Resource each) ->
                                 DiscoveryGroupOrder.of(each.definition().resource()))
                         .thenComparing(each -> each.definition().resource().resource()));
         return new Served(new ResourceCatalog(kinds.resources), guarded, allocator);

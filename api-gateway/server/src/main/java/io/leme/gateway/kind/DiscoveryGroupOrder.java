@@ -33,10 +33,10 @@ final class DiscoveryGroupOrder {
     private DiscoveryGroupOrder() {}
 
     /// A sort key: by group, and newer versions first within a group.
-    static String of(GroupVersionResource resource) {
+    static int of(GroupVersionResource resource) {
         int group = GROUPS.indexOf(resource.group());
         int place = group < 0 ? GROUPS.size() : group;
         boolean newer = resource.version().equals("v2");
-        return "%03d%s".formatted(place, newer ? "a" : "b");
+        return 2 * place + (newer ? 0 : 1);
     }
 }

@@ -25,27 +25,34 @@ final class FieldRules {
     private static final FieldRule ALWAYS = new FieldRule.Always();
     private static final ObjectNode NOTHING = JsonNodeFactory.instance.objectNode();
 
-    private final Map<String, List<FieldRuleLine>> rules = new HashMap<>();
+    private final Map<String, List<FieldRuleLine>> rules;
 
     private final SettledParts valid = new SettledParts();
 
-    private FieldRules() {}
-
-    static FieldRules load(Features features) {
-        return parse(features.select(BundledText.read(FieldRules.class, TABLE)));
+    /// Parsed at its first use, and once for all gateways of a JVM.
+    private static final class StandardTable {
+        static final Map<String, List<FieldRuleLine>> RULES = parse(Features.STANDARD);
     }
 
-    static FieldRules parse(String table) {
-        FieldRules all = new FieldRules();
+    private FieldRules(Map<String, List<FieldRuleLine>> rules) {
+        this.rules = rules;
+    }
+
+    static FieldRules load(Features features) {
+        return new FieldRules(
+                features.equals(Features.STANDARD) ? StandardTable.RULES : parse(features));
+    }
+
+    private static Map<String, List<FieldRuleLine>> parse(Features features) {
+        String table = features.select(BundledText.read(FieldRules.class, TABLE));
+        Map<String, List<FieldRuleLine>> all = new HashMap<>();
         String message = "";
         for (String line : table.lines().filter(each -> !each.startsWith("#")).toList()) {
             if (!line.startsWith(" ")) {
                 message = line.strip();
                 continue;
             }
-            all.rules
-                    .computeIfAbsent(message, _ -> new ArrayList<>())
-                    .add(FieldRuleLine.parse(line));
+            all.computeIfAbsent(message, _ -> new ArrayList<>()).add(FieldRuleLine.parse(line));
         }
         return all;
     }

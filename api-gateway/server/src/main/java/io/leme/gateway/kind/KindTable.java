@@ -10,9 +10,18 @@ import java.util.List;
 final class KindTable {
     private static final String TABLE = "kinds.txt";
 
+    /// Parsed at its first use, and once for all gateways of a JVM.
+    private static final class StandardRows {
+        static final List<KindRow> ALL = read(Features.STANDARD);
+    }
+
     private KindTable() {}
 
     static List<KindRow> load(Features features) {
+        return features.equals(Features.STANDARD) ? StandardRows.ALL : read(features);
+    }
+
+    private static List<KindRow> read(Features features) {
         return parse(features.select(BundledText.read(KindTable.class, TABLE)));
     }
 

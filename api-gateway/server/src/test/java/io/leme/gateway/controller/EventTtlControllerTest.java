@@ -13,7 +13,7 @@ import io.leme.gateway.registry.generic.ResourceDependencies;
 import io.leme.gateway.storage.keyed.HeapKeySpace;
 import io.leme.gateway.storage.keyed.KeyObjectStore;
 import io.leme.machinery.codec.schema.KindSchemas;
-import io.leme.machinery.codec.schema.ProtobufSchemas;
+import io.leme.machinery.codec.schema.SharedSchemas;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.WriteOptions;
@@ -31,7 +31,7 @@ class EventTtlControllerTest {
     private final ResourceCatalog catalog =
             BuiltInKinds.catalog(
                     new ResourceDependencies(
-                            new KindSchemas(ProtobufSchemas.load()),
+                            new KindSchemas(SharedSchemas.BUILT_IN),
                             new AdmissionChain(List.of()),
                             InstantSource.fixed(START),
                             new Random(7)),

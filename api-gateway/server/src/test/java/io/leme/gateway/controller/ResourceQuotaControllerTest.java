@@ -18,7 +18,7 @@ import io.leme.gateway.registry.generic.ResourceDependencies;
 import io.leme.gateway.storage.keyed.HeapKeySpace;
 import io.leme.gateway.storage.keyed.KeyObjectStore;
 import io.leme.machinery.codec.schema.KindSchemas;
-import io.leme.machinery.codec.schema.ProtobufSchemas;
+import io.leme.machinery.codec.schema.SharedSchemas;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
@@ -64,7 +64,7 @@ class ResourceQuotaControllerTest {
         catalog.set(
                 BuiltInKinds.catalog(
                         new ResourceDependencies(
-                                new KindSchemas(ProtobufSchemas.load()),
+                                new KindSchemas(SharedSchemas.BUILT_IN),
                                 new AdmissionChain(
                                         List.of(
                                                 new ResourceQuotaAdmission(

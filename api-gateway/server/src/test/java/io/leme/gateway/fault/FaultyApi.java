@@ -40,6 +40,7 @@ import io.leme.machinery.codec.ProtobufWriter;
 import io.leme.machinery.codec.patch.PatchReader;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.codec.schema.ProtobufSchemas;
+import io.leme.machinery.codec.schema.SharedSchemas;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.release.Features;
@@ -175,7 +176,7 @@ final class FaultyApi implements AutoCloseable {
     }
 
     private static Handler chain() {
-        ProtobufSchemas builtIn = ProtobufSchemas.load();
+        ProtobufSchemas builtIn = SharedSchemas.BUILT_IN;
         var schemas = new KindSchemas(builtIn);
         var keys = new HeapKeySpace();
         var caches =

@@ -20,6 +20,7 @@ import io.leme.gateway.http.filter.RuleFreshness;
 import io.leme.gateway.http.request.Query;
 import io.leme.gateway.http.resource.ResourceHandler;
 import io.leme.gateway.kind.BuiltInKinds;
+import io.leme.gateway.kind.EngineFixture;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceDefinition;
@@ -32,6 +33,7 @@ import io.leme.machinery.codec.ProtobufWriter;
 import io.leme.machinery.codec.patch.PatchReader;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.codec.schema.ProtobufSchemas;
+import io.leme.machinery.codec.schema.SharedSchemas;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -72,29 +74,23 @@ class BadInputTest {
     private final RequestDeadlineFilter deadlines =
             new RequestDeadlineFilter(RequestLimits.STANDARD, System::nanoTime);
     private final RequestMetrics metrics = new RequestMetrics(() -> 0);
-    private ResourceCatalog catalog = new ResourceCatalog(List.of());
+    private final ProtobufWriter writer = new ProtobufWriter(SharedSchemas.BUILT_IN); private ResourceCatalog catalog = new ResourceCatalog(List.of());
     private Handler chain = _ -> NotFoundPage.reply();
 
     @BeforeAll
     void start(@TempDir Path folder) throws IOException {
         Path tokens = Files.writeString(folder.resolve("tokens"), "t,admin,1,system:masters\n");
-        KindSchemas schemas = new KindSchemas(ProtobufSchemas.load());
-        HeapKeySpace keys = new HeapKeySpace();
+        KindSchemas schemas = new KindSchemas(SharedSchemas.BUILT_IN);
         InstantSource clock = InstantSource.fixed(Instant.parse("2026-11-23T01:02:03Z"));
-        catalog =
-                BuiltInKinds.catalog(
-                        new ResourceDependencies(
-                                schemas, new AdmissionChain(List.of()), clock, new Random(7)),
-                        type -> new KeyObjectStore(keys, type, System::nanoTime));
-        ResourceCatalog served = catalog;
-        new SystemObjectsBootstrap(served).run();
+        catalog = new EngineFixture() {}.catalog;
+        new SystemObjectsBootstrap(catalog).run();
         chain =
                 HandlerChain.around(
                         new ResourceHandler(
-                                () -> served,
+                                () -> catalog,
                                 new ObjectDecoder(schemas),
                                 new PatchReader(schemas.builtIn()),
-                                new ProtobufWriter(schemas.builtIn()),
+                                writer,
                                 clock,
                                 System::nanoTime),
                         new HandlerChain.Parts(
@@ -106,7 +102,7 @@ class BadInputTest {
                                 deadlines,
                                 clock),
                         metrics,
-                        new ProtobufWriter(schemas.builtIn()));
+                        writer);
     }
 
     /// Anew for each test, because some delete all objects.
@@ -412,7 +408,6 @@ class BadInputTest {
 
     @Test
     void noProtobufWhateverIsOurFault() throws IOException {
-        ProtobufWriter writer = new ProtobufWriter(ProtobufSchemas.load());
         String right = DamagedBodies.RIGHT.getFirst().replace('\'', '"');
         byte[] message = writer.write((ObjectNode) new ObjectMapper().readTree(right));
         Random random = new Random(13);

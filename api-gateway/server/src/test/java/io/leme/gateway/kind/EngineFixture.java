@@ -22,6 +22,7 @@ import io.leme.machinery.codec.patch.PatchReader;
 import io.leme.machinery.codec.patch.PatchType;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.codec.schema.ProtobufSchemas;
+import io.leme.machinery.codec.schema.SharedSchemas;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.option.FieldValidation;
@@ -48,7 +49,7 @@ public abstract class EngineFixture {
     /// The time of the engine's clock.
     private Instant now = NOW;
 
-    protected final ProtobufSchemas schemas = ProtobufSchemas.load();
+    protected final ProtobufSchemas schemas = SharedSchemas.BUILT_IN;
     protected final HeapKeySpace keys = new HeapKeySpace();
     protected final ObjectStores stores = type -> new KeyObjectStore(keys, type, System::nanoTime);
     protected final BuiltInKinds.Served served =

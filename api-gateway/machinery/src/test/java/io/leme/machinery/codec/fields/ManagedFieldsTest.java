@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.codec.schema.ObjectSchema;
-import io.leme.machinery.codec.schema.ProtobufSchemas;
+import io.leme.machinery.codec.schema.SharedSchemas;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
@@ -26,7 +26,7 @@ class ManagedFieldsTest {
 
     private final ManagedFields owners =
             new ManagedFields(
-                    ProtobufSchemas.load()
+                    SharedSchemas.BUILT_IN
                             .find(new GroupVersionKind("apps", "v1", "Deployment"))
                             .orElseThrow(),
                     "apps/v1");

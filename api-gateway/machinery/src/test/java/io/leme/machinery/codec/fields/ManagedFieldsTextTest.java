@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.codec.JsonText;
-import io.leme.machinery.codec.schema.ProtobufSchemas;
+import io.leme.machinery.codec.schema.SharedSchemas;
 import io.leme.machinery.codec.text.SourceText;
 import io.leme.machinery.codec.text.TextTree;
 import io.leme.machinery.meta.GroupVersionKind;
@@ -22,7 +22,7 @@ class ManagedFieldsTextTest {
 
     private final ManagedFields owners =
             new ManagedFields(
-                    ProtobufSchemas.load()
+                    SharedSchemas.BUILT_IN
                             .find(new GroupVersionKind("apps", "v1", "Deployment"))
                             .orElseThrow(),
                     "apps/v1");

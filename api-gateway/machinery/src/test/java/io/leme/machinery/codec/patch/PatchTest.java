@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.machinery.codec.schema.ProtobufSchemas;
+import io.leme.machinery.codec.schema.SharedSchemas;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.status.ApiException;
 import java.io.IOException;
@@ -19,7 +19,7 @@ class PatchTest {
     private static final GroupVersionKind DEPLOYMENT =
             new GroupVersionKind("apps", "v1", "Deployment");
 
-    private final PatchReader reader = new PatchReader(ProtobufSchemas.load());
+    private final PatchReader reader = new PatchReader(SharedSchemas.BUILT_IN);
     private final ObjectMapper mapper = new ObjectMapper();
 
     @Test

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.machinery.codec.schema.ProtobufSchemas;
+import io.leme.machinery.codec.schema.SharedSchemas;
 import io.leme.machinery.meta.GroupVersionKind;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,7 +19,7 @@ class StrategicMergePatchTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final GroupVersionKind POD = new GroupVersionKind("", "v1", "Pod");
 
-    private final PatchReader reader = new PatchReader(ProtobufSchemas.load());
+    private final PatchReader reader = new PatchReader(SharedSchemas.BUILT_IN);
 
     @Test
     void podsAreMergedAsInKubernetes() throws IOException {

@@ -22,7 +22,7 @@ import io.leme.gateway.storage.keyed.KeyObjectStore;
 import io.leme.gateway.storage.keyed.KeySpace;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.schema.KindSchemas;
-import io.leme.machinery.codec.schema.ProtobufSchemas;
+import io.leme.machinery.codec.schema.SharedSchemas;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
@@ -54,7 +54,7 @@ class GarbageCollectorTest {
     private final ResourceCatalog catalog =
             BuiltInKinds.catalog(
                     new ResourceDependencies(
-                            new KindSchemas(ProtobufSchemas.load()),
+                            new KindSchemas(SharedSchemas.BUILT_IN),
                             new AdmissionChain(List.of(new DeletionHook())),
                             InstantSource.fixed(Instant.parse("2026-11-23T00:00:00Z")),
                             new Random(7)),

@@ -11,7 +11,7 @@ import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.WatchSignal;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.ProtobufWriter;
-import io.leme.machinery.codec.schema.ProtobufSchemas;
+import io.leme.machinery.codec.schema.SharedSchemas;
 import io.leme.machinery.meta.status.ApiErrors;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -88,7 +88,7 @@ class WatchSourceTest {
 
     @Test
     void protobufWatchersArePolledAndShareTheBytesOfAnObject() {
-        var writer = new ProtobufWriter(ProtobufSchemas.load());
+        var writer = new ProtobufWriter(SharedSchemas.BUILT_IN);
         var recent = new RecentEncodings();
         var content = new WatchEventObject.Metadata("v1");
         var one = new ProtobufWatchEventEncoder(content, writer, recent);

@@ -10,6 +10,7 @@ import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.codec.patch.PatchReader;
 import io.leme.machinery.codec.patch.PatchType;
 import io.leme.machinery.codec.schema.ProtobufSchemas;
+import io.leme.machinery.codec.schema.SharedSchemas;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
@@ -38,7 +39,7 @@ class PartialParsingTest {
                     "null", "0", "-1", "7", "false", "true", "{}", "[]", "''", "'a'", "'b:2'",
                     "'0.5'", "'é<😀'", "'Never'");
 
-    private final ProtobufSchemas schemas = ProtobufSchemas.load();
+    private final ProtobufSchemas schemas = SharedSchemas.BUILT_IN;
     private final RecordingEngine partial = new RecordingEngine(schemas, false);
     private final RecordingEngine whole = new RecordingEngine(schemas, true);
 

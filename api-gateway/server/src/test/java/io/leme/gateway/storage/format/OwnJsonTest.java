@@ -8,13 +8,14 @@ import io.leme.gateway.kind.stored.RecordedCluster;
 import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.codec.schema.ObjectSchema;
 import io.leme.machinery.codec.schema.ProtobufSchemas;
+import io.leme.machinery.codec.schema.SharedSchemas;
 import io.leme.machinery.meta.GroupVersionKind;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class OwnJsonTest {
-    private final ProtobufSchemas schemas = ProtobufSchemas.load();
+    private final ProtobufSchemas schemas = SharedSchemas.BUILT_IN;
 
     /// A text that is not recognized would still be served, but parsed at each read.
     @Test

@@ -5,6 +5,7 @@ import io.leme.machinery.meta.WriteGuard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Collectors;
@@ -20,6 +21,7 @@ public final class HeapKeySpace implements KeySpace {
             String key, byte @Nullable [] before, byte @Nullable [] after, long revision) {}
 
     private final List<Put> changes = new ArrayList<>();
+    private final SortedMap<String, Entry> latest = new TreeMap<>(NamespacedName::comparePaths);
     private final List<HeapFeed> feeds = new ArrayList<>();
     private long revision = 1;
     private long compacted;
@@ -70,6 +72,7 @@ public final class HeapKeySpace implements KeySpace {
                         .map(each -> new Put(each.key(), each.value(), null, next))
                         .toList();
         changes.addAll(deletions);
+        deletions.forEach(each -> apply(each, latest));
         feeds.forEach(feed -> feed.offer(deletions));
         return next;
     }
@@ -97,21 +100,27 @@ public final class HeapKeySpace implements KeySpace {
         if (atRevision > 0 && atRevision < compacted) {
             throw new StorageFailure(StorageFailure.Kind.COMPACTED, "compacted");
         }
-        TreeMap<String, Entry> state = new TreeMap<>(NamespacedName::comparePaths);
-        for (Put change : changes) {
-            if (atRevision == 0 || change.revision() <= atRevision) {
-                if (change.after() == null) {
-                    state.remove(change.key());
-                } else {
-                    state.put(
-                            change.key(),
-                            new Entry(change.key(), change.after(), change.revision()));
-                }
-            }
-        }
+        SortedMap<String, Entry> state =
+                atRevision == 0 || atRevision == revision ? latest : stateAt(atRevision);
         List<Entry> inRange = List.copyOf(state.subMap(from, to).values());
         int taken = limit == 0 ? inRange.size() : (int) Math.min(limit, inRange.size());
         return new Found(revision, inRange.subList(0, taken), inRange.size());
+    }
+
+    private SortedMap<String, Entry> stateAt(long atRevision) {
+        SortedMap<String, Entry> state = new TreeMap<>(NamespacedName::comparePaths);
+        changes.stream()
+                .takeWhile(change -> change.revision() <= atRevision)
+                .forEach(change -> apply(change, state));
+        return state;
+    }
+
+    private static void apply(Put change, SortedMap<String, Entry> state) {
+        if (change.after() == null) {
+            state.remove(change.key());
+        } else {
+            state.put(change.key(), new Entry(change.key(), change.after(), change.revision()));
+        }
     }
 
     @Override
@@ -181,6 +190,7 @@ public final class HeapKeySpace implements KeySpace {
                         .orElse(null);
         Put change = new Put(key, before, value, ++revision);
         changes.add(change);
+        apply(change, latest);
         feeds.forEach(feed -> feed.offer(List.of(change)));
         return revision;
     }

@@ -12,7 +12,7 @@ import io.leme.gateway.storage.format.StorageEncoding;
 import io.leme.gateway.storage.format.StorageFormat;
 import io.leme.machinery.codec.ProtobufReader;
 import io.leme.machinery.codec.schema.KindSchemas;
-import io.leme.machinery.codec.schema.ProtobufSchemas;
+import io.leme.machinery.codec.schema.SharedSchemas;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.NamespacedName;
@@ -28,7 +28,7 @@ class ValueWriteTest {
 
     private final ObjectValues values =
             new StorageFormat(
-                            new KindSchemas(ProtobufSchemas.load()),
+                            new KindSchemas(SharedSchemas.BUILT_IN),
                             _ -> ValueTransformer.IDENTITY,
                             StorageEncoding.JSON)
                     .of(
