@@ -51,10 +51,6 @@ public record UpCertificates(
     /// Creates the keys and certificates that are missing or no longer valid.
     ///
     /// @param listenHost host of the ports; certificates name it beside the names of this machine
-    public static UpCertificates prepare(PkiDirectory keys, String listenHost) {
-        return prepare(keys, listenHost, false);
-    }
-
     /// @param hasToken whether the operator uses a token at the gateway. Then only etcd's clients
     ///   read the certificate, and they support the keys that take no time to generate.
     static UpCertificates prepare(PkiDirectory keys, String listenHost, boolean hasToken) {

@@ -5,10 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.common.lifecycle.Closer;
 import io.leme.launcher.process.RawClient;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -46,7 +43,7 @@ class ChartWebhooksTest {
     void theSimulationAnswersUntilAnAdministratorNamesAProgram(@TempDir Path folder)
             throws Exception {
         var operator = closer.add(new LocalOperator(folder.resolve("operator")));
-        start(folder.resolve("data"));
+        client = closer.add(new InProcessCluster(folder.resolve("data"), "--nodes=1")).client();
         installWorkload();
         installCallers();
         addEditor();
@@ -107,19 +104,6 @@ class ChartWebhooksTest {
                         .contains("servedBy"));
         assertEventually(() ->
                 assertThat(get("/apis/metrics.boats.example/v1").body()).contains("servedBy"));
-    }
-
-    private void start(Path data) throws Exception {
-        var out = new PrintStream(new ByteArrayOutputStream());
-        new UpCommand(out, out, closer::add)
-                .run(
-                        List.of(
-                                "--nodes=1",
-                                "--data-dir=" + data,
-                                "--gateway-port=0",
-                                "--client-port=0",
-                                "--peer-port=0"));
-        client = closer.add(RawClient.of(Files.readString(data.resolve("kubeconfig"))));
     }
 
     private void installWorkload() throws Exception {

@@ -6,6 +6,7 @@ import io.leme.common.lifecycle.Closer;
 import io.leme.gateway.server.GatewayServer;
 import io.leme.launcher.flag.GatewaySettings;
 import io.leme.launcher.process.RawClient;
+import io.leme.launcher.process.SharedKeys;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -34,6 +35,7 @@ public final class ConfiguredGateway implements AutoCloseable {
         settings = ((GatewaySettings.Request.Start) GatewaySettings.parse(all)).settings();
         try {
             NamedFiles.check(settings);
+            SharedKeys.in(folder.resolve("pki"));
             GatewayCredentials credentials = GatewayCredentials.prepare(settings, closer);
             GatewayServer server =
                     closer.add(

@@ -43,7 +43,7 @@ class FailedUpTest {
         assertThatThrownBy(() -> new InProcessCluster(data.root(), flags))
                 .hasMessageContaining("audit.log");
 
-        assertThat(data.keys()).isNotEmptyDirectory();
+        assertThat(data.keys().resolve("server.crt")).exists();
         assertThat(data.store()).doesNotExist();
         assertThat(data.encryption()).doesNotExist();
     }

@@ -2,6 +2,7 @@ package io.leme.launcher.cli;
 
 import io.leme.common.lifecycle.Closer;
 import io.leme.launcher.process.RawClient;
+import io.leme.launcher.process.SharedKeys;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ public final class InProcessCluster implements AutoCloseable {
                                 "--client-port=0",
                                 "--peer-port=0"));
         all.addAll(List.of(flags));
+        SharedKeys.in(data.resolve("pki"));
         var out = new PrintStream(new ByteArrayOutputStream());
         new UpCommand(out, out, closer::add).run(all);
         client = closer.add(RawClient.of(Files.readString(data.resolve("kubeconfig"))));

@@ -2,13 +2,9 @@ package io.leme.launcher.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.common.lifecycle.Closer;
 import io.leme.fixtures.Eventually;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.launcher.process.RawClient;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -18,7 +14,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Who is served the group `simulation.leme.io`.
-@Tag("server")
 class SimulationApiTest {
     private static final String RULES = "/apis/simulation.leme.io/v1alpha1/faultrules";
     private static final String RULE =
@@ -41,18 +36,10 @@ class SimulationApiTest {
     }
 
     @Test
+    @Tag("server")
     void onlyAClusterAdministratorMakesRules(@TempDir Path data) throws Exception {
-        try (var closer = new Closer()) {
-            var out = new PrintStream(new ByteArrayOutputStream());
-            new UpCommand(out, out, closer::add)
-                    .run(
-                            List.of(
-                                    "--data-dir=" + data,
-                                    "--gateway-port=0",
-                                    "--client-port=0",
-                                    "--peer-port=0",
-                                    "--simulation-api"));
-            var client = closer.add(RawClient.of(Files.readString(data.resolve("kubeconfig"))));
+        try (var cluster = new InProcessCluster(data, "--simulation-api")) {
+            RawClient client = cluster.client();
             String bindings = "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings";
             String[] admin = {"Content-Type", "application/json"};
             String[] eve = {"Content-Type", "application/json", "Impersonate-User", "eve"};

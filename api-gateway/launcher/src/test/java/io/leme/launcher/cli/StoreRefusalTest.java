@@ -69,7 +69,7 @@ class StoreRefusalTest {
                                 "--client-port=" + url.substring(url.lastIndexOf(':') + 1),
                                 "--peer-port=" + FreePorts.take()));
         if (request instanceof UpSettings.Request.Start(UpSettings settings)) {
-            keys = UpCertificates.prepare(folder, settings.host());
+            keys = UpCertificates.prepare(folder, settings.host(), /* hasToken= */ true);
             store = EmbeddedStore.start(settings, keys, url);
         }
     }

@@ -13,18 +13,19 @@ import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Which names the certificates of `leme up` have.
-@Tag("slow")
 class UpCertificatesTest {
     @TempDir Path folder;
 
     @Test
     void podsReachTheGatewayByTheNamesOfItsService() throws Exception {
-        assertThat(names(UpCertificates.prepare(open(), "127.0.0.1").server()))
+        assertThat(
+                        names(
+                                UpCertificates.prepare(open(), "127.0.0.1", /* hasToken= */ true)
+                                        .server()))
                 .contains(
                         "localhost",
                         "127.0.0.1",
@@ -45,7 +46,7 @@ class UpCertificatesTest {
         String peerBefore = Files.readString(peer.certificate());
         assertThat(names(old)).doesNotContain("kubernetes.default.svc");
 
-        UpCertificates now = UpCertificates.prepare(open(), "127.0.0.1");
+        UpCertificates now = UpCertificates.prepare(open(), "127.0.0.1", /* hasToken= */ true);
 
         assertThat(names(now.server())).contains("kubernetes.default.svc", "10.96.0.1");
         assertThat(Files.readString(folder.resolve("ca.crt"))).isEqualTo(authority);
@@ -54,7 +55,7 @@ class UpCertificatesTest {
         assertThat(Files.readString(now.peer().certificate())).isEqualTo(peerBefore);
 
         String made = Files.readString(now.server().certificate());
-        var _ = UpCertificates.prepare(open(), "127.0.0.1");
+        var _ = UpCertificates.prepare(open(), "127.0.0.1", /* hasToken= */ true);
         assertThat(Files.readString(now.server().certificate())).as("made once").isEqualTo(made);
     }
 

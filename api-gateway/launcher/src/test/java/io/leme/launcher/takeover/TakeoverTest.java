@@ -171,8 +171,9 @@ class TakeoverTest {
 
     /// Another key than that of the recorded tokens, as after a rotation.
     private static Path signingKey(Path folder) throws Exception {
-        byte[] key =
-                KeyPairGenerator.getInstance("RSA").generateKeyPair().getPrivate().getEncoded();
+        var generator = KeyPairGenerator.getInstance("RSA");
+        generator.initialize(1024);
+        byte[] key = generator.generateKeyPair().getPrivate().getEncoded();
         String pem =
                 "-----BEGIN PRIVATE KEY-----\n%s\n-----END PRIVATE KEY-----\n"
                         .formatted(Base64.getMimeEncoder().encodeToString(key));

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -13,8 +15,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 class IdentityTest {
     private static final Instant NOW = Instant.parse("2026-12-21T12:00:00Z");
 
-    private final CertificateAuthority authority =
+    private static final CertificateAuthority AUTHORITY =
             CertificateAuthority.create("ca", NOW, new SecureRandom());
+
+    /// Issued once, because RSA keys take seconds.
+    private static final Map<CertificateProfile, Identity> ISSUED =
+            bothAlgorithms().stream()
+                    .collect(Collectors.toMap(each -> each, each -> AUTHORITY.issue(each, NOW)));
 
     static List<CertificateProfile> bothAlgorithms() {
         return List.of(
@@ -24,8 +31,8 @@ class IdentityTest {
     @ParameterizedTest
     @MethodSource("bothAlgorithms")
     void aKeyBelongsToItsOwnCertificateOnly(CertificateProfile profile) {
-        Identity one = authority.issue(profile, NOW);
-        Identity other = authority.issue(profile, NOW);
+        Identity one = ISSUED.get(profile);
+        Identity other = AUTHORITY.issue(profile, NOW);
 
         assertThat(one.isPair()).isTrue();
         assertThat(new Identity(one.certificate(), other.key()).isPair()).isFalse();
@@ -34,10 +41,10 @@ class IdentityTest {
     @ParameterizedTest
     @MethodSource("bothAlgorithms")
     void aCertificateIsKnownByTheAuthorityThatIssuedIt(CertificateProfile profile) {
-        Identity issued = authority.issue(profile, NOW);
+        Identity issued = ISSUED.get(profile);
         var other = CertificateAuthority.create("ca", NOW, new SecureRandom());
 
-        assertThat(IssuerCheck.isIssuedBy(issued.certificate(), authority.self().certificate()))
+        assertThat(IssuerCheck.isIssuedBy(issued.certificate(), AUTHORITY.self().certificate()))
                 .isTrue();
         assertThat(IssuerCheck.isIssuedBy(issued.certificate(), other.self().certificate()))
                 .isFalse();

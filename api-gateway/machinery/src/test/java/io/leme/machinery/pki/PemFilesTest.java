@@ -23,11 +23,9 @@ import org.bouncycastle.asn1.sec.ECPrivateKey;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
 class PemFilesTest {
     @Test
     void ellipticCurveKeysAreWrittenWithTheirPublicKey(@TempDir Path folder) {
@@ -67,7 +65,7 @@ class PemFilesTest {
     @Test
     void aPrivateRsaKeyHasItsPublicOne(@TempDir Path folder) throws Exception {
         var generator = KeyPairGenerator.getInstance("RSA");
-        generator.initialize(2048);
+        generator.initialize(1024);
         KeyPair pair = generator.generateKeyPair();
         var older = PrivateKeyInfo.getInstance(pair.getPrivate().getEncoded()).parsePrivateKey();
         byte[] encoded = older.toASN1Primitive().getEncoded();

@@ -19,11 +19,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
 class PkiDirectoryTest {
     private static final Instant START = Instant.parse("2026-11-22T12:00:00Z");
     private static final CertificateProfile ADMIN =
-            CertificateProfile.person("leme-admin", "system:masters");
+            CertificateProfile.client("leme-admin", "system:masters");
     private static final CertificateProfile SERVER =
             CertificateProfile.server("leme", List.of("localhost", "127.0.0.1", "::1"));
 
@@ -50,6 +49,16 @@ class PkiDirectoryTest {
 
         assertThat(read(later.identity("admin", ADMIN))).isEqualTo(admin);
         assertThat(read(later.identity("server", SERVER))).isEqualTo(server);
+    }
+
+    @Test
+    @Tag("slow")
+    void theRsaKeyOfAPersonIsKeptToo() {
+        CertificateProfile person = CertificateProfile.person("somebody");
+        X509Certificate first = read(open(START).identity("person", person));
+
+        assertThat(first.getPublicKey().getAlgorithm()).isEqualTo("RSA");
+        assertThat(read(open(START).identity("person", person))).isEqualTo(first);
     }
 
     @Test

@@ -19,12 +19,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("slow")
 class ServiceAccountTokensTest {
     private static final Instant NOW = Instant.parse("2026-11-23T12:00:00Z");
     private static final NamespacedName ROBOT = new NamespacedName("team", "robot");
@@ -167,7 +165,7 @@ class ServiceAccountTokensTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"RSA,2048,RS256", "EC,256,ES256", "EC,384,ES384", "EC,521,ES512"})
+    @CsvSource({"RSA,1024,RS256", "EC,256,ES256", "EC,384,ES384", "EC,521,ES512"})
     void aTokenIsSignedWithTheAlgorithmOfItsKey(String kind, int bits, String algorithm) {
         KeyPair pair = newKeys(kind, bits);
         var both = new TokenKeys(pair.getPrivate(), List.of(keys.getPublic(), pair.getPublic()));

@@ -27,7 +27,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Webhooks that are called for requests to the resource engine.
-@Tag("slow")
 class AdmissionWebhooksTest extends AdmissionFixture {
     private static final String CONFIG_MAPS =
             "'rules':[{'apiGroups':[''],'apiVersions':['v1'],'operations':['*'],"

@@ -27,13 +27,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Whom the ID tokens of an issuer name, and which are accepted.
-@Tag("slow")
 class OpenIdAuthenticatorTest {
     private static final Instant NOW = Instant.parse("2026-11-23T12:00:00Z");
     private static final String ISSUER = "https://login.example.com/tenant";
@@ -51,7 +49,10 @@ class OpenIdAuthenticatorTest {
                     List.of());
     private static final OpenIdIssuer SOURCE =
             new OpenIdIssuer(ISSUER, "", List.of(), Set.of("RS256", "ES256", "PS384"));
-    private static final KeyPair RSA = newKeys("RSA", 2048);
+
+    /// Long enough for PS512. A key of 2048 bits takes seconds.
+    private static final KeyPair RSA = newKeys("RSA", 1088);
+
     private static final KeyPair CURVE = newKeys("EC", 256);
 
     private final AtomicReference<Instant> now = new AtomicReference<>(NOW);
