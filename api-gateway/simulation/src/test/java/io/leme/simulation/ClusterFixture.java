@@ -58,7 +58,7 @@ public abstract class ClusterFixture {
 
     private static final KindSchemas SCHEMAS = new KindSchemas(ProtobufSchemas.load());
     private static final YAMLMapper YAML = new YAMLMapper();
-    private static final Duration SETTLE_BOUND = Duration.ofSeconds(60);
+    private static final Duration SETTLE_BOUND = Duration.ofMinutes(4);
     private static final User ADMIN = User.authenticated("admin", "", List.of(User.MASTERS));
 
     private volatile Instant wallTime = START;

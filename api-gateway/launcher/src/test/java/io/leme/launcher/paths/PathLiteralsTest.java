@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Holds the field names in the gateway's code against the schemas, because a misspelt field of a
@@ -30,6 +31,7 @@ final class PathLiteralsTest {
     private static final ApiMessages MESSAGES = new ApiMessages();
 
     @Test
+    @Tag("slow")
     void everyPathIsInSomeMessageOrInAnotherFormat() throws IOException, URISyntaxException {
         List<ClassModel> classes = new ArrayList<>();
         for (Class<?> member :

@@ -13,8 +13,8 @@ import io.leme.gateway.authz.Action;
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.Decision;
 import io.leme.gateway.authz.Rule;
-import io.leme.gateway.cache.CacheSettings;
 import io.leme.gateway.cache.CachedObjectStores;
+import io.leme.gateway.cache.PatientCaches;
 import io.leme.gateway.config.serving.RequestLimits;
 import io.leme.gateway.flow.InFlightLimits;
 import io.leme.gateway.http.Exchange;
@@ -182,7 +182,7 @@ final class FaultyApi implements AutoCloseable {
         var caches =
                 new CachedObjectStores(
                         type -> new KeyObjectStore(keys, type, System::nanoTime),
-                        CacheSettings.STANDARD,
+                        PatientCaches.SETTINGS,
                         new MemoryBudget(1L << 30, System::nanoTime),
                         System::nanoTime);
         InstantSource clock = InstantSource.system();

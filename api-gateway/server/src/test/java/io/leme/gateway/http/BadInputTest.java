@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.audit.AuditTrail;
 import io.leme.gateway.authn.Credentials;
 import io.leme.gateway.authn.TokenFileAuthenticator;
@@ -19,20 +18,15 @@ import io.leme.gateway.http.filter.RequestDeadlineFilter;
 import io.leme.gateway.http.filter.RuleFreshness;
 import io.leme.gateway.http.request.Query;
 import io.leme.gateway.http.resource.ResourceHandler;
-import io.leme.gateway.kind.BuiltInKinds;
 import io.leme.gateway.kind.EngineFixture;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceDefinition;
-import io.leme.gateway.registry.generic.ResourceDependencies;
-import io.leme.gateway.storage.keyed.HeapKeySpace;
-import io.leme.gateway.storage.keyed.KeyObjectStore;
 import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.machinery.codec.ObjectDecoder;
 import io.leme.machinery.codec.ProtobufWriter;
 import io.leme.machinery.codec.patch.PatchReader;
 import io.leme.machinery.codec.schema.KindSchemas;
-import io.leme.machinery.codec.schema.ProtobufSchemas;
 import io.leme.machinery.codec.schema.SharedSchemas;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -54,6 +48,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,7 +69,8 @@ class BadInputTest {
     private final RequestDeadlineFilter deadlines =
             new RequestDeadlineFilter(RequestLimits.STANDARD, System::nanoTime);
     private final RequestMetrics metrics = new RequestMetrics(() -> 0);
-    private final ProtobufWriter writer = new ProtobufWriter(SharedSchemas.BUILT_IN); private ResourceCatalog catalog = new ResourceCatalog(List.of());
+    private final ProtobufWriter writer = new ProtobufWriter(SharedSchemas.BUILT_IN);
+    private ResourceCatalog catalog = new ResourceCatalog(List.of());
     private Handler chain = _ -> NotFoundPage.reply();
 
     @BeforeAll
@@ -185,6 +181,7 @@ class BadInputTest {
     }
 
     @Test
+    @Tag("slow")
     void longNamesAreRefused() {
         for (String part : List.of("a", "a.", "-", "ä")) {
             String name = part.repeat(1 << 20);

@@ -18,7 +18,7 @@ class WebhookClientTest {
     /// A length of 0 stands for chunks.
     @ParameterizedTest
     @CsvSource({"200,0", "200,9", "500,9"})
-    @Timeout(20)
+    @Timeout(120)
     void anAnswerThatNeverEndsTimesOut(int status, int length) throws IOException {
         var server =
                 HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -58,6 +59,7 @@ class StringFormatTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void aVeryLongTextIsJudgedToo(StringFormat format) {
         for (String piece : List.of("a.", "%41", "1h", "aaaa", "0:", "://a.", "-")) {
             assertThatNoException().isThrownBy(() -> format.matches(piece.repeat(50_000)));

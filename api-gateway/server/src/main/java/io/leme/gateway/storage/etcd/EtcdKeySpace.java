@@ -39,7 +39,11 @@ public final class EtcdKeySpace implements KeySpace {
     private final @Nullable SharedLeases leases;
 
     public EtcdKeySpace(LemeClient client, LongSupplier nanoTime) {
-        this(client, new ProgressSupport(client.maintenance(), nanoTime), null, nanoTime);
+        this(
+                client,
+                new ProgressSupport(client.maintenance(), nanoTime, ProgressSupport.FIRST_WAIT),
+                null,
+                nanoTime);
     }
 
     private EtcdKeySpace(

@@ -26,8 +26,9 @@ final class ProgressSupport {
     private static final Logger LOG = LoggerFactory.getLogger(ProgressSupport.class);
     private static final Duration QUERY_INTERVAL = Duration.ofSeconds(5);
 
-    private static final Duration FIRST_WAIT = Duration.ofSeconds(1);
+    static final Duration FIRST_WAIT = Duration.ofSeconds(1);
 
+    private final Duration firstWait;
     private final LongSupplier nanoTime;
     private final Maintenance maintenance;
     private final Map<Endpoint, Boolean> known = new ConcurrentHashMap<>();
@@ -35,7 +36,8 @@ final class ProgressSupport {
     private long nextQueryNanos;
     private boolean queried;
 
-    ProgressSupport(Maintenance maintenance, LongSupplier nanoTime) {
+    ProgressSupport(Maintenance maintenance, LongSupplier nanoTime, Duration firstWait) {
+        this.firstWait = firstWait;
         this.nanoTime = nanoTime;
         this.maintenance = maintenance;
         this.nextQueryNanos = nanoTime.getAsLong();
@@ -87,7 +89,7 @@ final class ProgressSupport {
                                         .toArray(CompletableFuture<?>[]::new));
                 if (!queried) {
                     queried = true;
-                    answers.completeOnTimeout(null, FIRST_WAIT.toMillis(), TimeUnit.MILLISECONDS)
+                    answers.completeOnTimeout(null, firstWait.toMillis(), TimeUnit.MILLISECONDS)
                             .join();
                 }
             }

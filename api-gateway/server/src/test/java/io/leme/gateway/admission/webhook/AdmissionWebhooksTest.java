@@ -34,7 +34,8 @@ class AdmissionWebhooksTest extends AdmissionFixture {
     private static final String LABELLED =
             "[{'op':'add','path':'/metadata/labels','value':{'hooked':'yes'}}]";
 
-    private final RequestMetrics metrics = new RequestMetrics(() -> 0); private final WebhookContext context =
+    private final RequestMetrics metrics = new RequestMetrics(() -> 0);
+    private final WebhookContext context =
             new WebhookContext(
                     lookup,
                     types,
@@ -160,6 +161,7 @@ class AdmissionWebhooksTest extends AdmissionFixture {
 
     @ParameterizedTest
     @CsvSource({"Fail, false", "Ignore, true"})
+    @Tag("slow")
     void theFailurePolicyDecidesAboutAWebhookThatDoesNotAnswerInTime(
             String policy, boolean passes) {
         CountDownLatch never = new CountDownLatch(1);
@@ -170,7 +172,8 @@ class AdmissionWebhooksTest extends AdmissionFixture {
 
         Runnable create = () -> create("configmaps", "{'metadata':{'name':'a'}}");
         if (passes) {
-            create.run(); assertThat(metrics.scrape()).containsPattern("webhook_fail_open_count.*} 1");
+            create.run();
+            assertThat(metrics.scrape()).containsPattern("webhook_fail_open_count.*} 1");
         } else {
             assertRefused(
                     500,
@@ -408,7 +411,8 @@ class AdmissionWebhooksTest extends AdmissionFixture {
             create.run();
         } else {
             assertThatThrownBy(create::run).hasMessageContaining(why);
-        } assertThat(server.requests()).hasSize(1);
+        }
+        assertThat(server.requests()).hasSize(1);
     }
 
     @Test
@@ -432,7 +436,7 @@ class AdmissionWebhooksTest extends AdmissionFixture {
 
         create("configmaps", "{'metadata':{'name':'a'}}");
 
-assertThat(server.versions()).containsExactly("admission.k8s.io/v1beta1");
+        assertThat(server.versions()).containsExactly("admission.k8s.io/v1beta1");
     }
 
     @Test

@@ -3,8 +3,8 @@ package io.leme.gateway.kind.stored;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionChain;
-import io.leme.gateway.cache.CacheSettings;
 import io.leme.gateway.cache.CachedObjectStores;
+import io.leme.gateway.cache.PatientCaches;
 import io.leme.gateway.controller.SystemObjectsBootstrap;
 import io.leme.gateway.kind.BuiltInKinds;
 import io.leme.gateway.registry.RequestContext;
@@ -65,7 +65,7 @@ final class StoreFixture implements AutoCloseable {
         caches =
                 new CachedObjectStores(
                         type -> new KeyObjectStore(keys, type, format, System::nanoTime),
-                        CacheSettings.STANDARD,
+                        PatientCaches.SETTINGS,
                         new MemoryBudget(1L << 30, System::nanoTime),
                         System::nanoTime);
         var admission =

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.DeleteOptions;
 import io.leme.client.kv.KeyRange;
-import io.leme.gateway.cache.CacheSettings;
 import io.leme.gateway.cache.CachedObjectStores;
+import io.leme.gateway.cache.PatientCaches;
 import io.leme.gateway.storage.ListQuery;
 import io.leme.gateway.storage.ObjectPage;
 import io.leme.gateway.storage.ObjectStore;
@@ -16,22 +16,12 @@ import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.memory.MemoryBudget;
 import java.io.IOException;
-import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// The contract through cache, client and a real etcd.
 class CachedEtcdStoreTest extends EtcdStoreContract {
-    /// The standard ones, but reads wait for a slow machine too.
-    private static final CacheSettings PATIENT =
-            new CacheSettings(
-                    CacheSettings.STANDARD.historyLimit(),
-                    Duration.ofMinutes(4),
-                    CacheSettings.STANDARD.progressEvery(),
-                    CacheSettings.STANDARD.shortestPause(),
-                    CacheSettings.STANDARD.longestPause());
-
     private CachedObjectStores stores;
     private ObjectStore store;
 
@@ -40,7 +30,7 @@ class CachedEtcdStoreTest extends EtcdStoreContract {
         stores =
                 new CachedObjectStores(
                         new EtcdObjectStores(client(), "/registry", System::nanoTime),
-                        PATIENT,
+                        PatientCaches.SETTINGS,
                         MemoryBudget.ofHeap(System::nanoTime),
                         System::nanoTime);
         store = stores.open(TYPE);

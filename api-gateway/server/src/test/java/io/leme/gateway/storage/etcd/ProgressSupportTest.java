@@ -8,6 +8,7 @@ import io.leme.client.maintenance.HistoryHash;
 import io.leme.client.maintenance.Maintenance;
 import io.leme.client.maintenance.Member;
 import io.leme.client.maintenance.MemberStatus;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -16,7 +17,7 @@ class ProgressSupportTest {
     @Test
     void aMemberThatDoesNotAnswerHoldsUpNobody() {
         var silent = new SilentMember(new CompletableFuture<>());
-        var progress = new ProgressSupport(silent, () -> 0);
+        var progress = new ProgressSupport(silent, () -> 0, Duration.ofMillis(1));
 
         assertThat(progress.isReliable()).isFalse();
         assertThat(silent.status()).isNotDone();
