@@ -78,6 +78,6 @@
   <!-- What Ratis and gRPC let nobody outside their own packages do; see docs/internals/ratis.md. -->
   <module name="SuppressionSingleFilter">
     <property name="checks" value="PackageName|ImportControl"/>
-    <property name="files" value="[\\/]org[\\/]apache[\\/]ratis[\\/]server[\\/](impl|storage)[\\/]|[\\/]io[\\/]grpc[\\/]netty[\\/]"/>
+    <property name="files" value="[\\/]org[\\/]apache[\\/]ratis[\\/]server[\\/](impl|raftlog|storage)[\\/]|[\\/]io[\\/]grpc[\\/]netty[\\/]"/>
   </module>
 </module>

@@ -38,6 +38,7 @@ import org.apache.ratis.server.impl.ConfigurationWrites;
 import org.apache.ratis.server.impl.ElectionTimers;
 import org.apache.ratis.server.impl.FlushListener;
 import org.apache.ratis.server.impl.InlineReplyExecutor;
+import org.apache.ratis.server.impl.LogWorkerShutdown;
 import org.apache.ratis.server.impl.PauseMonitor;
 import org.apache.ratis.server.impl.RatisInternals;
 import org.apache.ratis.server.impl.TransferControl;
@@ -151,6 +152,7 @@ final class RatisServer implements AutoCloseable {
             started = true;
             ApplyThread.waitWith(division, new StickySignal("apply"));
             FlushListener.install(division, () -> observer.flushed(division));
+            LogWorkerShutdown.install(division);
             port.open();
         } catch (UncheckedIOException e) {
             throw e.getCause();

@@ -102,6 +102,8 @@ public final class RatisInternals {
     static final PrivateField WORKER_QUEUE =
             field(LOG_WORKER.type(), "queue", DataBlockingQueue.class);
 
+    static final PrivateField WORKER_EXECUTOR =
+            field(LOG_WORKER.type(), "workerThreadExecutor", ExecutorService.class);
     static final PrivateField WORKER_FLUSHED =
             field(LOG_WORKER.type(), "submitUpdateCommitEvent", Runnable.class);
 
