@@ -42,6 +42,7 @@ import io.leme.store.storage.UnknownFormatException;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import io.leme.store.storage.rocksdb.RocksLatencyMetrics;
 import io.leme.store.telemetry.Metrics;
+import io.leme.store.telemetry.ProcessorLoad;
 import io.leme.store.watch.ThrottledExecutor;
 import io.leme.store.watch.WatchHub;
 import java.io.IOException;
@@ -224,7 +225,9 @@ public final class StoreServer implements AutoCloseable {
                                 RatisSettingsFactory.of(settings, disks.log()),
                                 state,
                                 halt,
-                                RatisSettingsFactory.retention(settings)));
+                                RatisSettingsFactory.retention(settings),
+                                Ticker.SYSTEM,
+                                Ticker.SYSTEM));
         beforePeers = Optional.empty();
         return node;
     }
@@ -237,7 +240,8 @@ public final class StoreServer implements AutoCloseable {
     }
 
     private Applier state(Path directory, RocksLatencyMetrics times) {
-        return new Applier(directory, path -> RocksBackend.open(path, times), events);
+        return new Applier(
+                directory, path -> RocksBackend.open(path, times, Ticker.SYSTEM), events);
     }
 
     private WatchHub watches(Applier state, FatalErrorHandler halt) {
@@ -269,8 +273,10 @@ public final class StoreServer implements AutoCloseable {
                                 GroupCommitLimits.standard(
                                         cluster.maxRequestBytes(), cluster.electionTimeout()),
                                 leaders,
-                                GroupCommitEnvironment.ofThisMachine(
+                                new GroupCommitEnvironment(
+                                        Ticker.SYSTEM,
                                         clock::envelopeMillis,
+                                        ProcessorLoad.SYSTEM,
                                         hub::backlogReads,
                                         threads.answers,
                                         threads.timers)));

@@ -1,8 +1,10 @@
 package io.leme.store;
 
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -11,9 +13,11 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -21,6 +25,27 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 final class LayersTest {
     private static final String ROOT = "io.leme.store";
+
+    private static final Pattern SYSTEM_CLOCK =
+            Pattern.compile(
+                    "java.lang.System.(nanoTime|currentTimeMillis).*|java.util.Date.<init>\\(\\)"
+                            + "|java.time.(\\w+.now|Clock.system|InstantSource.system).*"
+                            + "|.*Ticker.SYSTEM");
+
+    private static final Set<String> OTHER_WIRING =
+            Set.of(
+                    // One for the whole process.
+                    "Ticker.<clinit>",
+                    "ProcessorLoad.<clinit>",
+                    "TlsHandshakeHandler.<clinit>",
+                    // Created by the state machine, which may hold no clock.
+                    "ReadAhead.<init>",
+                    "CompactionStats.<init>",
+                    // For commands that run without a member.
+                    "RocksBackend.open",
+                    "EtcdSnapshot.fill",
+                    // Other processes check a new certificate by their clocks.
+                    "PortTlsSettings.keyManager");
 
     private static final JavaClasses PRODUCT =
             new ClassFileImporter()
@@ -48,6 +73,24 @@ final class LayersTest {
                 .dependOnClassesThat()
                 .haveFullyQualifiedName(ROOT + ".base.Ticker")
                 .check(PRODUCT);
+    }
+
+    @Test
+    void onlyTheWiringNamesTheClocksOfTheSystem() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages(ROOT, ROOT + ".server..", ROOT + ".cli..")
+                .should()
+                .accessTargetWhere(
+                        describe("it is a clock of the system", LayersTest::namesSystemClock))
+                .check(PRODUCT);
+    }
+
+    private static boolean namesSystemClock(JavaAccess<?> access) {
+        String origin =
+                access.getOriginOwner().getSimpleName() + "." + access.getOrigin().getName();
+        return SYSTEM_CLOCK.matcher(access.getTarget().getFullName()).matches()
+                && !OTHER_WIRING.contains(origin);
     }
 
     @Test

@@ -125,7 +125,7 @@ class RocksCheckpointTest {
                             settings,
                             state,
                             (reason, cause) -> halts.add(reason + ": " + cause),
-                            SHORT);
+                            SHORT, Ticker.SYSTEM, Ticker.SYSTEM);
             log.voter().neverRan();
             return new Running(member, state, log);
         } catch (IOException e) {

@@ -13,13 +13,14 @@ public final class AlignedTimer {
 
     /// Runs `task` until it throws or `timers` is shut down. The pause between two runs is
     /// `period`, or shorter by less than a step. Missed runs are not made up for.
-    public static void repeat(ScheduledExecutorService timers, Duration period, Runnable task) {
+    public static void repeat(
+            ScheduledExecutorService timers, Ticker ticker, Duration period, Runnable task) {
         Runnable run =
                 () -> {
                     task.run();
-                    repeat(timers, period, task);
+                    repeat(timers, ticker, period, task);
                 };
-        var _ = timers.schedule(run, pauseNanos(System.nanoTime(), period), TimeUnit.NANOSECONDS);
+        var _ = timers.schedule(run, pauseNanos(ticker.nanos(), period), TimeUnit.NANOSECONDS);
     }
 
     static long pauseNanos(long nowNanos, Duration period) {

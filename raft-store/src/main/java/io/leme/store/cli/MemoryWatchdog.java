@@ -7,6 +7,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxy;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
 import com.sun.management.OperatingSystemMXBean;
+import io.leme.store.base.Ticker;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -79,12 +80,12 @@ public final class MemoryWatchdog {
         var detector = new ThrashingDetector();
         OldGarbageLimit garbage = OldGarbageLimit.ofProcess();
         long origin =
-                System.nanoTime()
+                Ticker.SYSTEM.nanos()
                         - TimeUnit.MILLISECONDS.toNanos(
                                 ManagementFactory.getRuntimeMXBean().getUptime());
         int failingTicks = 0;
         while (true) {
-            long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - origin);
+            long millis = TimeUnit.NANOSECONDS.toMillis(Ticker.SYSTEM.nanos() - origin);
             if (full != null
                     && detector.isThrashing(
                             millis, full.getCollectionTime(), full.getCollectionCount())) {

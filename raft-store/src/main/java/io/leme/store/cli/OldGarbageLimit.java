@@ -1,5 +1,6 @@
 package io.leme.store.cli;
 
+import io.leme.store.base.Ticker;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.util.concurrent.TimeUnit;
@@ -43,9 +44,9 @@ final class OldGarbageLimit {
     }
 
     private static long collect() {
-        long startNanos = System.nanoTime();
+        long startNanos = Ticker.SYSTEM.nanos();
         System.gc();
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+        return TimeUnit.NANOSECONDS.toMillis(Ticker.SYSTEM.nanos() - startNanos);
     }
 
     /// Called regularly. Collects when the generation has grown by half since the last collection.

@@ -69,6 +69,7 @@ final class NodeAssembly {
 
     private final RatisSettings settings;
     private final RaftThreads threads;
+    private final Ticker ticker;
     private final RaftClock clock;
     private final ElectionTimeout timeout;
     private final PeerService service;
@@ -88,20 +89,22 @@ final class NodeAssembly {
             ReplicatedState state,
             FatalErrorHandler halt,
             Retention retention,
-            RaftThreads threads)
+            RaftThreads threads,
+            Ticker ticker,
+            Ticker electionTicker)
             throws IOException {
-        Ticker ticker = Ticker.SYSTEM;
+        this.ticker = ticker;
         this.settings = settings;
         this.threads = threads;
         HistoryMarker history = HistoryMarker.open(settings, state.applied());
         PeerTraffic traffic = new PeerTraffic();
         Duration electionTimeout = Duration.ofMillis(settings.timing().electionMillis());
-        clock = new RaftClock(ticker, tickLength(), this::afterReading);
+        clock = new RaftClock(electionTicker, tickLength(), this::afterReading);
         timeout = new ElectionTimeout(ticker, electionTimeout);
         service = new PeerService(settings.cluster());
         channels = new PeerChannels(settings, threads.messages(), traffic);
         confirmation = new LeadershipConfirmation(threads.completions(), threads.timer());
-        observer = newObserver(traffic, ticker, electionTimeout);
+        observer = newObserver(traffic, electionTimeout);
         applied = new AppliedIndex(state.applied(), threads.completions());
         replay = new StartupReplay(AppliedMarker.open(settings.directory()), threads.completions());
         var supervisor = new Supervisor("raft-" + Long.toHexString(settings.self()), halt);
@@ -110,8 +113,8 @@ final class NodeAssembly {
                 new StateMachineBridge(
                         state, supervisor, directory, new LogEvents(), threads.slow(), retention);
         Path home = settings.directory();
-        var checkpoints = new CheckpointFetch(channels, sibling(home, "incoming"));
-        service.serveCheckpoints(new CheckpointSender(state, sibling(home, "outgoing")));
+        var checkpoints = new CheckpointFetch(channels, sibling(home, "incoming"), ticker);
+        service.serveCheckpoints(new CheckpointSender(state, sibling(home, "outgoing"), ticker));
         server =
                 RatisServer.build(
                         settings,
@@ -125,6 +128,7 @@ final class NodeAssembly {
         voter = new RatisVoter(history, server.division());
         membership = new RatisMembership(server, channels, observer, threads.completions());
         entrySizes = new EntrySizeLimits(server.division());
+        RatisMetrics.ofThisProcess().measureSyncs(name(), ticker);
         RatisMetrics.ofThisProcess().syncDirectory(name(), directory);
         RatisMetrics.ofThisProcess().beforeWrite(name(), entrySizes::beforeWrite);
         handover = new LeadershipHandover(server.division(), observer, electionTimeout);
@@ -132,9 +136,9 @@ final class NodeAssembly {
                 new RatisLeadership(
                         settings.self(), server.division(), observer, applied::index, handover);
         activity = new PeerActivity(traffic, observer, leadership, ticker, electionTimeout);
-        network = newNetworkDelay(ticker);
-        readIndex = newReadIndex(ticker);
-        log = newLog(ticker);
+        network = newNetworkDelay();
+        readIndex = newReadIndex();
+        log = newLog();
         quorum = new QuorumWatchdog(server.division(), observer, handover, clock, timeout);
     }
 
@@ -158,7 +162,7 @@ final class NodeAssembly {
         return replay.done();
     }
 
-    private RatisReadIndex newReadIndex(Ticker ticker) {
+    private RatisReadIndex newReadIndex() {
         return new RatisReadIndex(
                 leadership,
                 confirmation,
@@ -171,14 +175,14 @@ final class NodeAssembly {
                 ProcessorLoad.SYSTEM);
     }
 
-    private NetworkDelay newNetworkDelay(Ticker ticker) {
+    private NetworkDelay newNetworkDelay() {
         return new NetworkDelay(
                 ticker,
                 new EntryRoute(leadership, membership, server.followerCommit()),
                 member -> channels.call(member, LargeEntryCheck.KIND, new byte[0], PROBE_TIMEOUT));
     }
 
-    private RatisLog newLog(Ticker ticker) {
+    private RatisLog newLog() {
         var batcher =
                 new EnvelopeBatcher(
                         this::memberCount,
@@ -213,7 +217,7 @@ final class NodeAssembly {
                 + configuration.getCurrentPeers(RaftPeerRole.LISTENER).size();
     }
 
-    private FollowerObserver newObserver(PeerTraffic traffic, Ticker ticker, Duration silence) {
+    private FollowerObserver newObserver(PeerTraffic traffic, Duration silence) {
         return new FollowerObserver(
                 ticker,
                 clock,
@@ -230,7 +234,7 @@ final class NodeAssembly {
         service.serve(RatisReadIndex.READ_INDEX, readIndex::answer);
         service.onCommit(server::committed);
         service.onFlush(server.followerCommit()::leaderFlushed);
-        server.start(settings, observer, clock, timeout, voter);
+        server.start(settings, observer, clock, timeout, voter, ticker);
         confirmation.connect(server.division(), observer);
         replay.start(server.division(), applied::index);
         every(tickLength(), threads.ticks(), this::checkLeadership);

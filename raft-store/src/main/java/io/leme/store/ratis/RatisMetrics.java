@@ -1,5 +1,6 @@
 package io.leme.store.ratis;
 
+import io.leme.store.base.Ticker;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -58,7 +59,12 @@ public final class RatisMetrics extends MetricRegistries {
 
     /// @param member Ratis' name of the member
     SyncTimes syncs(String member) {
-        return syncs.computeIfAbsent(member, name -> new SyncTimes());
+        return Objects.requireNonNull(syncs.get(member));
+    }
+
+    /// Called before the log of `member` is opened. Drops the recorders of its earlier start.
+    void measureSyncs(String member, Ticker ticker) {
+        syncs.put(member, new SyncTimes(ticker));
     }
 
     /// Called before the log of `member` is opened.
@@ -152,7 +158,7 @@ public final class RatisMetrics extends MetricRegistries {
 
         private Timekeeper timerOfMember(String name) {
             return switch (name) {
-                case SYNC -> syncs(info.getPrefix());
+                case SYNC -> Objects.requireNonNullElse(syncs.get(info.getPrefix()), NO_TIMER);
                 case START_SEGMENT, FINISH_SEGMENT, PURGE ->
                         () -> atEnd(directory()::segmentsChanged);
                 case TRUNCATE ->

@@ -1,5 +1,6 @@
 package io.leme.store.ratis;
 
+import io.leme.store.base.Ticker;
 import io.leme.store.consensus.CommittedLog;
 import io.leme.store.consensus.EntryLog;
 import io.leme.store.consensus.FatalErrorHandler;
@@ -44,12 +45,17 @@ public final class RatisNode implements AutoCloseable {
     ///
     /// @param state open, and driven by nobody else
     /// @param halt called when this member can no longer be trusted
+    /// @param ticker for deadlines, pacing and metrics
+    /// @param electionTicker for election timeouts: while it stands still, no follower stands for
+    ///   election and no leader gives up
     /// @throws UnusableLogException when the directory is another member's or the log is damaged
     public static RatisNode open(
             RatisSettings settings,
             ReplicatedState state,
             FatalErrorHandler halt,
-            Retention retention)
+            Retention retention,
+            Ticker ticker,
+            Ticker electionTicker)
             throws IOException {
         LogDirectoryOwner.claim(settings, state.applied());
         new LogInspection(settings.segments(), state.durable()).run();
@@ -59,7 +65,16 @@ public final class RatisNode implements AutoCloseable {
                         Duration.ofMillis(settings.timing().electionMillis()));
         RatisNode node;
         try {
-            node = new RatisNode(new NodeAssembly(settings, state, halt, retention, threads));
+            node =
+                    new RatisNode(
+                            new NodeAssembly(
+                                    settings,
+                                    state,
+                                    halt,
+                                    retention,
+                                    threads,
+                                    ticker,
+                                    electionTicker));
         } catch (IOException | RuntimeException e) {
             threads.close();
             throw e;

@@ -1,5 +1,6 @@
 package io.leme.store.ratis;
 
+import io.leme.store.base.Ticker;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.Voter;
 import io.leme.store.ratis.config.PeerIds;
@@ -132,7 +133,8 @@ final class RatisServer implements AutoCloseable {
             FollowerObserver observer,
             RaftClock clock,
             ElectionTimeout timeout,
-            Voter voter)
+            Voter voter,
+            Ticker ticker)
             throws IOException {
         try {
             InlineReplyExecutor.install(division);
@@ -150,7 +152,7 @@ final class RatisServer implements AutoCloseable {
                     .replaceSyncs(settings.fsync() ? null : new UnsyncedLog(division));
             server.start();
             started = true;
-            ApplyThread.waitWith(division, new StickySignal("apply"));
+            ApplyThread.waitWith(division, new StickySignal("apply", ticker));
             FlushListener.install(division, () -> observer.flushed(division));
             LogWorkerShutdown.install(division);
             port.open();

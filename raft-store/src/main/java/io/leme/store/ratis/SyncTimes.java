@@ -1,5 +1,6 @@
 package io.leme.store.ratis;
 
+import io.leme.store.base.Ticker;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongConsumer;
@@ -9,8 +10,13 @@ import org.jspecify.annotations.Nullable;
 /// Measures the syncs of one member's log to disk. No write is acknowledged before one of these on
 /// a quorum of members.
 final class SyncTimes implements Timekeeper {
+    private final Ticker ticker;
     private final List<LongConsumer> recorders = new CopyOnWriteArrayList<>();
     private volatile @Nullable Runnable replacement;
+
+    SyncTimes(Ticker ticker) {
+        this.ticker = ticker;
+    }
 
     void onSync(LongConsumer recorder) {
         recorders.add(recorder);
@@ -30,9 +36,9 @@ final class SyncTimes implements Timekeeper {
             unsynced.run();
             return () -> 0;
         }
-        long startedNanos = System.nanoTime();
+        long startedNanos = ticker.nanos();
         return () -> {
-            long nanosTaken = System.nanoTime() - startedNanos;
+            long nanosTaken = ticker.nanos() - startedNanos;
             recorders.forEach(recorder -> recorder.accept(nanosTaken));
             return nanosTaken;
         };

@@ -5,7 +5,6 @@ import io.grpc.ServerServiceDefinition;
 import io.leme.store.base.AlignedTimer;
 import io.leme.store.base.BytePool;
 import io.leme.store.base.StoreBudget;
-import io.leme.store.base.Ticker;
 import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.config.MemberSettings.Listeners;
 import io.leme.store.config.MemberSettings.Urls;
@@ -95,11 +94,11 @@ public final class ClientPort implements AutoCloseable {
         this.services = services;
         this.environment = environment;
         ResponseBufferAllocator buffers = ResponseBufferAllocator.sizedForMemory();
-        listeners = new ListenerGroup(settings.member(), buffers);
+        listeners = new ListenerGroup(settings.member(), buffers, environment.ticker());
         streams =
                 new OpenStreams(
                         environment.leadership(),
-                        Ticker.SYSTEM,
+                        environment.ticker(),
                         settings.cluster().electionTimeout());
         grpc = new GrpcServices(settings, services, environment, streams);
         List<ServerServiceDefinition> basic = grpc.basic(buffers::isFull);
@@ -134,7 +133,11 @@ public final class ClientPort implements AutoCloseable {
             port.close();
             throw failure;
         }
-        AlignedTimer.repeat(environment.timers(), STREAM_CHECK_INTERVAL, port.streams::check);
+        AlignedTimer.repeat(
+                environment.timers(),
+                environment.ticker(),
+                STREAM_CHECK_INTERVAL,
+                port.streams::check);
         return port;
     }
 

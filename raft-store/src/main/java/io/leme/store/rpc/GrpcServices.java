@@ -9,7 +9,6 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.leme.store.base.BytePool;
-import io.leme.store.base.Ticker;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.rpc.ClientPort.MaintenanceServices;
 import io.leme.store.rpc.ClientPort.Services;
@@ -229,6 +228,7 @@ final class GrpcServices {
                 environment.metrics(),
                 descriptors(definitions),
                 SlowCallLog.logged(
+                        environment.ticker(),
                         settings.member().connections().slowCall(),
                         current,
                         environment.leadership()));
@@ -282,11 +282,11 @@ final class GrpcServices {
         if (settings.member().telemetry().measuresCalls()) {
             all.add(
                     new CallLatencyMetrics(
-                            environment.metrics(), descriptors(definitions), Ticker.SYSTEM));
+                            environment.metrics(), descriptors(definitions), environment.ticker()));
         }
         environment
                 .traces()
-                .map(traces -> new TracingInterceptor(traces, current))
+                .map(traces -> new TracingInterceptor(traces, current, environment.ticker()))
                 .ifPresent(all::add);
         all.add(new MessageStreamInterceptor());
         return all;

@@ -2,6 +2,7 @@ package io.leme.store.rpc;
 
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
+import io.leme.store.base.Ticker;
 import io.leme.store.config.MemberSettings;
 import io.leme.store.config.MemberSettings.Connections;
 import io.leme.store.config.SocketUrl;
@@ -47,6 +48,7 @@ final class ListenerGroup implements AutoCloseable {
 
     private static final Duration CLOSE_TIMEOUT = Duration.ofMillis(1500);
 
+    private final Ticker ticker;
     private final MemberSettings member;
     private final ByteBufAllocator buffers;
     private final Optional<SslContext> tls;
@@ -56,7 +58,8 @@ final class ListenerGroup implements AutoCloseable {
     private final List<ServerChannel> sockets = new CopyOnWriteArrayList<>();
 
     /// @throws io.leme.store.config.InvalidSettingsException when the certificates cannot be used
-    ListenerGroup(MemberSettings member, ByteBufAllocator buffers) {
+    ListenerGroup(MemberSettings member, ByteBufAllocator buffers, Ticker ticker) {
+        this.ticker = ticker;
         this.member = member;
         this.buffers = buffers;
         this.tls = member.security().client().map(ServerTls::of);
@@ -162,10 +165,10 @@ final class ListenerGroup implements AutoCloseable {
     @Override
     public void close() {
         shutdown();
-        long deadline = System.nanoTime() + CLOSE_TIMEOUT.toNanos();
+        long deadline = ticker.nanos() + CLOSE_TIMEOUT.toNanos();
         try {
             for (Server server : servers) {
-                server.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+                server.awaitTermination(deadline - ticker.nanos(), TimeUnit.NANOSECONDS);
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

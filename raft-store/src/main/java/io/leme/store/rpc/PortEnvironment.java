@@ -1,5 +1,6 @@
 package io.leme.store.rpc;
 
+import io.leme.store.base.Ticker;
 import io.leme.store.consensus.Leadership;
 import io.leme.store.consensus.PeerCalls;
 import io.leme.store.consensus.groupcommit.CompletionExecutors;
@@ -7,6 +8,7 @@ import io.leme.store.mvcc.ReadViewSource;
 import io.leme.store.service.BoundedExecutor;
 import io.leme.store.telemetry.CallTracer;
 import io.leme.store.telemetry.Metrics;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.random.RandomGenerator;
@@ -24,4 +26,6 @@ public record PortEnvironment(
         CompletionExecutors answers,
         BoundedExecutor reads,
         RandomGenerator random,
-        Optional<CallTracer> traces) {}
+        Optional<CallTracer> traces,
+        Ticker ticker,
+        InstantSource clock) {}

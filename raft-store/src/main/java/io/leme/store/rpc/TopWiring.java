@@ -4,7 +4,6 @@ import io.grpc.BindableService;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.leme.common.top.TrafficMeter;
-import io.leme.store.base.Ticker;
 import io.leme.store.error.StoreError;
 import io.leme.store.rpc.convert.ResponseHeaderFactory;
 import io.leme.store.rpc.kv.KvTrafficInterceptor;
@@ -12,7 +11,6 @@ import io.leme.store.rpc.top.ClusterTraffic;
 import io.leme.store.rpc.top.TopService;
 import io.leme.store.service.space.SpaceScans;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -23,12 +21,12 @@ import java.util.concurrent.TimeUnit;
 final class TopWiring {
     private final ClientPort.Services services;
     private final PortEnvironment environment;
-    private final TrafficMeter meter =
-            new TrafficMeter(Ticker.SYSTEM::nanos, ThreadLocalRandom::current);
+    private final TrafficMeter meter;
 
     TopWiring(ClientPort.Services services, PortEnvironment environment) {
         this.services = services;
         this.environment = environment;
+        meter = new TrafficMeter(environment.ticker()::nanos, ThreadLocalRandom::current);
     }
 
     TrafficMeter meter() {
@@ -45,7 +43,10 @@ final class TopWiring {
         return new TopService(
                 new ClusterTraffic(meter, environment.peers(), this::others, environment.reads()),
                 new SpaceScans(
-                        environment.views(), this::runAfter, Ticker.SYSTEM, InstantSource.system()),
+                        environment.views(),
+                        this::runAfter,
+                        environment.ticker(),
+                        environment.clock()),
                 services.callers(),
                 headers);
     }

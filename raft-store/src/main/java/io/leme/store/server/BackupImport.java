@@ -8,6 +8,7 @@ import io.leme.store.archive.restore.RestoreLog;
 import io.leme.store.archive.restore.RestorePoint;
 import io.leme.store.auth.AuthState;
 import io.leme.store.auth.AuthTable;
+import io.leme.store.base.Ticker;
 import io.leme.store.command.SwitchAlarm;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.offline.DataDirectoryBuilder;
@@ -62,7 +63,7 @@ public final class BackupImport {
                 time.isPresent()
                         ? new RestorePoint.AtTime(time.get().toEpochMilli())
                         : new RestorePoint.End();
-        var log = new RestoreLog(ZoneId.systemDefault(), System.err::println);
+        var log = new RestoreLog(ZoneId.systemDefault(), System.err::println, Ticker.SYSTEM);
         try (ArchiveReader archive = open(url, keyFile, timeline)) {
             build(settings, new PointInTimeRestore(archive, point, RocksBackend::open, log));
         }

@@ -1,5 +1,6 @@
 package io.leme.store.server;
 
+import io.leme.store.base.Ticker;
 import io.leme.store.config.ClusterSettings.MemberAddress;
 import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.config.MemberDirectory;
@@ -181,7 +182,10 @@ public final class ClusterBootstrap {
             return Optional.of(
                     ClusterDescription.decode(
                             DescribeClusterCall.send(
-                                    RatisSettingsFactory.address(url), tls, timeout)));
+                                    RatisSettingsFactory.address(url),
+                                    tls,
+                                    timeout,
+                                    Ticker.SYSTEM)));
         } catch (IOException silent) {
             // Founders that start together do not answer yet.
             LOG.atLevel(settings.existing() ? Level.INFO : Level.DEBUG)

@@ -18,6 +18,7 @@ import io.leme.store.telemetry.CallTracer;
 import io.leme.store.telemetry.Metrics;
 import io.leme.store.tracing.OtlpCallTracer;
 import java.net.URI;
+import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
@@ -70,7 +71,11 @@ public final class MemberPorts {
                 settings.member()
                         .telemetry()
                         .tracing()
-                        .map(tracing -> resources.add("traces", new OtlpCallTracer(tracing)));
+                        .map(tracing ->
+                                resources.add(
+                                        "traces",
+                                        new OtlpCallTracer(
+                                                tracing, Ticker.SYSTEM, InstantSource.system())));
         PortEnvironment environment =
                 new PortEnvironment(
                         node.leadership(),
@@ -81,7 +86,9 @@ public final class MemberPorts {
                         threads.answers,
                         new BoundedExecutor(threads.reads),
                         random,
-                        traces);
+                        traces,
+                        Ticker.SYSTEM,
+                        InstantSource.system());
         port = resources.add("client port", ClientPort.open(settings, services, environment));
         announce(port.urls(), peerUrls(node.peerListeners()));
     }

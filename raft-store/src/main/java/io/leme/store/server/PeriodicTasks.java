@@ -1,6 +1,7 @@
 package io.leme.store.server;
 
 import io.leme.store.base.AlignedTimer;
+import io.leme.store.base.Ticker;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,7 @@ public final class PeriodicTasks implements AutoCloseable {
 
     private List<Runnable> start(Duration period) {
         List<Runnable> tasks = new CopyOnWriteArrayList<>();
-        AlignedTimer.repeat(timers, period, () -> tasks.forEach(this::run));
+        AlignedTimer.repeat(timers, Ticker.SYSTEM, period, () -> tasks.forEach(this::run));
         return tasks;
     }
 

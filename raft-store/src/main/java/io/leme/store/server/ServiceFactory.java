@@ -123,7 +123,8 @@ public final class ServiceFactory {
                         requestTimeout(),
                         random,
                         reads,
-                        new BoundedExecutor(threads.renewalChecks)));
+                        new BoundedExecutor(threads.renewalChecks)),
+                Ticker.SYSTEM);
     }
 
     private Members members(CallerProposer asCaller) {
@@ -166,7 +167,13 @@ public final class ServiceFactory {
         Alarms alarms = new Alarms(state::alarms, asCaller, node.readIndex());
         MaintenanceOperations maintenance =
                 new MaintenanceOperations(
-                        node.leadership(), state, alarms, quota, requestTimeout(), reads);
+                        node.leadership(),
+                        state,
+                        alarms,
+                        quota,
+                        requestTimeout(),
+                        reads,
+                        Ticker.SYSTEM);
         if (configured.autoDisarm()) {
             AutoDisarmer disarm =
                     new AutoDisarmer(

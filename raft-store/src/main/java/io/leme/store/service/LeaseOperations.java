@@ -1,6 +1,7 @@
 package io.leme.store.service;
 
 import io.leme.store.base.Bytes;
+import io.leme.store.base.Ticker;
 import io.leme.store.base.Usage;
 import io.leme.store.command.GrantLease;
 import io.leme.store.command.Result;
@@ -74,7 +75,8 @@ public final class LeaseOperations {
             PeerCalls peers,
             LeaseClock clock,
             ReadViewSource views,
-            Settings settings) {
+            Settings settings,
+            Ticker ticker) {
         this.proposer = proposer;
         this.readIndex = readIndex;
         this.leadership = leadership;
@@ -82,7 +84,7 @@ public final class LeaseOperations {
         this.views = views;
         this.settings = settings;
         leader = new LeaderClient(leadership, peers, settings.deadline);
-        renewals = new LeaseRenewalBatcher(leader, readIndex, clock);
+        renewals = new LeaseRenewalBatcher(leader, readIndex, clock, ticker);
         peers.serve(
                 TIME_TO_LIVE,
                 payload -> timeToLiveHere(id(payload)).thenApply(LeaseOperations::bytes));

@@ -1,5 +1,6 @@
 package io.leme.store.service;
 
+import io.leme.store.base.Ticker;
 import io.leme.store.consensus.Leadership;
 import io.leme.store.consensus.ReadIndex;
 import io.leme.store.error.StoreError;
@@ -47,6 +48,7 @@ final class LeaseRenewalBatcher {
     /// The pause before a retry.
     private static final Duration RETRY_PAUSE = Duration.ofMillis(50);
 
+    private final Ticker ticker;
     private final LeaderClient leader;
     private final ReadIndex readIndex;
     private final LeaseClock clock;
@@ -67,7 +69,8 @@ final class LeaseRenewalBatcher {
         }
     }
 
-    LeaseRenewalBatcher(LeaderClient leader, ReadIndex readIndex, LeaseClock clock) {
+    LeaseRenewalBatcher(LeaderClient leader, ReadIndex readIndex, LeaseClock clock, Ticker ticker) {
+        this.ticker = ticker;
         this.leader = leader;
         this.readIndex = readIndex;
         this.clock = clock;
@@ -87,7 +90,7 @@ final class LeaseRenewalBatcher {
     /// Renews a lease. Returns its TTL in seconds, or 0 when it does not exist.
     CompletableFuture<Long> renew(long id) {
         PendingRenewal renewal =
-                new PendingRenewal(id, System.nanoTime() + leader.deadline().toNanos());
+                new PendingRenewal(id, ticker.nanos() + leader.deadline().toNanos());
         if (leader.leadership().isLeader()) {
             var _ = clock.renew(id);
         }
@@ -190,7 +193,7 @@ final class LeaseRenewalBatcher {
 
     /// Retries the renewals whose time is not up, if the error may be temporary.
     private void retryOrFail(List<PendingRenewal> batch, Throwable failure) {
-        long now = System.nanoTime();
+        long now = ticker.nanos();
         boolean retryable = isRetryable(failure);
         List<PendingRenewal> retries = new ArrayList<>();
         for (PendingRenewal renewal : batch) {

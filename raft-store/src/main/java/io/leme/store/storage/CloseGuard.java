@@ -1,5 +1,6 @@
 package io.leme.store.storage;
 
+import io.leme.store.base.Ticker;
 import java.time.Duration;
 
 /// Prevents that a resource, such as native memory, is closed while it is in use: closing waits
@@ -7,12 +8,14 @@ import java.time.Duration;
 ///
 /// Threads: any. Entering and leaving are cheap compared with an access to storage.
 public final class CloseGuard {
+    private final Ticker ticker;
     private final String name;
     private int users;
     private boolean closed;
 
     /// @param name the resource's name in error messages
-    public CloseGuard(String name) {
+    public CloseGuard(String name, Ticker ticker) {
+        this.ticker = ticker;
         this.name = name;
     }
 
@@ -41,14 +44,14 @@ public final class CloseGuard {
             return false;
         }
         closed = true;
-        awaitNoUsers(System.nanoTime() + timeout.toNanos());
+        awaitNoUsers(ticker.nanos() + timeout.toNanos());
         return true;
     }
 
     private void awaitNoUsers(long deadlineNanos) {
         boolean interrupted = false;
         while (users > 0) {
-            long leftMillis = (deadlineNanos - System.nanoTime()) / 1_000_000;
+            long leftMillis = (deadlineNanos - ticker.nanos()) / 1_000_000;
             if (leftMillis <= 0) {
                 throw new StorageException(
                         "%s is still used by %d readers and cannot be closed"

@@ -9,7 +9,7 @@ public interface CallTracer extends AutoCloseable {
     /// A call that is traced. It is sent when it ends.
     interface Trace {
         /// @param code the number of the gRPC status
-        /// @param stages the stages of the call, in times of [System#nanoTime]; may be empty
+        /// @param stages the stages of the call, in times of the member's ticker; may be empty
         void end(int code, List<CallStages.Stage> stages);
     }
 

@@ -13,17 +13,20 @@ public final class ProcessorLoad implements DoubleSupplier {
     private static final Duration INTERVAL = Duration.ofMillis(250);
 
     /// The load of this machine, or of the container of this process.
-    public static final ProcessorLoad SYSTEM = new ProcessorLoad();
+    public static final ProcessorLoad SYSTEM = new ProcessorLoad(Ticker.SYSTEM);
 
-    private final AtomicLong measuredNanos =
-            new AtomicLong(Ticker.SYSTEM.nanos() - INTERVAL.toNanos());
+    private final Ticker ticker;
+    private final AtomicLong measuredNanos;
     private volatile double latest;
 
-    private ProcessorLoad() {}
+    private ProcessorLoad(Ticker ticker) {
+        this.ticker = ticker;
+        measuredNanos = new AtomicLong(ticker.nanos() - INTERVAL.toNanos());
+    }
 
     @Override
     public double getAsDouble() {
-        long now = Ticker.SYSTEM.nanos();
+        long now = ticker.nanos();
         long measured = measuredNanos.get();
         if (now - measured >= INTERVAL.toNanos() && measuredNanos.compareAndSet(measured, now)) {
             Thread.ofVirtual().name("processor-load").start(this::measure);

@@ -1,5 +1,6 @@
 package io.leme.store.tracing;
 
+import io.leme.store.base.Ticker;
 import io.leme.store.config.MemberSettings.Tracing;
 import io.leme.store.telemetry.CallStages.Stage;
 import io.leme.store.telemetry.CallTracer;
@@ -18,10 +19,12 @@ import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.export.BatchSpanProcessor;
 import io.opentelemetry.sdk.trace.samplers.Sampler;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Sends calls as spans to an OpenTelemetry collector, in batches and in the background. At most
@@ -44,8 +47,11 @@ public final class OtlpCallTracer implements CallTracer {
 
     private final SdkTracerProvider provider;
     private final Tracer tracer;
+    private final Supplier<WallClock> now;
 
-    public OtlpCallTracer(Tracing settings) {
+    /// @param ticker the one that times the stages of calls
+    public OtlpCallTracer(Tracing settings, Ticker ticker, InstantSource clock) {
+        this.now = () -> new WallClock(clock.instant(), ticker.nanos());
         this.provider =
                 SdkTracerProvider.builder()
                         .setResource(resource(settings))
@@ -90,7 +96,7 @@ public final class OtlpCallTracer implements CallTracer {
                         .setAttribute(METHOD, method.substring(slash + 1))
                         .startSpan();
         return span.getSpanContext().isSampled()
-                ? Optional.of(new SpanOfCall(tracer, span))
+                ? Optional.of(new SpanOfCall(tracer, span, now))
                 : Optional.empty();
     }
 
@@ -108,10 +114,10 @@ public final class OtlpCallTracer implements CallTracer {
     }
 
     /// A sampled call.
-    private record SpanOfCall(Tracer tracer, Span span) implements Trace {
+    private record SpanOfCall(Tracer tracer, Span span, Supplier<WallClock> now) implements Trace {
         @Override
         public void end(int code, List<Stage> stages) {
-            WallClock clock = WallClock.now();
+            WallClock clock = now.get();
             Context call = Context.root().with(span);
             for (Stage stage : stages) {
                 tracer.spanBuilder(stage.name())

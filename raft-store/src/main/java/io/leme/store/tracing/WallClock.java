@@ -5,9 +5,6 @@ import java.time.Instant;
 
 /// Converts monotonic times to wall-clock times, by one moment that is known in both.
 record WallClock(Instant moment, long momentNanos) {
-    static WallClock now() {
-        return new WallClock(Instant.now(), System.nanoTime());
-    }
 
     Instant at(long nanos) {
         return moment.minus(Duration.ofNanos(momentNanos - nanos));

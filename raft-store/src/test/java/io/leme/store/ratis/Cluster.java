@@ -3,6 +3,7 @@ package io.leme.store.ratis;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.leme.fixtures.FreePorts;
+import io.leme.store.base.Ticker;
 import io.leme.store.consensus.EntryLog.Outcome;
 import io.leme.store.consensus.Membership.Peer;
 import io.leme.store.ratis.config.RatisSettings;
@@ -210,7 +211,7 @@ public final class Cluster implements AutoCloseable {
                             settings(member),
                             state,
                             (reason, cause) -> halts.add(reason + ": " + cause),
-                            retentions.getOrDefault(member, retention));
+                            retentions.getOrDefault(member, retention), Ticker.SYSTEM, Ticker.SYSTEM);
             nodes.put(member, new Node(member, log, state, halts));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -8,6 +8,7 @@ import io.leme.store.auth.AuthState;
 import io.leme.store.auth.AuthUser;
 import io.leme.store.auth.CallerIdentity;
 import io.leme.store.base.ManualTicker;
+import io.leme.store.base.Ticker;
 import io.leme.store.base.Usage;
 import io.leme.store.command.Command;
 import io.leme.store.command.Result;
@@ -57,7 +58,8 @@ class LeaseOperationsTest {
                                 Duration.ofSeconds(7),
                                 new Random(1),
                                 new BoundedExecutor(_ -> {}),
-                                new BoundedExecutor(Runnable::run)));
+                                new BoundedExecutor(Runnable::run)),
+                        Ticker.SYSTEM);
     }
 
     @AfterEach

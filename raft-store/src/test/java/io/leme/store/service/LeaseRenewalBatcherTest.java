@@ -200,6 +200,18 @@ class LeaseRenewalBatcherTest {
         }
     }
 
+    @Test
+    void aRenewalThatIsRefusedAfterItsDeadlineIsNotSentAgain() {
+        grant(5, 60);
+        gate.refuses = true;
+        CompletableFuture<Long> renewal = follower.renew(5);
+
+        ticker.advance(Duration.ofSeconds(10));
+        wire.deliver();
+
+        assertThat(renewal).isCompletedExceptionally();
+    }
+
     private void beginSlowApply() {
         seenByLeader.commit();
         gate.applied = new CompletableFuture<>();
@@ -213,7 +225,8 @@ class LeaseRenewalBatcherTest {
         return new LeaseRenewalBatcher(
                 new LeaderClient(leadership, wire.of(leadership.self()), Duration.ofSeconds(10)),
                 ownGate,
-                clock);
+                clock,
+                ticker);
     }
 
     private static final class Gate implements ReadIndex {

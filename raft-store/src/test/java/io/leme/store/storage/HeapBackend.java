@@ -1,6 +1,7 @@
 package io.leme.store.storage;
 
 import io.leme.store.base.Bytes;
+import io.leme.store.base.Ticker;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// thousand rows.
 public final class HeapBackend implements Backend {
     private final Path directory;
-    private final CloseGuard closeGuard = new CloseGuard("heap backend");
+    private final CloseGuard closeGuard = new CloseGuard("heap backend", Ticker.SYSTEM);
     private HeapTables tables;
     private boolean shared;
     private HeapTables durable;

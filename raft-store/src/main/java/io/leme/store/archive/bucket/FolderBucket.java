@@ -46,9 +46,9 @@ public final class FolderBucket implements Bucket {
         Path file = file(name);
         Path drafts = root.resolve(DRAFTS);
         createFolder(drafts);
-        deleteAbandoned(drafts);
         Path draft = Files.createTempFile(drafts, "", "");
         try {
+            deleteAbandoned(drafts, Files.getLastModifiedTime(draft).toMillis());
             try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.WRITE)) {
                 var target = new BufferedOutputStream(new SyncingOutput(channel), BUFFER_BYTES);
                 content.writeTo(target);
@@ -139,8 +139,9 @@ public final class FolderBucket implements Bucket {
         }
     }
 
-    private static void deleteAbandoned(Path drafts) throws IOException {
-        long limit = System.currentTimeMillis() - ABANDONED_AFTER.toMillis();
+    /// @param nowMillis by the clock of the file system, which has also dated the drafts
+    private static void deleteAbandoned(Path drafts, long nowMillis) throws IOException {
+        long limit = nowMillis - ABANDONED_AFTER.toMillis();
         for (String name : children(drafts)) {
             // 0 for a draft that was renamed meanwhile.
             if (drafts.resolve(name).toFile().lastModified() < limit) {

@@ -2,6 +2,7 @@ package io.leme.store.archive.restore;
 
 import io.leme.common.time.HumanTime;
 import io.leme.store.archive.format.Head;
+import io.leme.store.base.Ticker;
 import io.leme.store.command.Envelope;
 import io.leme.store.mvcc.revision.StatePosition;
 import java.time.Duration;
@@ -13,24 +14,27 @@ import java.util.function.Consumer;
 public final class RestoreLog {
     private static final long PROGRESS_NANOS = Duration.ofSeconds(2).toNanos();
 
+    private final Ticker ticker;
     private final ZoneId zone;
     private final Consumer<String> lines;
-    private long lastNanos = System.nanoTime();
+    private long lastNanos;
 
     /// @param zone in which times are written
-    public RestoreLog(ZoneId zone, Consumer<String> lines) {
+    public RestoreLog(ZoneId zone, Consumer<String> lines, Ticker ticker) {
+        this.ticker = ticker;
+        lastNanos = ticker.nanos();
         this.zone = zone;
         this.lines = lines;
     }
 
     void line(String text) {
-        lastNanos = System.nanoTime();
+        lastNanos = ticker.nanos();
         lines.accept(text);
     }
 
     /// Writes a line unless there was one lately.
     void progress(StatePosition reached) {
-        if (System.nanoTime() - lastNanos >= PROGRESS_NANOS) {
+        if (ticker.nanos() - lastNanos >= PROGRESS_NANOS) {
             line("replayed to " + moment(reached.revision(), reached.timeMillis()));
         }
     }

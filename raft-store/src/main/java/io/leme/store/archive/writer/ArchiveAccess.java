@@ -4,6 +4,7 @@ import io.leme.store.archive.bucket.Bucket;
 import io.leme.store.archive.format.Catalog;
 import io.leme.store.archive.format.PieceCipher;
 import io.leme.store.archive.format.Pieces;
+import io.leme.store.base.Ticker;
 import java.util.concurrent.Executor;
 
 /// What the parts of the writer share.
@@ -15,7 +16,8 @@ record ArchiveAccess(
         PieceCipher cipher,
         ArchivePolicy policy,
         ArchiveProgress progress,
-        Executor background) {
+        Executor background,
+        Ticker ticker) {
     Catalog catalog() {
         return new Catalog(bucket);
     }

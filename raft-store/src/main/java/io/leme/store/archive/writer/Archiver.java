@@ -22,6 +22,7 @@ public final class Archiver implements AutoCloseable {
 
     private static final Duration INTERRUPTED = Duration.ofMillis(250);
 
+    private final Ticker ticker;
     private final ArchiveProgress progress;
     private final ArchiveRounds rounds;
     private final Duration lastRound;
@@ -37,13 +38,16 @@ public final class Archiver implements AutoCloseable {
             PieceCipher cipher,
             ArchivePolicy policy,
             InstantSource clock,
-            RandomGenerator random) {
+            RandomGenerator random,
+            Ticker ticker) {
+        this.ticker = ticker;
 
         this.lastRound = policy.lastRound();
         this.progress = new ArchiveProgress(source, clock);
         this.rounds =
                 new ArchiveRounds(
-                        new ArchiveAccess(source, bucket, cipher, policy, progress, background),
+                        new ArchiveAccess(
+                                source, bucket, cipher, policy, progress, background, ticker),
                         random);
     }
 
@@ -59,10 +63,10 @@ public final class Archiver implements AutoCloseable {
         try {
             long beganNanos;
             do {
-                beganNanos = Ticker.SYSTEM.nanos();
+                beganNanos = ticker.nanos();
                 rounds.run(false);
             } while (!stopping.await(
-                    beganNanos + ROUND.toNanos() - Ticker.SYSTEM.nanos(), TimeUnit.NANOSECONDS));
+                    beganNanos + ROUND.toNanos() - ticker.nanos(), TimeUnit.NANOSECONDS));
             rounds.run(true);
         } catch (InterruptedException stopped) {
             LOG.debug("archive: stopped without a last round");

@@ -2,7 +2,6 @@ package io.leme.store.archive.writer;
 
 import io.leme.store.archive.format.BaseName;
 import io.leme.store.archive.format.Timeline;
-import io.leme.store.base.Ticker;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.storage.files.TarWriter;
 import java.io.FilterOutputStream;
@@ -56,13 +55,13 @@ final class BaseWriter {
         }
     }
 
-    private static final class PacedOutput extends FilterOutputStream {
+    private final class PacedOutput extends FilterOutputStream {
         private static final long STEP_BYTES = 1 << 20;
         private static final long STEP_NANOS =
                 TimeUnit.SECONDS.toNanos(STEP_BYTES) / PACED_BYTES_PER_SECOND;
 
         private long stepBytes;
-        private long stepBeganNanos = Ticker.SYSTEM.nanos();
+        private long stepBeganNanos = archive.ticker().nanos();
 
         PacedOutput(OutputStream target) {
             super(target);
@@ -73,12 +72,12 @@ final class BaseWriter {
             out.write(bytes, offset, length);
             stepBytes += length;
             if (stepBytes >= STEP_BYTES) {
-                LockSupport.parkNanos(stepBeganNanos + STEP_NANOS - Ticker.SYSTEM.nanos());
+                LockSupport.parkNanos(stepBeganNanos + STEP_NANOS - archive.ticker().nanos());
                 if (Thread.currentThread().isInterrupted()) {
                     throw new InterruptedIOException("the member stops");
                 }
                 stepBytes = 0;
-                stepBeganNanos = Ticker.SYSTEM.nanos();
+                stepBeganNanos = archive.ticker().nanos();
             }
         }
     }

@@ -2,6 +2,7 @@ package io.leme.store.cli.snapshot;
 
 import io.leme.store.archive.restore.ArchiveReader;
 import io.leme.store.archive.restore.RestoreLog;
+import io.leme.store.base.Ticker;
 import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.offline.SnapshotFile;
 import io.leme.store.offline.WorkDirectory;
@@ -74,6 +75,6 @@ final class BackupOptions {
     }
 
     static RestoreLog log() {
-        return new RestoreLog(ZoneId.systemDefault(), System.err::println);
+        return new RestoreLog(ZoneId.systemDefault(), System.err::println, Ticker.SYSTEM);
     }
 }

@@ -100,7 +100,7 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
                                 environment.watcherReads(),
                                 this::later,
                                 this::sendDue));
-        AlignedTimer.repeat(timers, TIMEOUT_CHECK, this::expire);
+        AlignedTimer.repeat(timers, ticker, TIMEOUT_CHECK, this::expire);
     }
 
     @Override

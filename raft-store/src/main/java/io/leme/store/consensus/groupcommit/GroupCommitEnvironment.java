@@ -1,7 +1,6 @@
 package io.leme.store.consensus.groupcommit;
 
 import io.leme.store.base.Ticker;
-import io.leme.store.telemetry.ProcessorLoad;
 import java.util.OptionalLong;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.DoubleSupplier;
@@ -22,14 +21,4 @@ public record GroupCommitEnvironment(
         DoubleSupplier load,
         Supplier<OptionalLong> watcherReads,
         CompletionExecutors completions,
-        ScheduledExecutorService timers) {
-    /// With the ticker and the processor load of this machine.
-    public static GroupCommitEnvironment ofThisMachine(
-            LongSupplier timeMillis,
-            Supplier<OptionalLong> watcherReads,
-            CompletionExecutors completions,
-            ScheduledExecutorService timers) {
-        return new GroupCommitEnvironment(
-                Ticker.SYSTEM, timeMillis, ProcessorLoad.SYSTEM, watcherReads, completions, timers);
-    }
-}
+        ScheduledExecutorService timers) {}

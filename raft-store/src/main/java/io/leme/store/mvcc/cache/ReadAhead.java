@@ -3,6 +3,7 @@ package io.leme.store.mvcc.cache;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.base.StoreBudget;
+import io.leme.store.base.Ticker;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.DeleteRange;
@@ -62,11 +63,18 @@ public final class ReadAhead implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReadAhead.class);
 
+    private final Ticker ticker;
     private final LatestVersionCache latest;
     private final ThreadPoolExecutor threads;
 
-    /// @param latest receives the rows that were read
+    /// With the ticker of the system, for the state machine, which may hold no clock itself.
     public ReadAhead(LatestVersionCache latest) {
+        this(latest, Ticker.SYSTEM);
+    }
+
+    /// @param latest receives the rows that were read
+    ReadAhead(LatestVersionCache latest, Ticker ticker) {
+        this.ticker = ticker;
         this.latest = latest;
         this.threads =
                 new ThreadPoolExecutor(
@@ -191,10 +199,10 @@ public final class ReadAhead implements AutoCloseable {
         /// such key, and null if the row was not read.
         @Nullable Bytes[] readRows() {
             int slowReads = 0;
-            long startNanos = System.nanoTime();
+            long startNanos = ticker.nanos();
             long startBytes = 0;
             while (readNext()) {
-                long endNanos = System.nanoTime();
+                long endNanos = ticker.nanos();
                 long endBytes = bytes.get();
                 long slowNanos = SLOW_READ_NANOS + SLOW_NANOS_PER_BYTE * (endBytes - startBytes);
                 if (endNanos - startNanos > slowNanos && ++slowReads == SLOW_READS) {

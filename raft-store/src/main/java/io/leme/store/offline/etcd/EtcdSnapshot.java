@@ -7,6 +7,7 @@ import io.leme.store.auth.AuthTable;
 import io.leme.store.base.ByteInput;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.MalformedBytesException;
+import io.leme.store.base.Ticker;
 import io.leme.store.command.Alarm;
 import io.leme.store.command.SwitchAlarm;
 import io.leme.store.lease.Lease;
@@ -66,7 +67,9 @@ public final class EtcdSnapshot implements DataDirectoryBuilder.Source {
             BoltFile database = BoltFile.map(file.path(), content, arena);
             long compactRevision = compactRevision(database.root());
             copyLeases(database.root(), state);
-            long revision = new KeyBucketImporter(state, compactRevision).copy(database.root());
+            long revision =
+                    new KeyBucketImporter(state, compactRevision, Ticker.SYSTEM)
+                            .copy(database.root());
             copyAuth(database.root(), state);
             if (keepsAlarms) {
                 copyAlarms(database.root(), state);

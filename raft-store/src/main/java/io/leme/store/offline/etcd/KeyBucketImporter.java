@@ -1,6 +1,7 @@
 package io.leme.store.offline.etcd;
 
 import io.leme.store.base.Bytes;
+import io.leme.store.base.Ticker;
 import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.mvcc.txn.KeyImporter;
@@ -24,6 +25,7 @@ final class KeyBucketImporter {
     private static final int MAX_BATCH_ROWS = 1_000;
     private static final int MAX_BATCH_BYTES = 4 << 20;
 
+    private final Ticker ticker;
     private final Backend state;
     private final long compacted;
     private Batch batch;
@@ -32,10 +34,12 @@ final class KeyBucketImporter {
     private int batchRows;
     private long batchBytes;
     private long totalBytes;
-    private long reportedNanos = System.nanoTime();
+    private long reportedNanos;
     private long revision = StatePosition.FRESH.revision();
 
-    KeyBucketImporter(Backend state, long compacted) {
+    KeyBucketImporter(Backend state, long compacted, Ticker ticker) {
+        this.ticker = ticker;
+        reportedNanos = ticker.nanos();
         this.state = state;
         this.compacted = compacted;
         this.batch = state.newBatch();
@@ -89,8 +93,8 @@ final class KeyBucketImporter {
         target = new KeyImporter(rows, compacted);
         batchRows = 0;
         batchBytes = 0;
-        if (System.nanoTime() - reportedNanos > PROGRESS_NANOS) {
-            reportedNanos = System.nanoTime();
+        if (ticker.nanos() - reportedNanos > PROGRESS_NANOS) {
+            reportedNanos = ticker.nanos();
             LOG.info("read {} MiB of keys, up to revision {}", totalBytes >> 20, revision);
         }
     }

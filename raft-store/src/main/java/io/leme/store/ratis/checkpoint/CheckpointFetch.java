@@ -29,14 +29,16 @@ public final class CheckpointFetch {
 
     private static final Duration FAILURE_DELAY = Duration.ofMillis(500);
 
-    private final Ticker ticker = Ticker.SYSTEM;
+    private final Ticker ticker;
     private final PeerChannels channels;
     private final Path directory;
     private final AtomicReference<@Nullable CompletableFuture<LogPosition>> running =
             new AtomicReference<>();
 
     /// @param directory for the incoming files: on the file system of the state, emptied here
-    public CheckpointFetch(PeerChannels channels, Path directory) throws IOException {
+    public CheckpointFetch(PeerChannels channels, Path directory, Ticker ticker)
+            throws IOException {
+        this.ticker = ticker;
         this.channels = channels;
         this.directory = directory;
         Directories.delete(directory);

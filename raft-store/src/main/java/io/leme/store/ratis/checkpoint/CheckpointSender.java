@@ -31,14 +31,15 @@ public final class CheckpointSender implements PeerService.CheckpointSource {
 
     private static final int MAX_TRANSFERS = 2;
 
+    private final Ticker ticker;
     private final ReplicatedState state;
     private final Path root;
     private final Semaphore permits = new Semaphore(MAX_TRANSFERS);
-    private final Ticker ticker = Ticker.SYSTEM;
     private final AtomicLong numbers = new AtomicLong();
 
     /// @param root for the checkpoints: on the file system of the state, emptied here
-    public CheckpointSender(ReplicatedState state, Path root) throws IOException {
+    public CheckpointSender(ReplicatedState state, Path root, Ticker ticker) throws IOException {
+        this.ticker = ticker;
         this.state = state;
         this.root = root;
         Directories.delete(root);

@@ -1,5 +1,6 @@
 package io.leme.store.ratis.peer;
 
+import io.leme.store.base.Ticker;
 import io.leme.store.ratis.config.RatisSettings.Address;
 import io.leme.store.ratis.config.RatisSettings.PeerTls;
 import io.leme.store.ratis.transport.OutboundMessage;
@@ -18,9 +19,10 @@ public final class DescribeClusterCall {
     /// The reply of the member's handler for [#kind].
     ///
     /// @throws IOException when there is none
-    public static byte[] send(Address member, Optional<PeerTls> tls, Duration timeout)
+    public static byte[] send(
+            Address member, Optional<PeerTls> tls, Duration timeout, Ticker ticker)
             throws IOException {
-        return send(member, PeerTlsHandlers.of(tls), 0, timeout);
+        return send(member, PeerTlsHandlers.of(tls, ticker), 0, timeout);
     }
 
     /// @param cluster the only one that may answer; 0 for any

@@ -1,6 +1,5 @@
 package io.leme.store.ratis.peer;
 
-import io.leme.store.base.Ticker;
 import io.leme.store.consensus.Leadership;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.PeerCounters;
@@ -59,7 +58,7 @@ public final class PeerChannels implements AutoCloseable, Leadership.Listener {
         this.traffic = traffic;
         cluster = settings.cluster();
         self = settings.self();
-        tls = PeerTlsHandlers.of(settings.tls());
+        tls = PeerTlsHandlers.of(settings.tls(), loop.ticker());
         settings.members().forEach(this::setAddress);
     }
 
@@ -126,7 +125,7 @@ public final class PeerChannels implements AutoCloseable, Leadership.Listener {
         Optional<CompletableFuture<byte[]>> onShared =
                 payload.length <= MAX_SHARED_BYTES
                         ? sharedStream(member)
-                                .call(header, payload, Ticker.SYSTEM.nanos() + deadline.toNanos())
+                                .call(header, payload, loop.ticker().nanos() + deadline.toNanos())
                         : Optional.empty();
         return onShared.orElseGet(() ->
                         call(
@@ -167,7 +166,7 @@ public final class PeerChannels implements AutoCloseable, Leadership.Listener {
 
     /// Fails calls without a reply in time. Called on every tick.
     public void check() {
-        long now = Ticker.SYSTEM.nanos();
+        long now = loop.ticker().nanos();
         shared.values().forEach(stream -> stream.expire(now));
         completed.forEach(stream -> stream.expire(now));
         completed.removeIf(CallStream::isIdle);
@@ -181,12 +180,12 @@ public final class PeerChannels implements AutoCloseable, Leadership.Listener {
                 new NoticeSender(
                         replies -> open(member, PeerProtocol.COMMITTED, replies),
                         encoder,
-                        Ticker.SYSTEM,
+                        loop.ticker(),
                         false),
                 new NoticeSender(
                         replies -> open(member, PeerProtocol.FLUSHED, replies),
                         encoder,
-                        Ticker.SYSTEM,
+                        loop.ticker(),
                         true));
     }
 

@@ -1,6 +1,5 @@
 package io.leme.store.ratis.peer;
 
-import io.leme.store.base.Ticker;
 import io.leme.store.ratis.config.PeerIds;
 import io.leme.store.ratis.config.RatisSettings;
 import io.leme.store.ratis.config.RatisSettings.Address;
@@ -54,8 +53,13 @@ public final class PeerPort implements AutoCloseable {
                         former,
                         () -> division.getInfo().getCurrentTerm(),
                         channels.traffic()::ofKnown,
-                        Ticker.SYSTEM);
-        var turns = new AppendSerializer(division, LogWriteQueue::size, LogWriteQueue::isHalfFull);
+                        channels.loop().ticker());
+        var turns =
+                new AppendSerializer(
+                        division,
+                        LogWriteQueue::size,
+                        LogWriteQueue::isHalfFull,
+                        channels.loop().ticker());
         var raft = new RaftService(division, filter, turns);
         var appends =
                 new AppendService(

@@ -81,10 +81,11 @@ public final class PeerRpc implements RaftServerRpc {
     /// Retries until the voter can be reached, so that a member that starts a little later votes in
     /// this election.
     private byte[] callWhenReachable(RequestVoteRequestProto request) throws IOException {
-        long untilNanos = Ticker.SYSTEM.nanos() + timeout.toNanos();
+        Ticker ticker = channels.loop().ticker();
+        long untilNanos = ticker.nanos() + timeout.toNanos();
         RaftRpcRequestProto header = request.getServerRequest();
         while (true) {
-            Duration left = Duration.ofNanos(untilNanos - Ticker.SYSTEM.nanos());
+            Duration left = Duration.ofNanos(untilNanos - ticker.nanos());
             try {
                 return call(header, RatisMessages.REQUEST_VOTE, OutboundMessage.of(request), left);
             } catch (IOException failure) {

@@ -1,5 +1,6 @@
 package io.leme.store.ratis.replication;
 
+import io.leme.store.base.Ticker;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
@@ -39,6 +40,7 @@ public final class AppendSerializer {
     /// Entries that wait for the disk for longer fail, and the leader sends them again.
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
+    private final Ticker ticker;
     private final ToIntFunction<RaftLog> queuedWrites;
     private final Predicate<RaftLog> lacksRoom;
     private final ReentrantLock turn = new ReentrantLock();
@@ -49,7 +51,9 @@ public final class AppendSerializer {
     public AppendSerializer(
             RaftServer.Division division,
             ToIntFunction<RaftLog> queuedWrites,
-            Predicate<RaftLog> lacksRoom) {
+            Predicate<RaftLog> lacksRoom,
+            Ticker ticker) {
+        this.ticker = ticker;
         this.division = division;
         this.queuedWrites = queuedWrites;
         this.lacksRoom = lacksRoom;
@@ -132,10 +136,10 @@ public final class AppendSerializer {
                         || log.getFlushIndex() < log.getNextIndex() - 1);
     }
 
-    private static void awaitEnd(BooleanSupplier writing) {
-        long until = System.nanoTime() + TIMEOUT.toNanos();
+    private void awaitEnd(BooleanSupplier writing) {
+        long until = ticker.nanos() + TIMEOUT.toNanos();
         while (writing.getAsBoolean()) {
-            if (System.nanoTime() > until) {
+            if (ticker.nanos() > until) {
                 throw new IllegalStateException(
                         "entries that came before are not on disk after " + TIMEOUT);
             }

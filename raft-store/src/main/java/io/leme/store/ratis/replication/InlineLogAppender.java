@@ -47,7 +47,7 @@ public final class InlineLogAppender extends LogAppenderBase {
     private final CommitNotifier notices;
     private final LostLog lostLog;
     private final ReentrantLock sending = new ReentrantLock();
-    private final StickySignal signal = new StickySignal("appender");
+    private final StickySignal signal;
     private final AppendRequests requests = new AppendRequests(this);
     private final SnapshotNotifier snapshots = new SnapshotNotifier(this, this::deposed);
     private final AppendBackoff backoff = new AppendBackoff();
@@ -70,6 +70,7 @@ public final class InlineLogAppender extends LogAppenderBase {
         this.link = link;
         this.notices = notices;
         lostLog = new LostLog(ticker);
+        signal = new StickySignal("appender", ticker);
     }
 
     /// The clock of an appender, and the interval of its heartbeats.

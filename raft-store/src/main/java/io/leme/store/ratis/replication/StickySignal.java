@@ -1,5 +1,6 @@
 package io.leme.store.ratis.replication;
 
+import io.leme.store.base.Ticker;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -16,12 +17,14 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Threads: any signals, one waits.
 public final class StickySignal extends AwaitForSignal {
+    private final Ticker ticker;
     private final AtomicBoolean signaled = new AtomicBoolean();
     private volatile @Nullable Thread waiting;
 
     /// @param name of the waiting object
-    public StickySignal(Object name) {
+    public StickySignal(Object name, Ticker ticker) {
         super(name);
+        this.ticker = ticker;
     }
 
     @Override
@@ -45,11 +48,11 @@ public final class StickySignal extends AwaitForSignal {
         if (time <= 0) {
             return signaled.getAndSet(false);
         }
-        long until = System.nanoTime() + unit.toNanos(time);
+        long until = ticker.nanos() + unit.toNanos(time);
         waiting = Thread.currentThread();
         try {
             while (!signaled.getAndSet(false)) {
-                long left = until - System.nanoTime();
+                long left = until - ticker.nanos();
                 if (left <= 0) {
                     return false;
                 }

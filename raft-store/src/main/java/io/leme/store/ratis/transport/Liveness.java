@@ -1,5 +1,6 @@
 package io.leme.store.ratis.transport;
 
+import io.leme.store.base.Ticker;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.time.Duration;
@@ -22,6 +23,7 @@ final class Liveness extends ChannelInboundHandlerAdapter {
     /// The shortest time after which TCP retransmits.
     private static final Duration RETRANSMISSION = Duration.ofMillis(200);
 
+    private final Ticker ticker;
     private final Duration interval;
     private final Runnable ping;
     private final Runnable silent;
@@ -31,7 +33,8 @@ final class Liveness extends ChannelInboundHandlerAdapter {
     private boolean waiting;
     private long waitingSinceNanos;
 
-    Liveness(Duration interval, Runnable ping, Runnable silent) {
+    Liveness(Duration interval, Runnable ping, Runnable silent, Ticker ticker) {
+        this.ticker = ticker;
         this.interval = interval;
         this.ping = ping;
         this.silent = silent;
@@ -57,13 +60,13 @@ final class Liveness extends ChannelInboundHandlerAdapter {
     void wrote() {
         if (!waiting) {
             waiting = true;
-            waitingSinceNanos = System.nanoTime();
+            waitingSinceNanos = ticker.nanos();
         }
     }
 
     /// Whether nothing has arrived since bytes were sent that TCP may have had to send again.
     boolean isUnanswered() {
-        return waiting && System.nanoTime() - waitingSinceNanos > RETRANSMISSION.toNanos();
+        return waiting && ticker.nanos() - waitingSinceNanos > RETRANSMISSION.toNanos();
     }
 
     /// Closes the socket without waiting for anything that has to be sent first.

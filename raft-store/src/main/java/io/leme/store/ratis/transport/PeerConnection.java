@@ -76,7 +76,7 @@ final class PeerConnection extends Http2EventAdapter {
                         .frameListener(this)
                         .build();
         state.addListener(this);
-        liveness = new Liveness(loop.pingInterval(), this::ping, this::onSilence);
+        liveness = new Liveness(loop.pingInterval(), this::ping, this::onSilence, loop.ticker());
         channel.pipeline().addFirst(liveness).addLast(http2, new Failures());
         context = channel.pipeline().context(http2);
         account = limits == null ? null : limits.open(channel);

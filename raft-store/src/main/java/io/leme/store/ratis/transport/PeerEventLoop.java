@@ -1,5 +1,6 @@
 package io.leme.store.ratis.transport;
 
+import io.leme.store.base.Ticker;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.EventLoop;
@@ -28,6 +29,7 @@ public final class PeerEventLoop implements AutoCloseable {
 
     private final EventLoopGroup group;
     private final EventLoop loop;
+    private final Ticker ticker;
     private final Duration pingInterval;
 
     /// @param electionTimeout also the time after which a quiet connection is pinged
@@ -42,6 +44,7 @@ public final class PeerEventLoop implements AutoCloseable {
     PeerEventLoop(EventLoopGroup group, Duration electionTimeout) {
         this.group = group;
         loop = group.next();
+        ticker = loop.ticker()::nanoTime;
         pingInterval = Collections.max(List.of(electionTimeout, MIN_PING_INTERVAL));
     }
 
@@ -61,6 +64,11 @@ public final class PeerEventLoop implements AutoCloseable {
     /// task is queued twice, because each write queues its flush behind the tasks that wait.
     void afterFlush(Runnable task) {
         var _ = execute(() -> execute(task));
+    }
+
+    /// The clock of the loop's timers, and of all deadlines on its connections.
+    public Ticker ticker() {
+        return ticker;
     }
 
     EventLoop netty() {

@@ -90,7 +90,7 @@ public final class PeerLink {
             stream.ended(new StreamException(GrpcCode.UNAVAILABLE, "the member has moved"));
         } else if (connection != null && !connection.isRetired()) {
             connection.open(stream, GrpcHeaders.request(method, address, tls.isPresent(), self));
-        } else if (lastFailure != null && System.nanoTime() - nextAttemptNanos < 0) {
+        } else if (lastFailure != null && loop.ticker().nanos() - nextAttemptNanos < 0) {
             stream.ended(lastFailure);
         } else {
             waiting.keySet().removeIf(other -> other.input().hasEnded());
@@ -163,7 +163,7 @@ public final class PeerLink {
         dialling = false;
         connection = established;
         lastFailure = failure == null ? null : unavailable(failure);
-        nextAttemptNanos = System.nanoTime() + pauseAfter(failure).toNanos();
+        nextAttemptNanos = loop.ticker().nanos() + pauseAfter(failure).toNanos();
         Map<PeerStream, String> streams = new LinkedHashMap<>(waiting);
         waiting.clear();
         streams.forEach((stream, method) -> {

@@ -64,8 +64,8 @@ public final class PeerTlsHandlers {
                     new LinkedBlockingQueue<>(MAX_HANDSHAKES),
                     Thread.ofPlatform().daemon().name("peer-tls-", 0).factory());
 
-    PeerTlsHandlers(PeerTls tls, Consumer<String> log) throws SSLException {
-        this.log = new HandshakeFailureLog(HandshakeFailureLog.Port.PEER, log, Ticker.SYSTEM);
+    PeerTlsHandlers(PeerTls tls, Consumer<String> log, Ticker ticker) throws SSLException {
+        this.log = new HandshakeFailureLog(HandshakeFailureLog.Port.PEER, log, ticker);
         dialling =
                 context(
                         SslContextBuilder.forClient()
@@ -80,12 +80,15 @@ public final class PeerTlsHandlers {
     }
 
     /// Empty without certificates.
-    public static Optional<PeerTlsHandlers> of(Optional<PeerTls> tls) throws SSLException {
+    public static Optional<PeerTlsHandlers> of(Optional<PeerTls> tls, Ticker ticker)
+            throws SSLException {
         return tls.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
                         new PeerTlsHandlers(
-                                tls.get(), LoggerFactory.getLogger(PeerTlsHandlers.class)::warn));
+                                tls.get(),
+                                LoggerFactory.getLogger(PeerTlsHandlers.class)::warn,
+                                ticker));
     }
 
     private static SslContext context(SslContextBuilder builder, PeerTls tls) throws SSLException {

@@ -51,9 +51,9 @@ public final class SlowCallLog {
 
     /// Writes to this member's log.
     public static SlowCallLog logged(
-            Duration expected, CurrentStages current, Leadership leadership) {
+            Ticker ticker, Duration expected, CurrentStages current, Leadership leadership) {
         return new SlowCallLog(
-                Ticker.SYSTEM,
+                ticker,
                 expected,
                 current,
                 () ->

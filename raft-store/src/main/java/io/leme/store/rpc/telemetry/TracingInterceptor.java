@@ -19,10 +19,12 @@ public final class TracingInterceptor implements ServerInterceptor {
     private static final Metadata.Key<String> STATE =
             Metadata.Key.of("tracestate", Metadata.ASCII_STRING_MARSHALLER);
 
+    private final Ticker ticker;
     private final CallTracer traces;
     private final CurrentStages current;
 
-    public TracingInterceptor(CallTracer traces, CurrentStages current) {
+    public TracingInterceptor(CallTracer traces, CurrentStages current, Ticker ticker) {
+        this.ticker = ticker;
         this.traces = traces;
         this.current = current;
     }
@@ -35,13 +37,13 @@ public final class TracingInterceptor implements ServerInterceptor {
         if (trace.isEmpty()) {
             return next.startCall(call, metadata);
         }
-        long beganNanos = Ticker.SYSTEM.nanos();
+        long beganNanos = ticker.nanos();
         return CallEnd.observe(
                 call, metadata, next, status -> end(trace.get(), status, beganNanos));
     }
 
     private void end(Trace trace, Status status, long beganNanos) {
-        long now = Ticker.SYSTEM.nanos();
+        long now = ticker.nanos();
         trace.end(
                 status.getCode().value(),
                 current.staged().map(result -> result.stages(beganNanos, now)).orElse(List.of()));

@@ -9,6 +9,7 @@ import io.leme.store.archive.format.Pieces;
 import io.leme.store.archive.writer.ArchivePolicy;
 import io.leme.store.archive.writer.Archiver;
 import io.leme.store.base.StoreBudget;
+import io.leme.store.base.Ticker;
 import io.leme.store.config.ArchiveSettings;
 import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.consensus.Proposer;
@@ -78,7 +79,9 @@ public final class MemberArchive implements AutoCloseable {
                         settings.baseInterval(),
                         StoreBudget.ofHeap().logSegmentBytes() / 2,
                         LAST_ROUND);
-        var archiver = new Archiver(source, bucket, cipher, policy, clock, new SecureRandom());
+        var archiver =
+                new Archiver(
+                        source, bucket, cipher, policy, clock, new SecureRandom(), Ticker.SYSTEM);
         archiver.progress().register(metrics);
         LOG.info(
                 "archive: in {}, {}",

@@ -10,10 +10,14 @@ public final class MaintenanceMetrics {
     private static final double FIRST_SECONDS = 0.01;
     private static final int BUCKETS = 15;
 
-    private final Ticker ticker = Ticker.SYSTEM;
+    private final Ticker ticker;
     private final Histogram hashes = new Histogram(FIRST_SECONDS, BUCKETS);
     private final Histogram keyHashes = new Histogram(FIRST_SECONDS, BUCKETS);
     private final AtomicInteger defragmenting = new AtomicInteger();
+
+    MaintenanceMetrics(Ticker ticker) {
+        this.ticker = ticker;
+    }
 
     /// Measures a hash over the whole state.
     <T> T hash(Supplier<T> work) {

@@ -1,6 +1,7 @@
 package io.leme.store.service.maintenance;
 
 import io.leme.store.apply.Applier;
+import io.leme.store.base.Ticker;
 import io.leme.store.command.Alarm;
 import io.leme.store.consensus.Leadership;
 import io.leme.store.error.StoreError;
@@ -22,7 +23,7 @@ public final class MaintenanceOperations {
     private final Duration patience;
     private final BoundedExecutor reads;
     private final CompactionHashes compactions;
-    private final MaintenanceMetrics times = new MaintenanceMetrics();
+    private final MaintenanceMetrics times;
 
     /// A hash over keys up to `revision`. `currentRevision` is that of the member when it was
     /// computed.
@@ -36,13 +37,15 @@ public final class MaintenanceOperations {
             Alarms alarms,
             SpaceQuota quota,
             Duration patience,
-            BoundedExecutor reads) {
+            BoundedExecutor reads,
+            Ticker ticker) {
         this.leadership = leadership;
         this.state = state;
         this.alarms = alarms;
         this.quota = quota;
         this.patience = patience;
         this.reads = reads;
+        this.times = new MaintenanceMetrics(ticker);
         this.compactions = new CompactionHashes(state, state::diskBytes, reads);
     }
 

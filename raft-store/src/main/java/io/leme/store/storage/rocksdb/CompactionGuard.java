@@ -1,5 +1,6 @@
 package io.leme.store.storage.rocksdb;
 
+import io.leme.store.base.Ticker;
 import io.leme.store.storage.space.FreeSpace;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,6 +38,7 @@ final class CompactionGuard implements AutoCloseable {
     /// With more free space, even the largest rows fit.
     private static final long PLENTY_BYTES = 4L << 30;
 
+    private final Ticker ticker;
     private final RocksDB database;
     private final ColumnFamilies families;
     private final RateLimiter rate;
@@ -56,7 +58,12 @@ final class CompactionGuard implements AutoCloseable {
     ///
     /// @param options with which `database` was opened
     CompactionGuard(
-            RocksDB database, ColumnFamilies families, RocksOptions options, Path directory) {
+            RocksDB database,
+            ColumnFamilies families,
+            RocksOptions options,
+            Path directory,
+            Ticker ticker) {
+        this.ticker = ticker;
         this.database = database;
         this.families = families;
         this.rate = options.writeRate();
@@ -119,8 +126,7 @@ final class CompactionGuard implements AutoCloseable {
             if (pause()) {
                 LOG.info("compactions of {} wait for more free space", directory);
             }
-        } else if (free > 2 * freeAtPauseBytes
-                || System.nanoTime() - pausedNanos > RETRY.toNanos()) {
+        } else if (free > 2 * freeAtPauseBytes || ticker.nanos() - pausedNanos > RETRY.toNanos()) {
             resume();
         }
         return true;
@@ -152,7 +158,7 @@ final class CompactionGuard implements AutoCloseable {
         // Blocks until the running compactions have ended and deleted their output.
         database.abortAllCompactions();
         setAutomatic(false);
-        pausedNanos = System.nanoTime();
+        pausedNanos = ticker.nanos();
         freeAtPauseBytes = FreeSpace.of(directory).freeBytes();
         return true;
     }

@@ -1,6 +1,7 @@
 package io.leme.store.storage.rocksdb;
 
 import io.leme.store.base.Bytes;
+import io.leme.store.base.Ticker;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.Batch;
 import io.leme.store.storage.CloseGuard;
@@ -37,6 +38,7 @@ import org.rocksdb.WriteOptions;
 public final class RocksBackend implements Backend {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
+    private final Ticker ticker;
     private final RocksOptions options;
     private final RocksDB database;
     private final ColumnFamilies families;
@@ -48,29 +50,32 @@ public final class RocksBackend implements Backend {
     private final CompactionGuard guard;
     private final ManualCompaction compaction;
     private final RocksLatencyMetrics latencies;
-    private final CloseGuard closeGuard = new CloseGuard("RocksDB");
+    private final CloseGuard closeGuard;
 
     private RocksBackend(
             RocksOptions options,
             RocksDB database,
             ColumnFamilies families,
             Path directory,
-            RocksLatencyMetrics latencies) {
+            RocksLatencyMetrics latencies,
+            Ticker ticker) {
+        this.ticker = ticker;
+        this.closeGuard = new CloseGuard("RocksDB", ticker);
         this.options = options;
         this.database = database;
         this.families = families;
         this.latencies = latencies;
-        this.guard = new CompactionGuard(database, families, options, directory);
+        this.guard = new CompactionGuard(database, families, options, directory, ticker);
         this.compaction = new ManualCompaction(database, families, directory, guard);
     }
 
     /// Opens the database in `directory`, and creates both if they do not exist.
     public static RocksBackend open(Path directory) {
-        return open(directory, RocksLatencyMetrics.NONE);
+        return open(directory, RocksLatencyMetrics.NONE, Ticker.SYSTEM);
     }
 
     /// Opens the database in the same way, and reports latencies to `latencies`.
-    public static RocksBackend open(Path directory, RocksLatencyMetrics latencies) {
+    public static RocksBackend open(Path directory, RocksLatencyMetrics latencies, Ticker ticker) {
         // JNI has an encoding of its own for these, so RocksDB would look for another directory.
         if (directory.toString().codePoints().anyMatch(Character::isSupplementaryCodePoint)) {
             throw new StorageException(
@@ -92,7 +97,7 @@ public final class RocksBackend implements Backend {
                             ColumnFamilies.descriptors(tables, options),
                             handles);
             var families = new ColumnFamilies(database, options, tables, handles);
-            return new RocksBackend(options, database, families, directory, latencies);
+            return new RocksBackend(options, database, families, directory, latencies, ticker);
         } catch (UnknownFormatException later) {
             options.close();
             throw later;
@@ -132,9 +137,9 @@ public final class RocksBackend implements Backend {
 
     @Override
     public void write(Batch batch) {
-        long startNanos = System.nanoTime();
+        long startNanos = ticker.nanos();
         write(batch, options.write());
-        latencies.write().accept(System.nanoTime() - startNanos);
+        latencies.write().accept(ticker.nanos() - startNanos);
     }
 
     @Override
@@ -247,10 +252,10 @@ public final class RocksBackend implements Backend {
     @Override
     public void checkpoint(Path directory) {
         closeGuard.enter();
-        long startNanos = System.nanoTime();
+        long startNanos = ticker.nanos();
         try (Checkpoint checkpoint = Checkpoint.create(database)) {
             checkpoint.createCheckpoint(directory.toString());
-            latencies.checkpoint().accept(System.nanoTime() - startNanos);
+            latencies.checkpoint().accept(ticker.nanos() - startNanos);
         } catch (RocksDBException e) {
             throw new StorageException("cannot write a checkpoint to " + directory, e);
         } finally {
@@ -301,11 +306,11 @@ public final class RocksBackend implements Backend {
     /// Fails if the backend is closed meanwhile.
     @Override
     public void compact() {
-        long startNanos = System.nanoTime();
+        long startNanos = ticker.nanos();
         closeGuard.enter();
         try {
             compaction.run();
-            latencies.compact().accept(System.nanoTime() - startNanos);
+            latencies.compact().accept(ticker.nanos() - startNanos);
         } catch (RocksDBException e) {
             throw new StorageException("cannot compact", e);
         } finally {

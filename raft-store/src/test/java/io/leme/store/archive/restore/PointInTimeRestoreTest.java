@@ -12,6 +12,7 @@ import io.leme.store.archive.format.Timeline;
 import io.leme.store.archive.restore.RestorePoint.AtRevision;
 import io.leme.store.archive.restore.RestorePoint.AtTime;
 import io.leme.store.archive.restore.RestorePoint.End;
+import io.leme.store.base.ManualTicker;
 import io.leme.store.mvcc.hash.StateHash;
 import io.leme.store.storage.HeapBackend;
 import io.leme.store.storage.files.StateDirectory;
@@ -146,7 +147,7 @@ final class PointInTimeRestoreTest {
                             archive,
                             point,
                             HeapBackend::open,
-                            new RestoreLog(ZoneOffset.UTC, this::note))
+                            new RestoreLog(ZoneOffset.UTC, this::note, new ManualTicker()))
                     .fill(files);
         } catch (IOException refused) {
             assertThat(files).isEmptyDirectory();

@@ -13,6 +13,7 @@ import io.leme.store.archive.format.PieceCipher;
 import io.leme.store.archive.format.Pieces;
 import io.leme.store.archive.format.SegmentName;
 import io.leme.store.archive.format.Timeline;
+import io.leme.store.base.ManualTicker;
 import io.leme.store.command.Author;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
@@ -148,7 +149,9 @@ public final class SampleArchive {
             Bucket bucket, PieceCipher cipher, Path scratch) throws IOException {
         var archive = new ArchiveReader(bucket, cipher, Optional.empty());
         return new ArchiveVerifier(
-                        archive, HeapBackend::open, new RestoreLog(ZoneOffset.UTC, _ -> {}))
+                        archive,
+                        HeapBackend::open,
+                        new RestoreLog(ZoneOffset.UTC, _ -> {}, new ManualTicker()))
                 .verify(scratch);
     }
 }

@@ -8,6 +8,7 @@ import io.leme.store.archive.format.Catalog;
 import io.leme.store.archive.format.Head;
 import io.leme.store.archive.format.PieceCipher;
 import io.leme.store.archive.writer.FakeCluster.Member;
+import io.leme.store.base.Ticker;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
@@ -246,7 +247,8 @@ final class ContinuityTest {
                         PieceCipher.NONE,
                         FakeCluster.POLICY,
                         cluster.clock(),
-                        new Random(2))) {
+                        new Random(2),
+                        Ticker.SYSTEM)) {
             archiver.start();
             hanging.await();
             cluster.millis.addAndGet(30_000);

@@ -10,6 +10,7 @@ import io.leme.store.archive.format.LogSegment;
 import io.leme.store.archive.format.PieceCipher;
 import io.leme.store.archive.format.Pieces;
 import io.leme.store.archive.format.Timeline;
+import io.leme.store.base.Ticker;
 import io.leme.store.consensus.CommittedEntry;
 import io.leme.store.consensus.CommittedLog;
 import io.leme.store.consensus.LogPosition;
@@ -120,7 +121,14 @@ final class FakeCluster {
         final ArchiveProgress progress = new ArchiveProgress(this, clock());
         private final ArchiveRounds rounds =
                 new ArchiveRounds(
-                        new ArchiveAccess(this, bucket, cipher, POLICY, progress, Runnable::run),
+                        new ArchiveAccess(
+                                this,
+                                bucket,
+                                cipher,
+                                POLICY,
+                                progress,
+                                Runnable::run,
+                                Ticker.SYSTEM),
                         random);
         long firstInLog;
         long keptAfter = -1;

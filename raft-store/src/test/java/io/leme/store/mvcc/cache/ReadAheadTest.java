@@ -3,8 +3,10 @@ package io.leme.store.mvcc.cache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.leme.fixtures.Eventually;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
+import io.leme.store.base.ManualTicker;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.DeleteRange;
@@ -19,13 +21,12 @@ import io.leme.store.storage.Reader;
 import io.leme.store.storage.Snapshot;
 import io.leme.store.storage.StorageException;
 import io.leme.store.storage.Table;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -38,7 +39,18 @@ final class ReadAheadTest {
     private boolean withPrevious = true;
 
     @Test
+    void aFastDiskIsReadByOneThread() {
+        disk.latency = Duration.ofNanos(10_000);
+
+        prepare(puts(200));
+
+        assertThat(disk.readers).containsExactly(Thread.currentThread());
+    }
+
+    @Test
     void manyReadersShareTheWaitForADisk() {
+        disk.readThatWaitsForHelp = 10;
+
         prepare(puts(200));
 
         assertThat(disk.asked).hasSize(200).doesNotHaveDuplicates();
@@ -125,7 +137,7 @@ final class ReadAheadTest {
 
     @Test
     void whoeverGetsNoHelpReadsAlone() {
-        var ahead = new ReadAhead(latest);
+        var ahead = new ReadAhead(latest, disk.ticker);
         ahead.close();
 
         ahead.load(
@@ -149,7 +161,7 @@ final class ReadAheadTest {
     }
 
     private void prepare(List<Command> commands) {
-        try (var ahead = new ReadAhead(latest)) {
+        try (var ahead = new ReadAhead(latest, disk.ticker)) {
             ahead.load(List.of(new Envelope(1, 1, commands)), withPrevious, () -> disk);
         }
     }
@@ -177,6 +189,9 @@ final class ReadAheadTest {
         private final ConcurrentLinkedQueue<Bytes> asked = new ConcurrentLinkedQueue<>();
         private final Set<Thread> readers = ConcurrentHashMap.newKeySet();
         private final AtomicInteger reading = new AtomicInteger();
+        private final ManualTicker ticker = new ManualTicker();
+        private volatile Duration latency = Duration.ofMillis(1);
+        private volatile int readThatWaitsForHelp;
         private volatile StoredVersion row = ONE;
         private volatile boolean broken;
         private volatile boolean closedUnderReaders;
@@ -187,7 +202,10 @@ final class ReadAheadTest {
             try {
                 asked.add(key);
                 readers.add(Thread.currentThread());
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+                ticker.advance(latency);
+                if (asked.size() == readThatWaitsForHelp) {
+                    Eventually.eventually(() -> readers.size() > 1);
+                }
                 if (broken) {
                     throw new IllegalStateException("broken");
                 }

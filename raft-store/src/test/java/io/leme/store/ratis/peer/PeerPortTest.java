@@ -4,6 +4,7 @@ import static io.leme.store.ratis.Cluster.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.leme.store.base.Ticker;
 import io.leme.store.consensus.EntryLog.Outcome;
 import io.leme.store.ratis.Cluster;
 import io.leme.store.ratis.RatisNode;
@@ -136,7 +137,9 @@ class PeerPortTest {
                                 (reason, cause) -> {
                                     throw new AssertionError(reason, cause);
                                 },
-                                RatisSettings.Retention.DEFAULT))
+                                RatisSettings.Retention.DEFAULT,
+                                Ticker.SYSTEM,
+                                Ticker.SYSTEM))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining(
                         "cannot listen for peers on "

@@ -3,6 +3,7 @@ package io.leme.store.ratis.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.leme.store.base.ManualTicker;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Map;
@@ -200,7 +201,8 @@ class AppendSerializerTest {
                                 RaftServer.Division.class,
                                 Map.of("getInfo", () -> info, "getRaftLog", () -> log)),
                         _ -> queuedWrites.get(),
-                        _ -> queueLacksRoom.get());
+                        _ -> queueLacksRoom.get(),
+                        new ManualTicker());
     }
 
     /// One that knows these answers alone.

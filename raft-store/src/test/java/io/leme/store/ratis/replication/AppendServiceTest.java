@@ -3,6 +3,7 @@ package io.leme.store.ratis.replication;
 import static io.leme.store.ratis.replication.AppendSerializerTest.answering;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.store.base.ManualTicker;
 import io.leme.store.base.Ticker;
 import io.leme.store.error.GrpcCode;
 import io.leme.store.ratis.config.PeerIds;
@@ -73,7 +74,7 @@ class AppendServiceTest implements RaftServerAsynchronousProtocol {
                                 () -> 0,
                                 _ -> Optional.empty(),
                                 Ticker.SYSTEM),
-                        new AppendSerializer(division, _ -> 0, _ -> false),
+                        new AppendSerializer(division, _ -> 0, _ -> false, new ManualTicker()),
                         new FollowerCommit(),
                         broken::add);
         loopback = new Loopback((_, _, stream) -> service.accept(stream));

@@ -2,6 +2,7 @@ package io.leme.store.ratis.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.store.base.Ticker;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 class StickySignalTest {
     private static final int TIMES = 100_000;
 
-    private final StickySignal signal = new StickySignal("test");
+    private final StickySignal signal = new StickySignal("test", Ticker.SYSTEM);
 
     @Test
     void aSignalBeforeTheWaitEndsItAtOnceAndNoOther() throws InterruptedException {

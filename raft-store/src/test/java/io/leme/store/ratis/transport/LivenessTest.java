@@ -2,6 +2,7 @@ package io.leme.store.ratis.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.store.base.ManualTicker;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ class LivenessTest {
 
     private final List<String> actions = new ArrayList<>();
     private final EmbeddedChannel channel = new EmbeddedChannel();
+    private final ManualTicker ticker = new ManualTicker();
 
     @BeforeEach
     void connect() {
@@ -22,7 +24,10 @@ class LivenessTest {
         channel.pipeline()
                 .addLast(
                         new Liveness(
-                                INTERVAL, () -> actions.add("ping"), () -> actions.add("silent")));
+                                INTERVAL,
+                                () -> actions.add("ping"),
+                                () -> actions.add("silent"),
+                                ticker));
         pass(1);
     }
 
@@ -51,6 +56,21 @@ class LivenessTest {
         channel.advanceTimeBy(1, TimeUnit.HOURS);
         channel.runPendingTasks();
         assertThat(actions).containsExactly("ping");
+    }
+
+    @Test
+    void bytesAreUnansweredFromTheFirstRetransmissionUntilSomethingArrives() {
+        Liveness liveness = channel.pipeline().get(Liveness.class);
+        liveness.wrote();
+        ticker.advance(Duration.ofMillis(200));
+        assertThat(liveness.isUnanswered()).isFalse();
+
+        liveness.wrote();
+        ticker.advance(Duration.ofMillis(1));
+        assertThat(liveness.isUnanswered()).isTrue();
+
+        channel.writeInbound("bytes");
+        assertThat(liveness.isUnanswered()).isFalse();
     }
 
     private void pass(int intervals) {

@@ -7,6 +7,7 @@ import io.leme.common.x509.ChainVerifier;
 import io.leme.fixtures.FreePorts;
 import io.leme.store.TestCertificates;
 import io.leme.store.TestCertificates.Identity;
+import io.leme.store.base.ManualTicker;
 import io.leme.store.error.GrpcCode;
 import io.leme.store.ratis.config.RatisSettings.Address;
 import io.leme.store.ratis.config.RatisSettings.PeerListeners;
@@ -138,7 +139,7 @@ class PeerTlsHandlersTest {
                         new ChainTrustManager(() -> verifier, () -> Instant.now().plus(later)),
                         List.of("TLSv1.2", "TLSv1.3"),
                         List.of());
-        return Optional.of(new PeerTlsHandlers(tls, log::add));
+        return Optional.of(new PeerTlsHandlers(tls, log::add, new ManualTicker()));
     }
 
     private String call(Address port, Optional<PeerTlsHandlers> tls) {
