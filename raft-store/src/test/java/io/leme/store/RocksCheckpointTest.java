@@ -1,6 +1,8 @@
 package io.leme.store;
 
 import static io.leme.fixtures.Eventually.assertEventually;
+import static io.leme.store.ratis.Cluster.eventually;
+import static io.leme.store.ratis.Cluster.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.fixtures.FreePorts;
@@ -31,9 +33,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -82,8 +81,9 @@ class RocksCheckpointTest {
         away.close();
         put(300);
 
-        int leader = leader().member();
-        eventually("the log is purged", () -> !reachesBack(leader));
+        eventually(
+                "the log is purged",
+                () -> members.stream().noneMatch(each -> reachesBack(each.member())));
         delete(directory.resolve("member" + away.member()));
         Running back = start(away.member());
         members.add(back);
@@ -125,7 +125,9 @@ class RocksCheckpointTest {
                             settings,
                             state,
                             (reason, cause) -> halts.add(reason + ": " + cause),
-                            SHORT, Ticker.SYSTEM, Ticker.SYSTEM);
+                            SHORT,
+                            Ticker.SYSTEM,
+                            Ticker.SYSTEM);
             log.voter().neverRan();
             return new Running(member, state, log);
         } catch (IOException e) {
@@ -158,16 +160,12 @@ class RocksCheckpointTest {
                             false,
                             false);
             byte[] entry = EnvelopeCodec.encode(new Envelope(1, i, List.of(put)));
-            assertThat(leader().log().entryLog().submit(entry).join())
-                    .isEqualTo(new Outcome.Committed());
-        }
-    }
-
-    private static void eventually(String what, BooleanSupplier condition) {
-        long until = System.nanoTime() + TimeUnit.MINUTES.toNanos(2);
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as(what).isLessThan(until);
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
+            // The leader may change, and a second put does no harm.
+            eventually(
+                    "it is committed",
+                    () ->
+                            get(leader().log().entryLog().submit(entry))
+                                    instanceof Outcome.Committed);
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -25,6 +26,7 @@ class SystemdNotifierTest {
     @TempDir Path folder;
 
     @Test
+    @Tag("process")
     void messagesArriveInOrderAtAPath() throws IOException {
         try (var socket = new NotifySocket(folder.resolve("notify").toString())) {
             var notifier = new SystemdNotifier(Map.of("NOTIFY_SOCKET", socket.name()), PID);
@@ -42,6 +44,7 @@ class SystemdNotifierTest {
     }
 
     @Test
+    @Tag("process")
     void aStartThatCompletesDuringTheStopIsNotReported() throws IOException {
         try (var socket = NotifySocket.open()) {
             var notifier = new SystemdNotifier(Map.of("NOTIFY_SOCKET", socket.name()), PID);
@@ -55,6 +58,7 @@ class SystemdNotifierTest {
     }
 
     @Test
+    @Tag("process")
     void theWatchdogIsNotifiedRepeatedly() throws IOException {
         try (var socket = NotifySocket.open()) {
             var notifier =
@@ -69,6 +73,7 @@ class SystemdNotifierTest {
     }
 
     @Test
+    @Tag("process")
     void theWatchdogIsNotFedDuringAStall() throws IOException {
         try (var socket = NotifySocket.open()) {
             var notifier =
@@ -100,6 +105,7 @@ class SystemdNotifierTest {
     }
 
     @Test
+    @Tag("process")
     void anAbstractNameMayFillTheAddress() throws IOException {
         try (var socket = new NotifySocket("@" + UUID.randomUUID() + "x".repeat(71))) {
             UnixDatagrams.send(socket.name(), "READY=1");

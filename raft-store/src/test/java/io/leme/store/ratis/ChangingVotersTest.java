@@ -1,6 +1,5 @@
 package io.leme.store.ratis;
 
-import static io.leme.store.ratis.Cluster.eventually;
 import static io.leme.store.ratis.gaps.Entries.after;
 import static io.leme.store.ratis.gaps.Entries.message;
 import static io.leme.store.ratis.gaps.Entries.write;
@@ -50,7 +49,8 @@ class ChangingVotersTest {
                         write(TERM, 2),
                         voters(3, List.of(1), List.of(1, 2))));
         leader.close();
-        eventually("its election timer has run out", () -> member.getInfo().getLeaderId() == null);
+        cluster.passTimeUntil(
+                "its election timer has run out", () -> member.getInfo().getLeaderId() == null);
 
         leader = new ScriptedLeader(cluster, 1, 2);
         assertThat(votesFor(0)).isFalse();

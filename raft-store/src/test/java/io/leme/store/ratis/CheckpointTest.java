@@ -92,7 +92,7 @@ class CheckpointTest {
                     confirmed.set(0);
                     eventually("reads go on", () -> confirmed.get() > 100);
                 });
-        cluster.heal(away);
+        cluster.reconnect(away);
 
         eventually(
                 "it catches up",
@@ -144,7 +144,7 @@ class CheckpointTest {
                     lead(next);
                     write(10);
                 });
-        cluster.heal(away);
+        cluster.reconnect(away);
 
         eventually("it follows the log", this::equalsTheLeader);
         assertThat(firstLogIndex(leader())).isEqualTo(earlier);

@@ -3,6 +3,7 @@ package io.leme.store.ratis;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.leme.fixtures.FreePorts;
+import io.leme.store.base.ManualTicker;
 import io.leme.store.base.Ticker;
 import io.leme.store.consensus.EntryLog.Outcome;
 import io.leme.store.consensus.Membership.Peer;
@@ -26,26 +27,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.Campaign;
 
 /// Members 1 to n in this process, each with its own directory. Between every two of them is a
 /// [Relay] per direction, so that a test can cut any of them off.
+///
+/// The clock of their election timeouts stands still, so a busy machine deposes no leader. It runs
+/// only in [#passTimeUntil], and while [#leader] finds none.
 public final class Cluster implements AutoCloseable {
-    /// A busy machine may hold a leader up for a second, and must not cost it its part. The first
-    /// election does not wait for this ([Campaign]).
-    private static final Timing TIMING = new Timing(100, 2_000);
+
+    private static final Timing TIMING = new Timing(100, 1_000);
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration POLL = Duration.ofMillis(5);
     private static final long ID = 0xc1057e4L;
 
     private final Path root;
@@ -56,7 +60,9 @@ public final class Cluster implements AutoCloseable {
     private final int founders;
     private final int[] ports;
     private final Map<String, Relay> relays = new ConcurrentHashMap<>();
-    private final Map<Integer, Node> nodes = new TreeMap<>();
+    private final Map<Integer, Node> nodes = new ConcurrentSkipListMap<>();
+    private final Set<Integer> isolated = ConcurrentHashMap.newKeySet();
+    private final ManualTicker electionTicker = new ManualTicker();
 
     private Cluster(Path root, int founders, int size, Retention retention, Optional<PeerTls> tls) {
         this.root = root;
@@ -88,25 +94,18 @@ public final class Cluster implements AutoCloseable {
         return new Cluster(root, founders, size, Retention.DEFAULT, Optional.empty());
     }
 
-    /// On a slow machine a member may be elected before the campaign begins, and is deposed by it.
-    /// So the cluster is handed over only when all founders follow one leader.
+    /// Member 1 is the first leader.
     private static Cluster startAll(Cluster cluster) {
         cluster.members().forEach(cluster::start);
         Campaign.begin(cluster.node(1).division());
-        eventually("all founders follow one leader", cluster::hasSettledLeader);
+        eventually("all founders follow one leader", cluster::foundersKnowALeader);
         return cluster;
     }
 
-    private boolean hasSettledLeader() {
-        List<DivisionInfo> all =
-                members().stream().limit(founders).map(m -> node(m).division().getInfo()).toList();
-        DivisionInfo first = all.getFirst();
-        return all.stream().anyMatch(DivisionInfo::isLeader)
-                && all.stream()
-                        .allMatch(each ->
-                                !each.isCandidate()
-                                        && each.getLeaderId() != null
-                                        && each.getCurrentTerm() == first.getCurrentTerm());
+    private boolean foundersKnowALeader() {
+        return members().stream()
+                .limit(founders)
+                .allMatch(member -> node(member).division().getInfo().getLeaderId() != null);
     }
 
     /// A member that runs: its log, its state, and why it would have ended its process.
@@ -211,7 +210,9 @@ public final class Cluster implements AutoCloseable {
                             settings(member),
                             state,
                             (reason, cause) -> halts.add(reason + ": " + cause),
-                            retentions.getOrDefault(member, retention), Ticker.SYSTEM, Ticker.SYSTEM);
+                            retentions.getOrDefault(member, retention),
+                            Ticker.SYSTEM,
+                            electionTicker);
             nodes.put(member, new Node(member, log, state, halts));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -219,11 +220,15 @@ public final class Cluster implements AutoCloseable {
     }
 
     public void stop(int member) {
+        if (isolated.contains(member)) {
+            Campaign.resign(node(member).division());
+        }
         nodes.remove(member).close();
     }
 
     /// No packet leaves or reaches this member.
     public void isolate(int member) {
+        isolated.add(member);
         others(member)
                 .forEach(other -> {
                     relay(member, other).cut();
@@ -231,7 +236,9 @@ public final class Cluster implements AutoCloseable {
                 });
     }
 
+    /// Packets pass again. The members have to find out that their old connections are dead.
     public void heal(int member) {
+        isolated.remove(member);
         others(member)
                 .forEach(other -> {
                     relay(member, other).heal();
@@ -239,14 +246,72 @@ public final class Cluster implements AutoCloseable {
                 });
     }
 
-    public Node leader() {
-        eventually("a leader", () -> nodes.values().stream().anyMatch(Node::leads));
-        return nodes.values().stream().filter(Node::leads).findAny().orElseGet(this::leader);
+    /// As [#heal], and the old connections are reset, so that the members connect again at once.
+    void reconnect(int member) {
+        heal(member);
+        for (int other : others(member)) {
+            relay(member, other).reset();
+            relay(other, member).reset();
+        }
     }
 
+    /// The leader of the members that run and are not isolated.
+    public Node leader() {
+        return leaderAmong(
+                nodes.keySet().stream().filter(member -> !isolated.contains(member)).toList());
+    }
+
+    /// Lets time pass until one of these members is elected, and returns it when no election is
+    /// under way among them. It leads until the test ends its leadership or lets time pass.
     public Node leaderAmong(List<Integer> members) {
-        eventually("a leader", () -> members.stream().map(this::node).anyMatch(Node::leads));
-        return members.stream().map(this::node).filter(Node::leads).findAny().orElseThrow();
+        List<Node> among = members.stream().map(this::node).toList();
+        var leader = new AtomicReference<Node>();
+        eventually(
+                "a leader",
+                () -> {
+                    if (among.stream().noneMatch(node -> node.division().getInfo().isLeader())) {
+                        passTime();
+                    }
+                    among.stream()
+                            .filter(node -> leadsUnchallenged(node, among))
+                            .forEach(leader::set);
+                    return leader.get() != null;
+                });
+        return leader.get();
+    }
+
+    private static boolean leadsUnchallenged(Node node, List<Node> among) {
+        long term = node.division().getInfo().getCurrentTerm();
+        return node.leads()
+                && among.stream()
+                        .map(other -> other.division().getInfo())
+                        .noneMatch(other -> other.isCandidate() || other.getCurrentTerm() > term);
+    }
+
+    /// Waits for a condition while election timeouts run. Any member may lead afterwards, or none.
+    public void passTimeUntil(String what, BooleanSupplier condition) {
+        eventually(
+                what,
+                () -> {
+                    passTime();
+                    return condition.getAsBoolean();
+                });
+    }
+
+    /// As [#passTimeUntil], but only as fast as a quorum answers this leader, which so stays.
+    public void passTimeUnder(Node leader, String what, BooleanSupplier condition) {
+        passTimeUntil(
+                what,
+                () -> {
+                    get(leader.log().readIndex().confirmLeadership());
+                    return condition.getAsBoolean();
+                });
+    }
+
+    /// At twice the real speed, which is the most that a member's `RaftClock` follows.
+    private void passTime() {
+        electionTicker.advance(POLL.multipliedBy(2));
+        nodes.values().forEach(node -> Campaign.wakeTimer(node.division()));
     }
 
     public Node follower() {
@@ -266,7 +331,7 @@ public final class Cluster implements AutoCloseable {
                 throw new AssertionError("still not: " + what);
             }
             try {
-                TimeUnit.MILLISECONDS.sleep(5);
+                Thread.sleep(POLL);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new AssertionError(e);
@@ -280,6 +345,10 @@ public final class Cluster implements AutoCloseable {
 
     @Override
     public void close() {
+        if (members().size() > 1) {
+            // A leader would wait for its handover to a member that stops too.
+            nodes.values().forEach(node -> Campaign.resign(node.division()));
+        }
         List.copyOf(nodes.values()).parallelStream().forEach(Node::close);
         relays.values()
                 .forEach(relay -> {

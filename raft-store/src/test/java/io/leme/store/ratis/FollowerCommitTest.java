@@ -77,7 +77,6 @@ class FollowerCommitTest {
         }
     }
 
-    /// Looks the leader up each time, because a new cluster may hold a second election.
     private static boolean followersGetFlushNotices(Cluster cluster) {
         Node leader = cluster.leader();
         return commits(leader)

@@ -23,7 +23,12 @@ class HungDiskTest {
             get(old.submit("before"));
             old.log().onSync(nanos -> mended.join());
             try {
+                long index = old.division().getRaftLog().getNextIndex();
                 var _ = old.submit("on the way");
+                for (int other : cluster.others(old.member())) {
+                    var log = cluster.node(other).division().getRaftLog();
+                    Cluster.eventually("the others have it", () -> log.getFlushIndex() >= index);
+                }
                 Cluster.Node next = cluster.leaderAmong(cluster.others(old.member()));
                 assertThat(get(next.submit("after"))).isEqualTo(new Outcome.Committed());
                 assertThat(next.state().lines()).containsExactly("before", "on the way", "after");

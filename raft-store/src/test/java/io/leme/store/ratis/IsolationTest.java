@@ -12,6 +12,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -41,11 +42,14 @@ class IsolationTest {
             for (int i = 0; i < 50; i++) {
                 reads.add(seesAfter(old));
             }
-            eventually("the old leader gives up", () -> !old.leads());
+            cluster.passTimeUntil("the old leader gives up", () -> !old.leads());
             reads.add(seesAfter(old));
-            assertThat(reads).noneMatch(CompletableFuture::isDone);
+            // On a busy machine the first ones have timed out by now.
+            assertThat(reads).noneMatch(read -> read.state() == Future.State.SUCCESS);
+            assertThat(reads.getLast()).isNotDone();
 
             cluster.heal(old.member());
+            cluster.leader();
             eventually("it follows again", () -> old.log().leadership().leader().isPresent());
             assertThat(get(seesAfter(old))).isTrue();
         }
@@ -67,7 +71,7 @@ class IsolationTest {
                                 0,
                                 100,
                                 TimeUnit.MILLISECONDS);
-                eventually("the old leader gives up", () -> !old.leads());
+                cluster.passTimeUntil("the old leader gives up", () -> !old.leads());
                 client.shutdownNow();
             }
             Cluster.Node successor = cluster.leaderAmong(cluster.others(old.member()));
@@ -76,7 +80,7 @@ class IsolationTest {
             assertThat(read).isNotDone();
             assertThat(writes).noneMatch(IsolationTest::committed);
 
-            cluster.heal(old.member());
+            cluster.reconnect(old.member());
             eventually(
                     "all members are equal",
                     () ->

@@ -60,7 +60,7 @@ class LeavingTest {
                                 }
                             });
             cluster.isolate(leader.member());
-            get(alone);
+            cluster.passTimeUntil("it has no leader", alone::isDone);
         }
     }
 }

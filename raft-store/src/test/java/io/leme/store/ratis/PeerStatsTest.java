@@ -59,7 +59,7 @@ class PeerStatsTest {
 
         eventually("each is active", () -> toFollower().isActive() && toLeader().isActive());
         cluster.stop(follower.member());
-        eventually("it is missed", () -> toFollower().disconnections() > 0);
+        cluster.passTimeUnder(leader, "it is missed", () -> toFollower().disconnections() > 0);
         eventually("sending fails", () -> toFollower().sentFailures() > 0);
         eventually("heartbeats too", () -> leader.log().peerStats().failedHeartbeats() > 0);
         assertThat(toFollower().isActive()).isFalse();

@@ -53,6 +53,7 @@ class PromotionTest {
             cluster.stop(leader);
             // All members know the learner by this address.
             cluster.relay(leader, 4).heal();
+            cluster.relay(leader, 4).reset();
             goesOn(cluster, 4);
         }
     }

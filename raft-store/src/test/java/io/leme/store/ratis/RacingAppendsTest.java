@@ -68,6 +68,6 @@ class RacingAppendsTest {
         var refused = leader.append(last, 1, Entry.OUT_OF_ORDER, 1).getFirst();
         assertThatThrownBy(() -> get(refused)).hasMessageContaining("INTERNAL");
 
-        Cluster.eventually("it has no leader any more", () -> follower.leader().isEmpty());
+        cluster.passTimeUntil("it has no leader any more", () -> follower.leader().isEmpty());
     }
 }

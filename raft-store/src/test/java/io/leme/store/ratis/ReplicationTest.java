@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.apache.ratis.server.impl.Campaign;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.apache.ratis.util.AutoCloseableLock;
@@ -75,6 +76,21 @@ class ReplicationTest {
             }
 
             assertThat(List.copyOf(syncNanos)).anyMatch(nanos -> nanos > 0);
+        }
+    }
+
+    @Test
+    void aRecorderOfSyncsEndsWithItsMember() {
+        try (Cluster cluster = Cluster.start(directory, 1)) {
+            List<Long> syncNanos = new CopyOnWriteArrayList<>();
+            cluster.leader().log().onSync(syncNanos::add);
+            cluster.stop(1);
+            syncNanos.clear();
+
+            cluster.start(1);
+            get(cluster.leader().submit("a"));
+
+            assertThat(syncNanos).isEmpty();
         }
     }
 
@@ -173,6 +189,7 @@ class ReplicationTest {
                 assertThat(get(cluster.leader().submit("line " + i)))
                         .isEqualTo(new Outcome.Committed());
             }
+            Campaign.resign(cluster.leader().division());
             cluster.members().forEach(cluster::stop);
             cluster.members().forEach(cluster::start);
 

@@ -2,7 +2,10 @@ package io.leme.store.server;
 
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import io.grpc.inprocess.InProcessChannelBuilder;
+import io.leme.fixtures.Eventually;
 import io.leme.fixtures.FreePorts;
 import io.leme.store.StoreServer;
 import io.leme.store.config.StoreSettings;
@@ -16,11 +19,14 @@ import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RangeResponse;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /// A member in this process that a test starts and stops, beside others.
 final class InProcessMember implements AutoCloseable {
@@ -67,7 +73,7 @@ final class InProcessMember implements AutoCloseable {
 
     void put(String key) {
         var put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build();
-        var _ = KVGrpc.newBlockingStub(channel).put(put);
+        var _ = whenAvailable(() -> KVGrpc.newBlockingStub(channel).put(put));
     }
 
     /// Writes a value of so many bytes, and returns the size of the one that is read back.
@@ -84,8 +90,25 @@ final class InProcessMember implements AutoCloseable {
     }
 
     RangeResponse all() {
-        return KVGrpc.newBlockingStub(channel)
-                .range(RangeRequest.newBuilder().setKey(ZERO).setRangeEnd(ZERO).build());
+        var range = RangeRequest.newBuilder().setKey(ZERO).setRangeEnd(ZERO).build();
+        return whenAvailable(() -> KVGrpc.newBlockingStub(channel).range(range));
+    }
+
+    /// Repeats an idempotent call while the cluster is between two leaders, as clients do.
+    static <T> T whenAvailable(Supplier<T> call) {
+        return Eventually.poll(
+                Duration.ofMinutes(2),
+                () -> "the cluster is available",
+                () -> {
+                    try {
+                        return Optional.of(call.get());
+                    } catch (StatusRuntimeException failure) {
+                        if (failure.getStatus().getCode() != Status.Code.UNAVAILABLE) {
+                            throw failure;
+                        }
+                        return Optional.empty();
+                    }
+                });
     }
 
     ClusterGrpc.ClusterBlockingStub cluster() {

@@ -116,8 +116,8 @@ class MovedMemberTest {
     }
 
     private static List<Member> update(InProcessMember asked, long id, String url) {
-        return asked.cluster()
-                .memberUpdate(MemberUpdateRequest.newBuilder().setID(id).addPeerURLs(url).build())
+        var update = MemberUpdateRequest.newBuilder().setID(id).addPeerURLs(url).build();
+        return InProcessMember.whenAvailable(() -> asked.cluster().memberUpdate(update))
                 .getMembersList();
     }
 

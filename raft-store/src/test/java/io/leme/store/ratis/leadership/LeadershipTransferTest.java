@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A leader is asked to give its part to another member.
 @Tag("cluster")
 class LeadershipTransferTest {
-    private static final Duration PATIENT = Duration.ofSeconds(20);
+    private static final Duration PATIENT = Duration.ofMinutes(2);
     private static final Duration ENDLESS = Duration.ofDays(1);
 
     @TempDir Path directory;
@@ -45,7 +45,8 @@ class LeadershipTransferTest {
             cluster.stop(silent);
             Node leader = cluster.leaderAmong(cluster.others(silent));
             var leadership = leader.log().leadership();
-            Cluster.eventually(
+            cluster.passTimeUnder(
+                    leader,
                     "the other one is next",
                     () ->
                             leadership.successor(id -> id == silent).isEmpty()
@@ -60,6 +61,7 @@ class LeadershipTransferTest {
             cluster.stop(silent);
             Node leader = cluster.leaderAmong(cluster.others(silent));
             var given = leader.log().leadership().transferTo(silent, ENDLESS);
+            cluster.passTimeUnder(leader, "it is given up", given::isDone);
             assertThatThrownBy(() -> get(given))
                     .cause()
                     .isInstanceOfSatisfying(

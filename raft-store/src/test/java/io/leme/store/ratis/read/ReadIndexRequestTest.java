@@ -40,7 +40,7 @@ class ReadIndexRequestTest {
                             ask(leader, voter, term + 1),
                             ask(leader, STRANGER, term),
                             ask(leader, leader.member(), term));
-            eventually("it gives up", () -> !leader.leads());
+            cluster.passTimeUntil("it gives up", () -> !leader.leads());
             assertThat(others)
                     .allSatisfy(answer -> assertThatThrownBy(() -> get(answer)).isNotNull());
             var late = ask(leader, voter, term);

@@ -1,9 +1,11 @@
 package org.apache.ratis.server.impl;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.server.RaftServer;
 
-/// Has a member stand for election at once, so that a new cluster of a test has a leader before its
-/// election timers, which are long, would find out that it has none.
+/// Begins and ends the leadership of a test's member without waiting for a timeout.
 ///
 /// In Ratis' package, because only its package may do so.
 public final class Campaign {
@@ -17,5 +19,26 @@ public final class Campaign {
                 server.changeToCandidate(true);
             }
         }
+    }
+
+    /// Has a leader follow, without a handover. Does nothing for other members.
+    public static void resign(RaftServer.Division division) {
+        RaftServerImpl server = (RaftServerImpl) division;
+        synchronized (server) {
+            if (server.getInfo().isAlive() && server.getInfo().isLeader()) {
+                try {
+                    var _ =
+                            server.changeToFollowerAndPersistMetadata(
+                                    server.getInfo().getCurrentTerm(), false, "test");
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            }
+        }
+    }
+
+    /// Has the election timer of a follower look at its clock, which was moved.
+    public static void wakeTimer(RaftServer.Division division) {
+        ((RaftServerImpl) division).getRole().getFollowerState().ifPresent(LockSupport::unpark);
     }
 }

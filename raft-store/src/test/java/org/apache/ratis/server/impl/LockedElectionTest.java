@@ -29,7 +29,7 @@ class LockedElectionTest {
                 var _ = server.changeToFollowerAndPersistMetadata(term, false, "test");
             }
 
-            eventually(() -> server.getInfo().isLeader());
+            cluster.leader();
             assertThat(server.getState().getCurrentTerm()).isEqualTo(term + 1);
         }
     }
