@@ -57,8 +57,7 @@ final class AuthorsTest {
                         "https",
                         "--cert-file=" + server.certificate(),
                         "--key-file=" + server.key(),
-                        "--trusted-ca-file=" + certificates.authority(),
-                        "--bcrypt-cost=4")) {
+                        "--trusted-ca-file=" + certificates.authority())) {
             ManagedChannel port = connect(store, certificates);
             ManagedChannel inProcess = store.inProcessChannel("local");
             try {

@@ -138,7 +138,7 @@ class ClientPortTest {
         TestCertificates certificates = new TestCertificates(directory);
         Identity server = certificates.issue("server");
         Identity client = certificates.issue("root");
-        try (RunningStore store = startWithTls(certificates, server, "--bcrypt-cost=4")) {
+        try (RunningStore store = startWithTls(certificates, server)) {
             ManagedChannel channel = channel(store, certificates, client);
             try (HttpClient http =
                     HttpClient.newBuilder().sslContext(context(certificates, client)).build()) {

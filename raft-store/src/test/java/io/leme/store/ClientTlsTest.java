@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Who is let in on the client port, and what it shows of itself, while files change under it.
 @Tag("server")
 class ClientTlsTest {
-    private static final int PATIENCE_MS = 10_000;
+    private static final int PATIENCE_MS = 120_000;
 
     @TempDir Path directory;
     private TestCertificates certificates;

@@ -54,7 +54,7 @@ class NewerCallsTest {
 
     @BeforeEach
     void start() throws Exception {
-        store = RunningStore.start(directory, "http", "--bcrypt-cost=4");
+        store = RunningStore.start(directory, "http");
         channel =
                 NettyChannelBuilder.forAddress("127.0.0.1", store.clientPort)
                         .usePlaintext()

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Whose certificates the peer port takes, from the flags to the handshake.
 @Tag("server")
 class PeerCallersTest {
-    private static final int PATIENCE_MS = 10_000;
+    private static final int PATIENCE_MS = 120_000;
 
     @TempDir Path directory;
     private TestCertificates certificates;

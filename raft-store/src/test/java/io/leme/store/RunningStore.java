@@ -38,6 +38,7 @@ public final class RunningStore implements AutoCloseable {
                 new ArrayList<>(
                         List.of(
                                 "--data-dir=" + directory.resolve("member"),
+                                "--bcrypt-cost=4",
                                 "--listen-client-urls=" + client,
                                 "--advertise-client-urls=" + client,
                                 "--listen-peer-urls=" + peer,

@@ -50,7 +50,7 @@ class TopPortTest {
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
-        store = RunningStore.start(directory, "http", "--bcrypt-cost=4", "--unsafe-no-fsync");
+        store = RunningStore.start(directory, "http", "--unsafe-no-fsync");
         nobody =
                 ManagedChannelBuilder.forAddress("127.0.0.1", store.clientPort)
                         .usePlaintext()

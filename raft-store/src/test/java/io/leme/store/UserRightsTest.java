@@ -71,8 +71,7 @@ class UserRightsTest {
                         "--cert-file=" + server.certificate(),
                         "--key-file=" + server.key(),
                         "--trusted-ca-file=" + certificates.authority(),
-                        "--client-cert-auth",
-                        "--bcrypt-cost=4");
+                        "--client-cert-auth");
         """
         UserAdd {name:root,password:p}
         UserAdd {name:guest,password:p}

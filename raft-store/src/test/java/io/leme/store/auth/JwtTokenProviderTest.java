@@ -16,10 +16,11 @@ import java.security.KeyPairGenerator;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,12 +28,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Tokens that are signed and remembered by nobody.
-@Tag("slow")
 class JwtTokenProviderTest {
     private static final Instant NOW = Instant.ofEpochSecond(2_000_000_000L);
     private static final Duration TTL = Duration.ofMinutes(5);
 
+    /// Taken in turn, because an RSA key takes long to generate.
+    private static final List<KeyPair> RSA_PAIRS = new ArrayList<>();
+
     @TempDir Path directory;
+    private int usedRsaPairs;
 
     @ParameterizedTest
     @EnumSource(SigningAlgorithm.class)
@@ -150,7 +154,7 @@ class JwtTokenProviderTest {
                 .hasMessage(file + " is empty");
     }
 
-    /// New ones each time.
+    /// Other ones each time within a test.
     private JwtKeys keys(SigningAlgorithm method) throws Exception {
         if (method.isSymmetric()) {
             byte[] secret = pair("EC").getPrivate().getEncoded();
@@ -170,7 +174,17 @@ class JwtTokenProviderTest {
                 Optional.of(write("a.key", "PRIVATE KEY", pair.getPrivate().getEncoded())));
     }
 
-    private static KeyPair pair(String kind) throws GeneralSecurityException {
+    private KeyPair pair(String kind) throws GeneralSecurityException {
+        if (!kind.equals("RSA")) {
+            return generate(kind);
+        }
+        if (usedRsaPairs == RSA_PAIRS.size()) {
+            RSA_PAIRS.add(generate(kind));
+        }
+        return RSA_PAIRS.get(usedRsaPairs++);
+    }
+
+    private static KeyPair generate(String kind) throws GeneralSecurityException {
         KeyPairGenerator generator = KeyPairGenerator.getInstance(kind);
         switch (kind) {
             case "RSA" -> generator.initialize(1_536);

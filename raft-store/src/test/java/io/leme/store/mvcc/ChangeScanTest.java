@@ -31,7 +31,6 @@ import java.util.Random;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,7 +39,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Random commands, and random queries of changes and ranges, against the naive key space.
 ///
 /// `-Dmodel.rounds=N` and `-Dmodel.seed=N` run longer or elsewhere.
-@Tag("slow")
 final class ChangeScanTest {
     private static final ChangeQuery.Limits NO_LIMITS =
             new ChangeQuery.Limits(1_000, 1 << 30, 1_000);

@@ -18,7 +18,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// How much history one call gives; what it gives is the business of transcripts and the model.
-@Tag("slow")
 final class HistoryTest {
     @TempDir private Path root;
 
@@ -38,6 +37,7 @@ final class HistoryTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void largeValuesEndACallEarlyAndNothingIsLost(BackendKind kind) {
         String megabyte = "x".repeat(1 << 20);
         try (var state = new StateUnderTest(root, kind.factory())) {

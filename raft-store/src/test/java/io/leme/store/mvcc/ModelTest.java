@@ -32,12 +32,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// every revision and the history must be the same, across compactions and restarts.
 ///
 /// `-Dmodel.rounds=N` and `-Dmodel.seed=N` run longer or elsewhere.
-@Tag("slow")
 final class ModelTest {
     @TempDir private Path root;
 
     @ParameterizedTest
-    @CsvSource({"HEAP, 1", "HEAP, 2", "HEAP, 3", "ROCKSDB, 4", "ROCKSDB, 5"})
+    @CsvSource({"HEAP, 1", "ROCKSDB, 4"})
     void theKeySpaceDoesWhatTheNaiveOneDoes(BackendKind kind, long givenSeed) {
         long seed = Long.getLong("model.seed", givenSeed);
         var random = new Random(seed);
@@ -56,9 +55,17 @@ final class ModelTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"HEAP, 2", "HEAP, 3", "ROCKSDB, 5"})
+    @Tag("slow")
+    void theKeySpaceDoesSoWithMoreSeeds(BackendKind kind, long givenSeed) {
+        theKeySpaceDoesWhatTheNaiveOneDoes(kind, givenSeed);
+    }
+
     /// The twin stays in format 1, whose hashes other tests compare with etcd's.
     @ParameterizedTest
     @CsvSource({"HEAP, 6", "ROCKSDB, 7"})
+    @Tag("slow")
     void allFormatsGiveTheSameResultsAndHashes(BackendKind kind, long givenSeed) {
         long seed = Long.getLong("model.seed", givenSeed);
         var random = new Random(seed);

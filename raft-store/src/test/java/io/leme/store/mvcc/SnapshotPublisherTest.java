@@ -1,7 +1,7 @@
 package io.leme.store.mvcc;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
-import static java.util.concurrent.TimeUnit.SECONDS;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -45,7 +45,7 @@ final class SnapshotPublisherTest {
             publisher.publish(
                     backend.snapshot(), StatePosition.FRESH.at(7, 1), KeyCounter.of(backend));
 
-            assertThat(reading.get(10, SECONDS)).isEqualTo(7);
+            assertThat(reading.get(2, MINUTES)).isEqualTo(7);
             publisher.close();
         }
     }

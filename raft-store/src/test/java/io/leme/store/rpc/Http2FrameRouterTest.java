@@ -20,6 +20,8 @@ import io.leme.wire.rpc.WatchGrpc;
 import io.leme.wire.rpc.WatchRequest;
 import io.leme.wire.rpc.WatchResponse;
 import io.netty.handler.codec.http2.Http2Error;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +33,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Requests that are not gRPC, also such as their client does not finish, or takes back.
@@ -56,7 +59,8 @@ class Http2FrameRouterTest {
         var limits = new InboundMemory.Limits(new BytePool(64 << 20), 2 << 20, Duration.ofHours(1));
         UnaryMethods none = new UnaryMethods(List.of(), List.of(), traffic);
         server =
-                NettyServerBuilder.forPort(0)
+                NettyServerBuilder.forAddress(
+                                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                         .directExecutor()
                         .protocolNegotiator(
                                 new PortNegotiator(
@@ -87,6 +91,7 @@ class Http2FrameRouterTest {
     }
 
     @Test
+    @Tag("slow")
     void whatIsNeverFinishedTakesNoMoreThanItsRoom() throws Exception {
         List<HastyClient.Request> begun =
                 IntStream.rangeClosed(0, (64 << 20) / LARGEST_BODY)

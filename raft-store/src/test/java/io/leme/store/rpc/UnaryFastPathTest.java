@@ -19,6 +19,7 @@ import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.leme.fixtures.Eventually;
 import io.leme.store.rpc.call.DelayedListener;
 import io.leme.store.rpc.call.InboundMemory;
 import io.leme.store.rpc.call.ServiceDefinitions;
@@ -33,6 +34,8 @@ import io.leme.wire.kv.KeyValue;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.PutResponse;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +85,8 @@ class UnaryFastPathTest {
                         Optional.empty(),
                         new HttpAccessRules(true, Set.of(), Set.of()));
         server =
-                NettyServerBuilder.forPort(0)
+                NettyServerBuilder.forAddress(
+                                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                         .directExecutor()
                         .addService(puts)
                         .protocolNegotiator(
@@ -337,11 +341,8 @@ class UnaryFastPathTest {
             return postponed;
         }
 
-        void awaitCancel() throws InterruptedException {
-            for (int i = 0; i < 1_000 && !last.isCancelled(); i++) {
-                Thread.sleep(10);
-            }
-            assertThat(last.isCancelled()).isTrue();
+        void awaitCancel() {
+            Eventually.eventually(() -> last.isCancelled());
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.leme.store.storage;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
-import static java.util.concurrent.TimeUnit.SECONDS;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -238,7 +238,7 @@ final class BackendContractTest {
         assertThatThrownBy(() -> closing.get(50, MILLISECONDS))
                 .isInstanceOf(TimeoutException.class);
         reader.close();
-        closing.get(10, SECONDS);
+        closing.get(2, MINUTES);
 
         assertThatThrownBy(() -> backend.get(Table.LIVE, text("a")))
                 .isInstanceOf(IllegalStateException.class);

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class WatchHubTest {
@@ -27,6 +28,7 @@ class WatchHubTest {
                     false);
 
     @Test
+    @Tag("slow")
     void aClientThatStopsReadingCostsBoundedMemoryAndMissesNothing() {
         try (HubUnderTest under = new HubUnderTest()) {
             RecordingSink slow = new RecordingSink();
@@ -55,6 +57,7 @@ class WatchHubTest {
 
     /// Their streams stop reading, each at another revision, and go on together.
     @Test
+    @Tag("slow")
     void whoLagsTogetherCostsOneLookIntoHistory() {
         int streams = 10;
         int watchers = 50;

@@ -19,10 +19,10 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@Tag("slow")
 final class EnvelopeCodecTest {
     private static final Path GOLDEN = Path.of("src/test/resources/golden/command");
 
@@ -103,6 +103,9 @@ final class EnvelopeCodecTest {
     /// run out of memory.
     @ParameterizedTest
     @MethodSource("samples")
+    @Tag("slow")
+    // On a thread of its own, because each refusal records the stack, and that of JUnit is deep.
+    @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void rubbishIsRefusedOrReadButNeverHarms(String sample) {
         byte[] encoded = EnvelopeCodec.encode(envelope(sample));
         var random = new Random(sample.hashCode());

@@ -1,11 +1,12 @@
 package io.leme.store.mvcc.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import io.leme.store.base.Bytes;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Random;
+import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -79,7 +80,7 @@ class RowCacheTest {
     void whatFitsIsRemembered() {
         int keys = 50_000;
         Bytes[] rows = new Bytes[keys];
-        Random random = new Random(1);
+        SplittableRandom random = new SplittableRandom(1);
         RowCache cache = new RowCache(16 << 20);
 
         for (int i = 0; i < keys; i++) {
@@ -141,7 +142,7 @@ class RowCacheTest {
 
     /// It may forget, but what it says is true.
     private static void assertTrueToTheLastWrite(RowCache cache, int seed, int keys, int steps) {
-        Random random = new Random(seed);
+        SplittableRandom random = new SplittableRandom(seed);
         Map<Bytes, Bytes> truth = new HashMap<>();
         int found = 0;
         for (int step = 0; step < steps; step++) {
@@ -157,9 +158,9 @@ class RowCacheTest {
             } else {
                 Bytes row = get(cache, key);
                 found += row == null ? 0 : 1;
-                assertThat(row == null || row.equals(truth.get(key)))
-                        .as("seed %d, step %d, %s", seed, step, key)
-                        .isTrue();
+                if (row != null && !row.equals(truth.get(key))) {
+                    fail("seed %d, step %d, %s", seed, step, key);
+                }
             }
         }
         assertThat(found).as("seed %d", seed).isGreaterThan(100);
@@ -178,7 +179,7 @@ class RowCacheTest {
         return Bytes.utf8("row %08d".formatted(number));
     }
 
-    private static Bytes random(Random random, int length) {
+    private static Bytes random(SplittableRandom random, int length) {
         byte[] bytes = new byte[length];
         random.nextBytes(bytes);
         return Bytes.wrap(bytes);

@@ -41,7 +41,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-@Tag("slow")
 public final class CompactionSweepTest {
     private static final int ONE_ROW = 1;
 
@@ -197,6 +196,7 @@ public final class CompactionSweepTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void aStepWritesFewLargeValues(BackendKind kind) {
         String large = "x".repeat(3 << 20);
         try (Backend backend = kind.factory().open(root)) {

@@ -32,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Ranges at old revisions of a history with many versions and deleted keys, with and without
 /// stamps, while compactions remove its oldest part.
-@Tag("slow")
 final class LongHistoryTest {
     private static final int KEYS = 40;
 
@@ -49,6 +48,7 @@ final class LongHistoryTest {
     @TempDir private Path root;
 
     @Test
+    @Tag("slow")
     void everyKeptRevisionHasItsKeys() {
         try (var state = new StateUnderTest(root, BackendKind.ROCKSDB.factory())) {
             write(state, 2_000, Envelope.NO_TIME);

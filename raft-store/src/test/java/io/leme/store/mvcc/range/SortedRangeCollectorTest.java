@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,6 +52,7 @@ class SortedRangeCollectorTest {
     }
 
     @Test
+    @Tag("slow")
     void valuesAreSortedAsLongAsTheyFitIntoMemory() {
         Bytes value = Bytes.wrap(new byte[1 << 20]);
         VersionedKeyValue large = new VersionedKeyValue(Bytes.utf8("key"), value, 1, 1, 1, 0);

@@ -3,8 +3,10 @@ package io.leme.store.ratis.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.base.Ticker;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -24,9 +26,11 @@ class StickySignalTest {
     }
 
     @Test
+    @Tag("slow")
     void whoeverLooksAndThenWaitsMissesNothing() throws InterruptedException {
         AtomicInteger committed = new AtomicInteger();
         AtomicInteger applied = new AtomicInteger();
+        Semaphore answers = new Semaphore(0);
         Thread applying =
                 Thread.ofPlatform()
                         .start(() -> {
@@ -35,6 +39,7 @@ class StickySignalTest {
                                     waitForCommit();
                                 } else {
                                     applied.incrementAndGet();
+                                    answers.release();
                                 }
                             }
                         });
@@ -42,9 +47,11 @@ class StickySignalTest {
         for (int i = 1; i <= TIMES; i++) {
             committed.set(i);
             signal.signal();
-            while (applied.get() < i) {
+            // Spins to hit the moment before the wait, but leaves a busy processor to the other.
+            for (int spins = 0; spins < 1_000 && applied.get() < i; spins++) {
                 Thread.onSpinWait();
             }
+            answers.acquire();
         }
 
         applying.join();

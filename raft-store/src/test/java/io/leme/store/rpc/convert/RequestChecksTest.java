@@ -15,6 +15,7 @@ import io.leme.wire.rpc.RequestOp;
 import io.leme.wire.rpc.TxnRequest;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -130,6 +131,7 @@ class RequestChecksTest {
     /// compared with each would take many minutes.
     @Test
     @Timeout(120)
+    @Tag("slow")
     void veryManyKeysAreNotComparedEachWithEach() {
         RequestOp[] operations = new RequestOp[400_000];
         for (int i = 0; i < operations.length; i += 2) {

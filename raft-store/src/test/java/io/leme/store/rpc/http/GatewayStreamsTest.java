@@ -44,7 +44,7 @@ class GatewayStreamsTest {
 
     @BeforeAll
     void start(@TempDir Path directory) throws Exception {
-        store = RunningStore.start(directory, "http", "--bcrypt-cost=4");
+        store = RunningStore.start(directory, "http");
         String root = "{\"name\":\"root\",\"password\":\"secret\"}";
         call("/v3/lease/grant", "{\"ID\":7,\"TTL\":600}");
         call("/v3/auth/user/add", root);

@@ -28,6 +28,8 @@ import io.leme.wire.rpc.ResponseHeader;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.ChannelOption;
 import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,10 +37,12 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Large answers share the memory in which they wait for their clients. What they take is free
 /// again however their calls end.
+@Tag("slow")
 class LargeResponsesTest {
     private static final int MEBIBYTE = 1 << 20;
     private static final int ROOM = 16;
@@ -55,7 +59,8 @@ class LargeResponsesTest {
         var method =
                 BufferedRangeResponse.method(KVGrpc.getRangeMethod(), BufferedRangeResponse.BYTES);
         server =
-                NettyServerBuilder.forPort(0)
+                NettyServerBuilder.forAddress(
+                                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                         .withChildOption(ChannelOption.ALLOCATOR, buffers)
                         .addService(
                                 ServerServiceDefinition.builder(KVGrpc.SERVICE_NAME)

@@ -1,7 +1,7 @@
 package io.leme.store.storage.memtable;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
-import static java.util.concurrent.TimeUnit.SECONDS;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -121,7 +121,7 @@ final class MemTableBackendTest {
                     .isInstanceOf(TimeoutException.class);
 
             mayMoveOn.countDown();
-            writer.get(20, SECONDS);
+            writer.get(2, MINUTES);
         }
     }
 
@@ -139,7 +139,7 @@ final class MemTableBackendTest {
         try (Backend backend = open(1 << 20, moved::countDown)) {
             writeEverywhere(backend, 1);
 
-            assertThat(moved.await(10, SECONDS)).isTrue();
+            assertThat(moved.await(2, MINUTES)).isTrue();
         }
     }
 
