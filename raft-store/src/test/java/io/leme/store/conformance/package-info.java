@@ -14,8 +14,9 @@
 /// - `backup`: snapshots saved and restored, and the state of an etcd taken over.
 /// - `fault`: pauses, changes of members and of the leader, and quotas.
 ///
-/// All tests carry the tag `process`. Programs that are not installed skip their tests with a
-/// reason, unless `LEME_REQUIRE_PROGRAMS=true`: then their absence is a failure.
+/// All tests carry the tag `process`, and classes that start several members also `cluster`.
+/// Programs that are not installed skip their tests with a reason, unless
+/// `LEME_REQUIRE_PROGRAMS=true`: then their absence is a failure.
 @NullMarked
 package io.leme.store.conformance;
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.leme.fixtures.Eventually;
 import io.leme.store.TestCertificates;
@@ -50,6 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Three members whose peers have to show certificates of one name that are not revoked, and that
 /// give users signed tokens.
 @Tag("process")
+@Tag("cluster")
 class AccessTest {
     private static final Duration BOUND = Duration.ofMinutes(2);
 
@@ -82,6 +84,8 @@ class AccessTest {
         for (Member place : places.members()) {
             String name = place.settings().name();
             Identity own = certificates.issue(name, "peer");
+            // The outsider serves clients only after two election timeouts without a leader.
+            String timeout = "--election-timeout=" + (name.equals("c") ? 1000 : 3000);
             members.add(
                     new Member(
                             Program.subject(),
@@ -93,6 +97,7 @@ class AccessTest {
                                                     "--peer-cert-allowed-cn=peer",
                                                     "--peer-crl-file=" + revoked,
                                                     "--bcrypt-cost=4",
+                                                    timeout,
                                                     tokens))));
         }
     }
@@ -137,21 +142,23 @@ class AccessTest {
                         Instant.now().getEpochSecond() + TTL_SECONDS);
         for (Member member : members) {
             // Once it has read, it knows that users have to show tokens.
-            member.client().callAs(root, KVGrpc.getRangeMethod(), GET).orFail();
-            member.client().callAs(user, KVGrpc.getPutMethod(), PUT).orFail();
-            assertThat(member.client().callAs(user + "x", KVGrpc.getPutMethod(), PUT))
+            callAs(member, root, KVGrpc.getRangeMethod(), GET).orFail();
+            callAs(member, user, KVGrpc.getPutMethod(), PUT).orFail();
+            assertThat(callAs(member, user + "x", KVGrpc.getPutMethod(), PUT))
                     .isEqualTo(refusal("UNAUTHENTICATED", "etcdserver: invalid auth token"));
         }
 
         var revoke =
                 AuthRoleRevokePermissionRequest.newBuilder().setRole("role").setKey(KEY).build();
-        first.client().callAs(root, AuthGrpc.getRoleRevokePermissionMethod(), revoke).orFail();
-        Answer<PutResponse> old = first.client().callAs(user, KVGrpc.getPutMethod(), PUT);
+        assertDone(
+                callAs(first, root, AuthGrpc.getRoleRevokePermissionMethod(), revoke),
+                "permission is not granted");
+        Answer<PutResponse> old = callAs(first, user, KVGrpc.getPutMethod(), PUT);
         assertThat(old)
                 .isEqualTo(
                         refusal("INVALID_ARGUMENT", "etcdserver: revision of auth store is old"));
         Answer<PutResponse> renewed =
-                first.client().callAs(login(first, "user"), KVGrpc.getPutMethod(), PUT);
+                callAs(first, login(first, "user"), KVGrpc.getPutMethod(), PUT);
         assertThat(renewed)
                 .isEqualTo(refusal("PERMISSION_DENIED", "etcdserver: permission denied"));
     }
@@ -161,28 +168,38 @@ class AccessTest {
         var client = member.client();
         for (String name : List.of("root", "user")) {
             var user = AuthUserAddRequest.newBuilder().setName(name).setPassword("secret");
-            client.call(AuthGrpc.getUserAddMethod(), user.build()).orFail();
+            assertDone(client.settle(AuthGrpc.getUserAddMethod(), user.build()), "already exists");
         }
         var role = AuthRoleAddRequest.newBuilder().setName("role").build();
-        client.call(AuthGrpc.getRoleAddMethod(), role).orFail();
+        assertDone(client.settle(AuthGrpc.getRoleAddMethod(), role), "already exists");
         var permission = Permission.newBuilder().setPermType(Permission.Type.READWRITE).setKey(KEY);
         var permit =
                 AuthRoleGrantPermissionRequest.newBuilder().setName("role").setPerm(permission);
-        client.call(AuthGrpc.getRoleGrantPermissionMethod(), permit.build()).orFail();
+        client.settle(AuthGrpc.getRoleGrantPermissionMethod(), permit.build()).orFail();
         grant(member, "user", "role");
         grant(member, "root", "root");
         var enable = AuthEnableRequest.getDefaultInstance();
-        client.call(AuthGrpc.getAuthEnableMethod(), enable).orFail();
+        assertDone(client.settle(AuthGrpc.getAuthEnableMethod(), enable), "permission denied");
+    }
+
+    /// @param repeated the refusal of a request whose first answer was lost with a leader
+    private static void assertDone(Answer<?> answer, String repeated) {
+        assertThat(answer).matches(each -> each.isGiven() || each.says(repeated));
+    }
+
+    private static <Q, A> Answer<A> callAs(
+            Member member, String token, MethodDescriptor<Q, A> method, Q request) {
+        return Answer.settled(() -> member.client().callAs(token, method, request));
     }
 
     private static void grant(Member member, String user, String role) {
         var grant = AuthUserGrantRoleRequest.newBuilder().setUser(user).setRole(role).build();
-        member.client().call(AuthGrpc.getUserGrantRoleMethod(), grant).orFail();
+        member.client().settle(AuthGrpc.getUserGrantRoleMethod(), grant).orFail();
     }
 
     private static String login(Member member, String name) {
         var login = AuthenticateRequest.newBuilder().setName(name).setPassword("secret").build();
-        return member.client().call(AuthGrpc.getAuthenticateMethod(), login).orFail().getToken();
+        return member.client().settle(AuthGrpc.getAuthenticateMethod(), login).orFail().getToken();
     }
 
     /// When a signed token ends, in seconds since 1970.

@@ -3,7 +3,6 @@ package io.leme.store.conformance.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.fixtures.Eventually;
-import io.leme.fixtures.LongTests;
 import io.leme.store.apply.Applier;
 import io.leme.store.apply.ApplyObserver;
 import io.leme.store.base.KeyInterval;
@@ -38,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Under load and with killed leaders, a restore gives what the cluster had at that moment.
 @Tag("process")
+@Tag("cluster")
 final class PointInTimeTest {
     private static final int MOMENTS = 20;
     private static final Set<Integer> KILLS = Set.of(6, 13);
@@ -54,7 +54,6 @@ final class PointInTimeTest {
 
     @Test
     void restoresToRandomMomentsGiveTheKeysOfEach() throws IOException {
-        LongTests.require();
         folder = ArchiveFolder.in(directory);
         var plan =
                 ClusterPlan.of(Program.LEME, 3)
@@ -63,9 +62,8 @@ final class PointInTimeTest {
                                 folder.keysFlag(),
                                 "--archive-base-interval=4s",
                                 // A leader that had got a copy of the state would leave a gap.
-                                "--snapshot-catchup-entries=1000000",
-                                "--heartbeat-interval=100",
-                                "--election-timeout=1000");
+                                "--snapshot-catchup-entries=1000000")
+                        .withShortTimers();
         try (var cluster = Cluster.start(plan, "point-in-time")) {
             folder.awaitHead(1);
             try (var load = new MixedLoad(cluster.members(), random)) {

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A state is saved, looked at, and begins a new cluster.
 @Tag("process")
+@Tag("cluster")
 class SnapshotTest {
     private static final Duration BOUND = Duration.ofMinutes(2);
     private static final int BUMP = 1_000;

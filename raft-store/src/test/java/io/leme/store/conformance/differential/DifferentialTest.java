@@ -14,15 +14,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// The same requests to etcd and to the store.
 ///
-/// - `leme.conformance.seeds`: seeds, one run each; `1` unless given
-/// - `leme.conformance.steps`: steps of a run; 8000 unless given
+/// - `leme.conformance.seeds`: seeds, one run each; `1,2` unless given
+/// - `leme.conformance.steps`: steps of a run; 12000 unless given
 @Tag("process")
 @Timeout(value = 2, unit = TimeUnit.HOURS)
 class DifferentialTest {
-    private static final String DEFAULT_STEPS = "8000";
+    private static final String DEFAULT_STEPS = "12000";
 
     static LongStream seeds() {
-        return Arrays.stream(System.getProperty("leme.conformance.seeds", "1").split(","))
+        return Arrays.stream(System.getProperty("leme.conformance.seeds", "1,2").split(","))
                 .mapToLong(Long::parseLong);
     }
 

@@ -18,6 +18,6 @@ final class Alarms {
                         .setMemberID(member.status().orFail().getHeader().getMemberId())
                         .setAlarm(AlarmType.NOSPACE)
                         .build();
-        member.client().call(MaintenanceGrpc.getAlarmMethod(), request).orFail();
+        member.client().settle(MaintenanceGrpc.getAlarmMethod(), request).orFail();
     }
 }

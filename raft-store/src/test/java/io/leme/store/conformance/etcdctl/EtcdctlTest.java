@@ -2,11 +2,11 @@ package io.leme.store.conformance.etcdctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.fixtures.LongTests;
 import io.leme.fixtures.Programs;
 import io.leme.store.conformance.differential.Difference;
 import io.leme.store.conformance.differential.KnownDifferences;
 import io.leme.store.conformance.process.Cluster;
+import io.leme.store.conformance.process.Member;
 import io.leme.store.conformance.process.Program;
 import io.leme.store.conformance.process.Transport;
 import java.nio.file.Files;
@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("process")
+@Tag("cluster")
 class EtcdctlTest {
     private final KnownDifferences known = KnownDifferences.load("etcdctl/known-differences.txt");
 
@@ -40,19 +41,19 @@ class EtcdctlTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("settings")
     void printsTheSameForEtcdAndTheStore(Setting setting) throws Exception {
-        if (setting.guarded()) {
-            LongTests.require();
-        }
         Transport transport = setting.transport(directory);
         String title = setting.toString().replaceAll("\\W+", "-");
-        try (var etcd = Cluster.start(setting.plan(Program.ETCD, transport), "ctl-" + title);
+        try (var etcd = Cluster.prepare(setting.plan(Program.ETCD, transport), "ctl-" + title);
                 var leme =
-                        Cluster.start(
+                        Cluster.prepare(
                                 setting.plan(Program.subject(), transport),
                                 "ctl-subject-" + title);
                 var expected = shell(etcd, transport, "etcd");
                 var actual = shell(leme, transport, "leme");
                 var executor = Executors.newVirtualThreadPerTaskExecutor()) {
+            etcd.members().forEach(Member::start);
+            leme.startAll();
+            etcd.members().forEach(Member::awaitReady);
             Alarms.raise(etcd.member(0));
             Alarms.raise(leme.member(0));
             if (setting.guarded()) {

@@ -24,7 +24,11 @@ final class Shell implements AutoCloseable {
     private static final List<String> PATIENT =
             List.of("etcdctl", "--dial-timeout=60s", "--command-timeout=60s");
     private static final List<String> NOT_YET =
-            List.of("unhealthy cluster", "leader transfer took too long");
+            List.of(
+                    "unhealthy cluster",
+                    "leader transfer took too long",
+                    "etcdserver: not leader",
+                    "etcdserver: leader changed");
     private static final Pattern NAMED =
             Pattern.compile(
                     "lease ([0-9a-f]+) granted|Member +([0-9a-f]+) added|\"revision\":([0-9]+)");
@@ -83,7 +87,7 @@ final class Shell implements AutoCloseable {
     }
 
     /// A cluster that has just changed, or has too little time, may not be ready for the next
-    /// change.
+    /// change, and its leader may be another one by now. Such a command has had no effect.
     private Printed finish(List<String> words, String input) {
         Printed printed = start(words, input, true).end(BOUND);
         for (int i = 0;

@@ -13,14 +13,16 @@ import org.junit.jupiter.api.Test;
 
 /// A member that comes back with nothing.
 @Tag("process")
+@Tag("cluster")
 class CatchUpTest {
-    private static final int WRITES = 100;
+    private static final int WRITES = 500;
     private static final Duration BOUND = Duration.ofMinutes(2);
 
     /// It does not begin as if it were new, but joins if it is told to.
     @Test
     void aMemberThatLostItsDirectoryIsFilledAgainAndCountsInTheQuorum() {
-        try (var cluster = Cluster.start(ClusterPlan.of(Program.subject(), 3), "emptied")) {
+        try (var cluster =
+                Cluster.start(ClusterPlan.of(Program.subject(), 3).withShortTimers(), "emptied")) {
             Member emptied = cluster.others(cluster.awaitLeader()).getFirst();
             try (var writers = new Writers(cluster.others(emptied))) {
                 writers.awaitWrites(WRITES);
@@ -39,7 +41,7 @@ class CatchUpTest {
 
                 cluster.others(emptied).getFirst().kill();
                 cluster.awaitLeaderAmong(List.of(filled, cluster.others(emptied).getLast()));
-                Puts.put(filled, "quorum", "of two", BOUND).orFail();
+                Puts.put(filled, "quorum", "of two");
             }
         }
     }

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /// One member tells the traffic of all.
 @Tag("process")
+@Tag("cluster")
 class ClusterTopTest {
     @Test
     void theTrafficOfAllMembersIsAddedAndASilentOneIsNamed() {

@@ -20,17 +20,21 @@ import io.leme.wire.rpc.PutRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A cluster that grows from one member to three and shrinks back while it is written to.
 @Tag("process")
+@Tag("cluster")
 class GrowthTest {
     private static final Duration BOUND = Duration.ofMinutes(2);
 
-    private final Cluster places = Cluster.prepare(ClusterPlan.of(Program.subject(), 3), "growth");
+    private final Cluster places =
+            Cluster.prepare(ClusterPlan.of(Program.subject(), 3).withShortTimers(), "growth");
     private final List<Member> started = new ArrayList<>();
     private final AtomicInteger written = new AtomicInteger();
 
@@ -68,7 +72,8 @@ class GrowthTest {
 
     @Test
     void aMemberThatWasDownDuringItsRemovalEndsAtItsNextStart() {
-        try (Cluster cluster = Cluster.start(ClusterPlan.of(Program.subject(), 3), "removed")) {
+        try (Cluster cluster =
+                Cluster.start(ClusterPlan.of(Program.subject(), 3).withShortTimers(), "removed")) {
             Member leader = cluster.awaitLeader();
             Member removed = cluster.others(leader).getFirst();
             long id = id(removed);
@@ -97,7 +102,7 @@ class GrowthTest {
     private Member startedAgainAlone(Member member) {
         member.terminate();
         member.awaitEnd(BOUND);
-        var settings = member.settings();
+        var settings = places.member(2).settings();
         String itself = settings.name() + "=" + settings.advertisedPeerUrl();
         Member again =
                 new Member(
@@ -119,14 +124,19 @@ class GrowthTest {
                     var answer =
                             asked.client().call(ClusterGrpc.getMemberAddMethod(), request.build());
                     return answer.isGiven()
-                            ? java.util.Optional.of(answer.orFail().getMember().getID())
-                            : java.util.Optional.empty();
+                            ? Optional.of(answer.orFail().getMember().getID())
+                            : listed(asked)
+                                    .filter(each -> each.getPeerURLsList().contains(url))
+                                    .map(each -> each.getID())
+                                    .findFirst();
                 });
     }
 
     private static boolean promote(Member asked, long id) {
         var request = MemberPromoteRequest.newBuilder().setID(id).build();
-        return asked.client().call(ClusterGrpc.getMemberPromoteMethod(), request).isGiven();
+        var answer = asked.client().call(ClusterGrpc.getMemberPromoteMethod(), request);
+        return answer.isGiven()
+                || listed(asked).anyMatch(each -> each.getID() == id && !each.getIsLearner());
     }
 
     private static void remove(Member asked, long id) {
@@ -134,7 +144,10 @@ class GrowthTest {
         Eventually.eventually(
                 BOUND,
                 "a member is removed",
-                () -> asked.client().call(ClusterGrpc.getMemberRemoveMethod(), request).isGiven());
+                () -> {
+                    var answer = asked.client().call(ClusterGrpc.getMemberRemoveMethod(), request);
+                    return answer.isGiven() || answer.says("member not found");
+                });
     }
 
     private static long id(Member member) {
@@ -142,15 +155,18 @@ class GrowthTest {
     }
 
     private static List<String> names(Member asked) {
+        return listed(asked).map(member -> member.getName()).toList();
+    }
+
+    /// Tells whether a change has taken effect whose answer was lost with a leader.
+    private static Stream<io.leme.wire.rpc.Member> listed(Member asked) {
         var request = MemberListRequest.newBuilder().setLinearizable(true).build();
         return asked
                 .client()
-                .call(ClusterGrpc.getMemberListMethod(), request)
+                .settle(ClusterGrpc.getMemberListMethod(), request)
                 .orFail()
                 .getMembersList()
-                .stream()
-                .map(member -> member.getName())
-                .toList();
+                .stream();
     }
 
     /// Each put is acknowledged, in the end.

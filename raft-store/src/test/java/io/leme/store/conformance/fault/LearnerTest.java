@@ -27,6 +27,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// A learner fetches a large state, gets its vote and at last the leadership.
 @Tag("process")
+@Tag("cluster")
 @EnabledIfSystemProperty(
         named = "leme.learner",
         matches = "\\d+",

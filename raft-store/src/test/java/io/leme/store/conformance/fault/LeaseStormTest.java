@@ -11,8 +11,6 @@ import io.leme.store.conformance.process.Program;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.LeaseGrantRequest;
 import io.leme.wire.rpc.LeaseGrpc;
-import io.leme.wire.rpc.MaintenanceGrpc;
-import io.leme.wire.rpc.MoveLeaderRequest;
 import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.TxnRequest;
@@ -27,6 +25,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 /// Very many leases end in the same second. A new leader gives every lease its full time again, so
 /// that all of them begin anew together when the leadership moves.
 @Tag("process")
+@Tag("cluster")
 @EnabledIfSystemProperty(
         named = "leme.leases",
         matches = "\\d+",
@@ -51,8 +50,7 @@ class LeaseStormTest {
             Member leader = cluster.awaitLeader();
             grant(leader);
             attach(leader);
-            Member next = cluster.others(leader).getFirst();
-            move(leader, next);
+            Member next = Members.moveLeader(cluster);
             Member asked = cluster.others(next).getFirst();
 
             Eventually.eventually(BOUND, "the first leases end", () -> count(asked) < LEASES);
@@ -90,12 +88,6 @@ class LeaseStormTest {
             }
             member.client().call(KVGrpc.getTxnMethod(), txn.build()).orFail();
         }
-    }
-
-    private static void move(Member leader, Member next) {
-        long target = next.status().orFail().getHeader().getMemberId();
-        var request = MoveLeaderRequest.newBuilder().setTargetID(target).build();
-        leader.client().call(MaintenanceGrpc.getMoveLeaderMethod(), request).orFail();
     }
 
     /// How many puts were answered, one after the other, while there were leases that had yet to

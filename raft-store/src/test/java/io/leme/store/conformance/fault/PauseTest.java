@@ -19,22 +19,29 @@ import org.junit.jupiter.api.Test;
 /// Pauses processes for several election timeouts, as a debugger, a suspended virtual machine or a
 /// lack of processor time does. A leader stays leader unless another member was elected.
 @Tag("process")
+@Tag("cluster")
 class PauseTest {
-    /// The election timeout of these members is 3 s.
+    /// The election timeout of the shared cluster is 3 s.
     private static final Duration PAUSE = Duration.ofMillis(7500);
+
+    /// As many election timeouts of the single member.
+    private static final Duration SHORT_PAUSE = Duration.ofMillis(1250);
 
     private static final Duration ONE_PUT = Duration.ofMinutes(1);
 
     @Test
     void aSingleMemberStaysLeaderAndKeepsItsLeases() {
-        try (var cluster = Cluster.start(ClusterPlan.of(Program.subject(), 1), "pause-puts")) {
+        var plan =
+                ClusterPlan.of(Program.subject(), 1)
+                        .withFlags("--heartbeat-interval=50", "--election-timeout=500");
+        try (var cluster = Cluster.start(plan, "pause-puts")) {
             Member member = cluster.awaitLeader();
             long term = term(member);
             long lease = grant(member, 600);
             try (var writers = new Writers(List.of(member))) {
                 for (int time = 0; time < 2; time++) {
                     writers.awaitWrites(50);
-                    pause(List.of(member));
+                    pause(List.of(member), SHORT_PAUSE);
                 }
                 writers.awaitWrites(50);
             }
@@ -49,7 +56,7 @@ class PauseTest {
         Cluster cluster = SharedCluster.of(Program.subject());
         Member leader = cluster.awaitLeader();
         long term = term(leader);
-        pause(cluster.members());
+        pause(cluster.members(), PAUSE);
         for (Member member : cluster.members()) {
             assertThat(Puts.put(member, "after", "all", ONE_PUT).isGiven()).isTrue();
         }
@@ -62,15 +69,15 @@ class PauseTest {
         Member leader = cluster.awaitLeader();
         long term = term(leader);
         Member follower = cluster.others(leader).getFirst();
-        pause(List.of(follower));
+        pause(List.of(follower), PAUSE);
         assertThat(Puts.put(follower, "after", "one", ONE_PUT).isGiven()).isTrue();
         assertThat(term(leader)).isEqualTo(term);
     }
 
-    private static void pause(List<Member> members) {
+    private static void pause(List<Member> members, Duration length) {
         members.forEach(Member::pause);
         try {
-            LockSupport.parkNanos(PAUSE.toNanos());
+            LockSupport.parkNanos(length.toNanos());
         } finally {
             members.forEach(Member::resume);
         }

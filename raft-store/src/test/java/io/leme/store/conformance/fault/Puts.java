@@ -23,8 +23,13 @@ final class Puts {
         return member.client().call(KVGrpc.getPutMethod(), request, deadline);
     }
 
-    static Answer<RangeResponse> get(Member member, String key, Duration deadline) {
+    /// Puts, and again if the leader changes meanwhile.
+    static void put(Member member, String key, String value) {
+        Answer.settled(() -> put(member, key, value, Duration.ofMinutes(1))).orFail();
+    }
+
+    static RangeResponse get(Member member, String key) {
         var request = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build();
-        return member.client().call(KVGrpc.getRangeMethod(), request, deadline);
+        return member.client().settle(KVGrpc.getRangeMethod(), request).orFail();
     }
 }

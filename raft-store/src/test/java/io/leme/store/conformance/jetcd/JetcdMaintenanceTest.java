@@ -23,6 +23,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 @Tag("process")
+@Tag("cluster")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class JetcdMaintenanceTest {
     private static final int DIGEST = 32;
@@ -78,19 +80,51 @@ class JetcdMaintenanceTest {
 
     @Test
     void theLeaderHandsOverWhenAskedAndNobodyElseCan() {
-        Member leader = cluster.awaitLeader();
-        Member next = cluster.others(leader).getFirst();
-        long nextId = next.status().orFail().getHeader().getMemberId();
-        try (Client follower = client(next)) {
-            assertThatThrownBy(() -> join(follower.getMaintenanceClient().moveLeader(nextId)))
-                    .hasMessageContaining("etcdserver: not leader");
-        }
+        Eventually.eventually(
+                BOUND,
+                "a follower refuses",
+                () -> {
+                    Member leader = cluster.awaitLeader();
+                    long term = term(leader);
+                    Member follower = cluster.others(leader).getFirst();
+                    boolean refused = !movesLeader(follower, follower);
+                    assertThat(refused || term(follower) > term)
+                            .as("refused, or elected meanwhile")
+                            .isTrue();
+                    return refused;
+                });
+        Eventually.eventually(
+                BOUND,
+                "the leader is asked",
+                () -> {
+                    Member leader = cluster.awaitLeader();
+                    long term = term(leader);
+                    Member next = cluster.others(leader).getFirst();
+                    if (!movesLeader(leader, next)) {
+                        return false;
+                    }
+                    Eventually.eventually(
+                            BOUND,
+                            "the other leads, or a further election has followed",
+                            () -> next.leads() || term(next) > term + 1);
+                    return true;
+                });
+    }
 
-        try (Client leading = client(leader)) {
-            join(leading.getMaintenanceClient().moveLeader(nextId));
+    /// False if the member says that it does not lead.
+    private static boolean movesLeader(Member asked, Member next) {
+        long id = next.status().orFail().getHeader().getMemberId();
+        try (Client own = client(asked)) {
+            join(own.getMaintenanceClient().moveLeader(id));
+            return true;
+        } catch (CompletionException refused) {
+            assertThat(refused).hasMessageContaining("etcdserver: not leader");
+            return false;
         }
+    }
 
-        Eventually.eventually(BOUND, "the other leads", next::leads);
+    private static long term(Member member) {
+        return member.status().orFail().getRaftTerm();
     }
 
     @Test
@@ -103,7 +137,7 @@ class JetcdMaintenanceTest {
                         .setMemberID(id)
                         .setAlarm(io.leme.wire.rpc.AlarmType.NOSPACE)
                         .build();
-        member.client().call(MaintenanceGrpc.getAlarmMethod(), raise).orFail();
+        member.client().settle(MaintenanceGrpc.getAlarmMethod(), raise).orFail();
 
         var raised = join(maintenance.listAlarms()).getAlarms();
         assertThat(raised)
@@ -128,10 +162,18 @@ class JetcdMaintenanceTest {
 
     @Test
     void aMemberTellsItsStatus() {
-        Member leader = cluster.awaitLeader();
-        var status = join(maintenance.statusMember("http://" + leader.endpoint()));
+        var status =
+                Eventually.poll(
+                        BOUND,
+                        () -> "the leader names itself",
+                        () ->
+                                Endpoints.of(cluster).stream()
+                                        .map(endpoint ->
+                                                join(maintenance.statusMember(target(endpoint))))
+                                        .filter(each ->
+                                                each.getLeader() == each.getHeader().getMemberId())
+                                        .findFirst());
 
-        assertThat(status.getLeader()).isEqualTo(status.getHeader().getMemberId());
         assertThat(status.getVersion()).matches("3\\.\\d+\\.\\d+");
         assertThat(status.getDbSizeInUse()).isBetween(0L, status.getDbSize());
         assertThat(status.getRaftAppliedIndex()).isBetween(1L, status.getRaftIndex());

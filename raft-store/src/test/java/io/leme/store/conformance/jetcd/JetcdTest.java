@@ -1,9 +1,8 @@
 package io.leme.store.conformance.jetcd;
 
 import io.leme.store.conformance.process.Cluster;
-import io.leme.store.conformance.process.ClusterPlan;
 import io.leme.store.conformance.process.Program;
-import org.junit.jupiter.api.AfterAll;
+import io.leme.store.conformance.process.SharedCluster;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -11,20 +10,14 @@ import org.junit.jupiter.api.TestInstance;
 
 /// What jetcd can do, with three members that live through all of it.
 @Tag("process")
+@Tag("cluster")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class JetcdTest {
     private Cluster cluster;
 
     @BeforeAll
     void start() {
-        cluster =
-                Cluster.start(
-                        ClusterPlan.of(Program.subject(), 3).withFlags("--bcrypt-cost=4"), "jetcd");
-    }
-
-    @AfterAll
-    void stop() {
-        cluster.close();
+        cluster = SharedCluster.of(Program.subject());
     }
 
     @Nested

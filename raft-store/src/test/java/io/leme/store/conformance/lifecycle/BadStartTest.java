@@ -10,6 +10,7 @@ import io.leme.store.conformance.process.Keys;
 import io.leme.store.conformance.process.Member;
 import io.leme.store.conformance.process.MemberSettings;
 import io.leme.store.conformance.process.Program;
+import io.leme.store.conformance.process.SharedCluster;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.PutRequest;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /// Starts that must not succeed, and two that must although flags or the disk say otherwise.
 @Tag("process")
+@Tag("cluster")
 class BadStartTest {
     private static final Duration REFUSED = Duration.ofMinutes(2);
     private static final int PUTS = 50;
@@ -52,39 +54,40 @@ class BadStartTest {
 
     @Test
     void theDirectoryOfAnotherMemberIsRefused() {
-        try (var cluster = Cluster.start(ClusterPlan.of(Program.LEME, 3), "wrong-member")) {
-            Member a = cluster.member(0);
-            Member b = cluster.member(1);
-            a.kill();
-            b.kill();
-            String said =
-                    refusal(
-                            b.settings().withDirectory(a.settings().directory()),
-                            "directory of another member");
+        Cluster cluster = SharedCluster.of(Program.LEME);
+        Member a = cluster.others(cluster.awaitLeader()).getFirst();
+        Member b = cluster.others(a).getFirst();
+        a.kill();
+        var freePorts =
+                List.of(
+                        "--listen-client-urls=http://127.0.0.1:0",
+                        "--listen-peer-urls=http://127.0.0.1:0");
+        String said =
+                refusal(
+                        b.settings().withFlags(freePorts).withDirectory(a.settings().directory()),
+                        "directory of another member");
 
-            assertThat(said).contains(a.settings().directory().toString());
-        }
+        assertThat(said).contains(a.settings().directory() + " holds data of member");
     }
 
     @Test
     void aFounderStaysWhoItIsWhateverItsFirstFlagsSayLater() {
-        try (var cluster = Cluster.start(ClusterPlan.of(Program.LEME, 3), "other-flags")) {
-            Member member = cluster.others(cluster.awaitLeader()).getFirst();
-            member.kill();
-            write(cluster.awaitLeaderAmong(cluster.others(member)), "key-");
-            var settings =
-                    member.settings()
-                            .withFlags(
-                                    List.of(
-                                            "--initial-cluster-token=another",
-                                            "--initial-cluster-state=existing"));
+        Cluster cluster = SharedCluster.of(Program.LEME);
+        Member member = cluster.others(cluster.awaitLeader()).getFirst();
+        member.kill();
+        write(cluster.awaitLeaderAmong(cluster.others(member)), "key-");
+        var settings =
+                member.settings()
+                        .withFlags(
+                                List.of(
+                                        "--initial-cluster-token=another",
+                                        "--initial-cluster-state=existing"));
 
-            try (var again = new Member(Program.LEME, settings)) {
-                again.start();
-                again.awaitReady();
+        try (var again = new Member(Program.LEME, settings)) {
+            again.start();
+            again.awaitReady();
 
-                assertThat(Keys.count(again, "key-")).isEqualTo(PUTS);
-            }
+            assertThat(Keys.count(again, "key-")).isEqualTo(PUTS);
         }
     }
 
@@ -111,18 +114,17 @@ class BadStartTest {
 
     @Test
     void aTornTailOfTheLogIsRepairedAndFilledAgainByTheOthers() {
-        try (var cluster = Cluster.start(ClusterPlan.of(Program.LEME, 3), "torn")) {
-            for (int bytes : TORN_BYTES) {
-                Member torn = cluster.others(cluster.awaitLeader()).getFirst();
-                String keys = bytes + "-bytes-";
-                write(cluster.awaitLeader(), keys);
-                torn.kill();
-                LogFiles.tearTail(torn, bytes);
-                torn.start();
-                torn.awaitReady();
+        Cluster cluster = SharedCluster.of(Program.LEME);
+        for (int bytes : TORN_BYTES) {
+            Member torn = cluster.others(cluster.awaitLeader()).getFirst();
+            String keys = bytes + "-bytes-";
+            write(cluster.awaitLeader(), keys);
+            torn.kill();
+            LogFiles.tearTail(torn, bytes);
+            torn.start();
+            torn.awaitReady();
 
-                assertThat(Keys.count(torn, keys)).isEqualTo(PUTS);
-            }
+            assertThat(Keys.count(torn, keys)).isEqualTo(PUTS);
         }
     }
 
@@ -142,6 +144,7 @@ class BadStartTest {
     /// Starts a member that must refuse, and returns what it said.
     private static String refusal(MemberSettings settings, String title) {
         var own = settings.withLog(settings.log().resolveSibling(title.replace(' ', '-') + ".log"));
+        Cluster.remove(own.log());
         try (var member = new Member(Program.LEME, own)) {
             member.start();
             int code = member.awaitEnd(REFUSED);

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
@@ -18,6 +19,7 @@ final class LogFiles {
         Path segment = newestSegment(member);
         byte[] content = read(segment);
         int end = lastWritten(content);
+        content = Arrays.copyOf(content, Math.max(content.length, end + bytes));
         for (int i = end; i < end + bytes; i++) {
             content[i] = (byte) 0x5a;
         }

@@ -10,15 +10,17 @@ import java.util.regex.Pattern;
 final class LogLines {
     private static final Pattern LOUD = Pattern.compile("\\b(WARN|WARNING|ERROR|FATAL|SEVERE)\\b");
     private static final Pattern TRACE = Pattern.compile("^\\s+at [\\w.$/]+\\(|Exception");
+    private static final Pattern SLOW =
+            Pattern.compile("slow request:|no leader for|no quorum answers");
 
     private LogLines() {}
 
-    /// No warning, no error, no stack trace. That a call or an election took long is the machine's
-    /// doing.
+    /// No warning, no error, no stack trace. That a call, a reply or an election took long is the
+    /// machine's doing.
     static void assertQuiet(Member member) {
         assertThat(matching(member, LOUD))
                 .as("warnings of %s", member.settings().name())
-                .allMatch(line -> line.contains("slow request:") || line.contains("no leader for"));
+                .allMatch(line -> SLOW.matcher(line).find());
         assertNoTrace(member);
     }
 

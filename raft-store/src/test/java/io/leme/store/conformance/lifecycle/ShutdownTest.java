@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("process")
+@Tag("cluster")
 class ShutdownTest {
     private static final Duration BOUND = Duration.ofMinutes(2);
     private static final int PUTS = 30;
@@ -29,7 +30,8 @@ class ShutdownTest {
     @ParameterizedTest(name = "{0} members")
     @ValueSource(ints = {1, 3})
     void aMemberStartsQuietlyEndsOnSigtermAndLosesNothing(int size) {
-        try (var cluster = Cluster.start(ClusterPlan.of(Program.LEME, size), "shutdown-" + size)) {
+        var plan = ClusterPlan.of(Program.LEME, size).withShortTimers();
+        try (var cluster = Cluster.start(plan, "shutdown-" + size)) {
             for (int i = 0; i < PUTS; i++) {
                 put(cluster.member(i % size), "key-" + i);
             }

@@ -1,6 +1,11 @@
 package io.leme.store.conformance.process;
 
 import io.grpc.Status;
+import io.leme.fixtures.Eventually;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 /// What a call came back with: a message, or a code and a text.
 public sealed interface Answer<A> {
@@ -22,5 +27,25 @@ public sealed interface Answer<A> {
     /// Whether a message came back.
     default boolean isGiven() {
         return this instanceof Given<A>;
+    }
+
+    /// Whether the call was refused with this in its text.
+    default boolean says(String part) {
+        return this instanceof Refused<A> refused && refused.text().contains(part);
+    }
+
+    /// The first answer of a call that is not `UNAVAILABLE`.
+    static <A> Answer<A> settled(Supplier<Answer<A>> call) {
+        var last = new AtomicReference<Answer<A>>();
+        return Eventually.poll(
+                Duration.ofMinutes(2),
+                () -> "another answer than " + last,
+                () -> {
+                    last.set(call.get());
+                    return last.get() instanceof Refused<A> refused
+                                    && refused.code() == Status.Code.UNAVAILABLE
+                            ? Optional.empty()
+                            : Optional.of(last.get());
+                });
     }
 }

@@ -21,7 +21,8 @@ final class AotTraining {
     private AotTraining() {}
 
     private static void run(List<String> output) {
-        try (Cluster places = Cluster.prepare(ClusterPlan.of(Program.LEME, 2), "aot");
+        try (Cluster places =
+                        Cluster.prepare(ClusterPlan.of(Program.LEME, 2).withShortTimers(), "aot");
                 Member trained =
                         new Member(
                                 Program.LEME,

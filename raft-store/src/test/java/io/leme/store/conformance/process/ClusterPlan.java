@@ -1,6 +1,7 @@
 package io.leme.store.conformance.process;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /// What kind of cluster a test wants.
 ///
@@ -24,7 +25,14 @@ public record ClusterPlan(Program program, int size, Transport transport, List<S
 
     /// The same with more flags.
     public ClusterPlan withFlags(String... more) {
-        return new ClusterPlan(program, size, transport, List.of(more));
+        return new ClusterPlan(
+                program, size, transport, Stream.concat(flags.stream(), Stream.of(more)).toList());
+    }
+
+    /// The same with etcd's default timers, for tests that wait for elections, and whose calls all
+    /// may be repeated.
+    public ClusterPlan withShortTimers() {
+        return withFlags("--heartbeat-interval=100", "--election-timeout=1000");
     }
 
     /// The same, spoken to in another way.

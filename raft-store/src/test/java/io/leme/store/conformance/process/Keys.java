@@ -18,6 +18,6 @@ public final class Keys {
                         .setRangeEnd(ByteString.copyFromUtf8(end))
                         .setCountOnly(true)
                         .build();
-        return member.client().call(KVGrpc.getRangeMethod(), request).orFail().getCount();
+        return member.client().settle(KVGrpc.getRangeMethod(), request).orFail().getCount();
     }
 }

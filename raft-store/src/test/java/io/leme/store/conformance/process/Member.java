@@ -15,7 +15,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,20 +69,15 @@ public final class Member implements AutoCloseable {
                             Map.of(
                                     "MALLOC_ARENA_MAX",
                                     "2",
-                                    "ROCKSDB_SHAREDLIB_DIR",
-                                    libraries().toString()));
+                                    // RocksDB would start a shell to find this out.
+                                    "ROCKSDB_MUSL_LIBC",
+                                    Boolean.toString(UnpackedRocksDb.IS_MUSL)));
             process = builder.start();
         } catch (IOException failure) {
             throw new UncheckedIOException("cannot start " + settings.name(), failure);
         }
         client.close();
         client = new WireClient(address(), settings.transport());
-    }
-
-    /// Where RocksDB unpacks its library: a killed member leaves it, and a test's folder goes away.
-    private Path libraries() throws IOException {
-        Path log = settings.log().toAbsolutePath();
-        return Files.createDirectories(log.resolveSibling(settings.name() + "-libraries"));
     }
 
     /// Both programs read flags from the environment too; a test's flags are those it names.

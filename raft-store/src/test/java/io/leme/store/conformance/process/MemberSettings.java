@@ -31,7 +31,7 @@ public record MemberSettings(
     private static final List<String> UNHURRIED =
             List.of("--heartbeat-interval=200", "--election-timeout=3000");
 
-    /// The same member with other flags after the usual ones.
+    /// The same member with more flags, which override earlier ones.
     public MemberSettings withFlags(List<String> others) {
         return new MemberSettings(
                 name,
@@ -42,7 +42,7 @@ public record MemberSettings(
                 initialCluster,
                 transport,
                 virtualMachine,
-                List.copyOf(others));
+                Stream.concat(flags.stream(), others.stream()).toList());
     }
 
     /// The same member on another directory.

@@ -36,6 +36,7 @@ public enum Program {
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         words.addAll(HEAP);
         words.addAll(ServerJvm.OPTIONS);
+        words.add("-Djava.library.path=" + UnpackedRocksDb.DIRECTORY);
         words.addAll(virtualMachine);
         words.addAll(AotTraining.CACHE.options());
         words.add(mainClass);

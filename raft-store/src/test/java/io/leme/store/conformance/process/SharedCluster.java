@@ -8,7 +8,7 @@ import java.util.Map;
 
 /// Clusters of three members that the tests of a JVM share, because starting members takes most of
 /// the time of many tests. For tests that leave three members with their data: they may kill and
-/// pause them, but neither replace them nor compact the history.
+/// pause them, but neither replace them nor leave alarms or authentication on.
 public final class SharedCluster {
     private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
     private static final Map<Program, Cluster> STARTED = new EnumMap<>(Program.class);
@@ -21,12 +21,15 @@ public final class SharedCluster {
         cluster.members().stream().filter(Member::running).forEach(Member::resume);
         cluster.startAll();
         var all = DeleteRangeRequest.newBuilder().setKey(ALL).setRangeEnd(ALL).build();
-        cluster.awaitLeader().client().call(KVGrpc.getDeleteRangeMethod(), all).orFail();
+        cluster.member(0).client().settle(KVGrpc.getDeleteRangeMethod(), all).orFail();
         return cluster;
     }
 
     private static Cluster start(Program program) {
-        Cluster cluster = Cluster.start(ClusterPlan.of(program, 3), "shared-" + JvmNumber.get());
+        Cluster cluster =
+                Cluster.start(
+                        ClusterPlan.of(program, 3).withFlags("--bcrypt-cost=4"),
+                        "shared-" + JvmNumber.get());
         Runtime.getRuntime().addShutdownHook(new Thread(cluster::close));
         return cluster;
     }

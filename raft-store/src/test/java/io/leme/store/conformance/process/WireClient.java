@@ -15,7 +15,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/// A gRPC client of one member without any cleverness: no retry, no failover, no interpretation.
+/// A gRPC client of one member without failover or interpretation. Only [#settle] repeats a call.
 public final class WireClient implements AutoCloseable {
     private static final Duration DEADLINE = Duration.ofMinutes(1);
 
@@ -52,6 +52,12 @@ public final class WireClient implements AutoCloseable {
             String text = refused.getStatus().getDescription();
             return new Answer.Refused<>(refused.getStatus().getCode(), text == null ? "" : text);
         }
+    }
+
+    /// Sends a request again while the cluster is unavailable, as it is when its leader changes.
+    /// Only for requests that may take effect twice.
+    public <Q, A> Answer<A> settle(MethodDescriptor<Q, A> method, Q request) {
+        return Answer.settled(() -> call(method, request));
     }
 
     /// One request, one answer, with a token in the metadata.
