@@ -1,5 +1,7 @@
 package io.leme.store.conformance.process;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.protobuf.ByteString;
 import io.leme.fixtures.AotCache;
 import io.leme.fixtures.Eventually;
@@ -35,7 +37,7 @@ final class AotTraining {
             both.forEach(AotTraining::put);
             trained.status();
             trained.terminate();
-            trained.awaitEnd(BOUND);
+            assertThat(trained.awaitEnd(BOUND)).as(trained::logTail).isZero();
         }
     }
 

@@ -37,8 +37,9 @@ public enum Program {
         words.addAll(HEAP);
         words.addAll(ServerJvm.OPTIONS);
         words.add("-Djava.library.path=" + UnpackedRocksDb.DIRECTORY);
-        words.addAll(virtualMachine);
         words.addAll(AotTraining.CACHE.options());
+        // Last, because the training names another class path.
+        words.addAll(virtualMachine);
         words.add(mainClass);
         return words;
     }
