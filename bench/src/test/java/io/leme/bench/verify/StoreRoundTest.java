@@ -19,10 +19,13 @@ import java.util.Set;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Short campaigns on real members, in which each kind of fault happens once.
 @Tag("process")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "reads /proc")
 class StoreRoundTest {
     /// For a machine that other tests keep busy.
     private static final Duration BOUND = Duration.ofMinutes(2);

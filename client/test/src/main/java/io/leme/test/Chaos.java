@@ -58,7 +58,7 @@ final class Chaos {
             return "Injected faults:%n%s".formatted(faults.report());
         }
         long value = seed.getAsLong();
-        return "Chaos with seed %d, which -D%s=%d repeats. Injected faults:%n%s"
+        return "Chaos with seed %s, which -D%s=%s repeats. Injected faults:%n%s"
                 .formatted(value, PROPERTY, value, faults.report());
     }
 

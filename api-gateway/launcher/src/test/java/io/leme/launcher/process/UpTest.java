@@ -25,6 +25,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `leme up` as a process, and `leme env`. [TutorialTest] starts `leme up` again on its data.
@@ -53,6 +55,7 @@ class UpTest {
 
     @Test
     @Tag("process")
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "notifies systemd")
     void oneCommandGivesAStoreAndAGateway() throws Exception {
         Programs.require("kubectl", "etcdctl");
         systemd = NotifySocket.open();

@@ -10,9 +10,12 @@ import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("process")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "reads /proc")
 class GatewayRoundTest {
     @TempDir private Path directory;
 
