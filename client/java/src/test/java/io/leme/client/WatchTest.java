@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Watchers against a server that drops streams, repeats responses, refuses watchers or is down.
@@ -68,6 +69,7 @@ class WatchTest extends WatcherTestBase {
     }
 
     @Test
+    @Tag("slow")
     void aWatcherResumesAfterARestartOfTheServer() throws Exception {
         watch(ALL_A);
         store.put("a", "1");

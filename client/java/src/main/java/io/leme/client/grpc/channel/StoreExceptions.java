@@ -40,11 +40,9 @@ public final class StoreExceptions {
         ErrorReason reason = ErrorReason.ofText(description);
         ErrorCode code = reason == ErrorReason.OTHER ? code(status) : reason.code();
         ErrorFamily family = family(code, reason, description, kind, sent);
+        String hint = family == ErrorFamily.NOT_NOW ? tlsHint(status, endpoint) : "";
         return new StoreException(
-                family,
-                code,
-                text(status, description, endpoint) + tlsHint(status, endpoint),
-                status.getCause());
+                family, code, text(status, description, endpoint) + hint, status.getCause());
     }
 
     private static Stream<Throwable> causes(Status status) {
