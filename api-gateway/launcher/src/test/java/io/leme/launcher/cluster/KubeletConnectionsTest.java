@@ -10,12 +10,14 @@ import java.net.http.HttpResponse;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Requests that the gateway passes to a kubelet or a pod on loopback.
+@Tag("slow")
 class KubeletConnectionsTest extends StreamingFixture {
     @Test
     void aKubeletSeesTheCertificateOfTheGatewayAndNothingOfTheCaller() throws Exception {

@@ -333,6 +333,7 @@ class BadInputTest {
     }
 
     @Test
+    @Tag("slow")
     void noBodyWhateverIsOurFault() {
         List<String> paths =
                 List.of(DEPLOYMENTS, "/api/v1/namespaces/default/services", DEFINITIONS);

@@ -74,6 +74,7 @@ class WriteShortcutsTest {
     private int accepted;
 
     @Test
+    @Tag("slow")
     void customObjectsWhoseSchemaChanges() {
         String member = "{'name':'n#','value':'" + "v".repeat(40) + "','size':1#}";
         ObjectNode boat =

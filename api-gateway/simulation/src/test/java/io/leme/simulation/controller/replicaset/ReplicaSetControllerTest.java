@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ReplicaSetControllerTest extends ClusterFixture {
@@ -189,6 +190,7 @@ class ReplicaSetControllerTest extends ClusterFixture {
     }
 
     @Test
+    @Tag("slow")
     void aLargeSetIsFilledInSeveralSyncsAndCollectsChanges() {
         List<Integer> reported = new CopyOnWriteArrayList<>();
         intercept(request -> {
