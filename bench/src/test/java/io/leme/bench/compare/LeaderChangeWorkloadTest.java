@@ -8,27 +8,21 @@ import io.leme.bench.cluster.ServerProgram;
 import io.leme.bench.report.Figure;
 import io.leme.bench.report.Results;
 import io.leme.bench.report.Sample;
-import io.leme.fixtures.LongTests;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the scenarios with few changes of the leader, on three members of Leme.
 @Tag("process")
+@Tag("cluster")
 @Tag("benchmark")
 class LeaderChangeWorkloadTest {
     @TempDir private Path directory;
-
-    @BeforeAll
-    static void isLong() {
-        LongTests.require();
-    }
 
     @Test
     void putsSucceedAfterEachKillOfTheLeader() throws InterruptedException {

@@ -15,12 +15,12 @@ import io.leme.bench.gateway.write.WriteSizes;
 import io.leme.bench.report.Figure;
 import io.leme.bench.report.Results;
 import io.leme.bench.report.Sample;
-import io.leme.fixtures.LongTests;
 import io.netty.handler.codec.http.HttpMethod;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.BeforeAll;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,18 +30,21 @@ import org.junit.jupiter.api.io.TempDir;
 class GatewayRunTest {
     @TempDir private Path directory;
 
-    @BeforeAll
-    static void isLong() {
-        LongTests.require();
-    }
-
-    /// The runs share a server, because its start takes most of the time.
+    /// The runs share a server, because its start takes most of the time. The few writes run beside
+    /// the others, because each run waits five seconds for the end of its namespace.
     @Test
     void everyScenarioIsMeasuredAndARunningServerKeepsNothing() throws Exception {
-        try (ApiServer running = own().open()) {
-            measureEveryScenario(new RunningServer(running.endpoint(), running.processIds()));
+        try (ApiServer running = own().open();
+                var threads = Executors.newSingleThreadExecutor()) {
+            var server = new RunningServer(running.endpoint(), running.processIds());
+            Future<?> writes =
+                    threads.submit(() -> {
+                        measureWrites(server);
+                        return null;
+                    });
             measureWithoutProcesses(new RunningServer(running.endpoint(), List.of()));
-            measureWrites(new RunningServer(running.endpoint(), running.processIds()));
+            measureEveryScenario(server);
+            writes.get();
 
             assertThat(get(running, "/api/v1/namespaces"))
                     .contains("kube-system")

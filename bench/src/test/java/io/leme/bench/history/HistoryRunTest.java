@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.bench.ShortLivedJvm;
-import io.leme.fixtures.LongTests;
 import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,11 +13,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("benchmark")
 class HistoryRunTest {
     @TempDir private Path root;
-
-    @BeforeAll
-    static void isLong() {
-        LongTests.require();
-    }
 
     /// The reads fail if a list lacks pods, or a log changes.
     @Test

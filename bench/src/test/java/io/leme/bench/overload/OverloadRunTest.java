@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.bench.ShortLivedJvm;
 import io.leme.bench.gateway.http.HttpProtocol;
-import io.leme.fixtures.LongTests;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,11 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("process")
 class OverloadRunTest {
     @TempDir private Path directory;
-
-    @BeforeAll
-    static void isLong() {
-        LongTests.require();
-    }
 
     @Test
     void aSmallServerSurvivesEveryOverloadAndServesTheOrdinaryUser() throws Exception {

@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.bench.ShortLivedJvm;
-import io.leme.fixtures.LongTests;
 import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,11 +29,6 @@ class ScaleRunTest {
                     false);
 
     @TempDir private Path directory;
-
-    @BeforeAll
-    static void isLong() {
-        LongTests.require();
-    }
 
     /// One step, because on a busy machine a step may miss the objectives, and end the run.
     @Test

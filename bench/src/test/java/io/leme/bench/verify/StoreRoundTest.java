@@ -6,7 +6,6 @@ import io.leme.bench.ShortLivedJvm;
 import io.leme.bench.verify.cluster.StoreUnderTest;
 import io.leme.bench.verify.fault.FaultKind;
 import io.leme.bench.verify.report.CampaignReport;
-import io.leme.fixtures.LongTests;
 import io.leme.fixtures.Programs;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -25,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Short campaigns on real members, in which each kind of fault happens once.
 @Tag("process")
+@Tag("cluster")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "reads /proc")
 class StoreRoundTest {
     /// For a machine that other tests keep busy.
@@ -60,7 +60,6 @@ class StoreRoundTest {
 
     @Test
     void aSingleMemberKeepsThemOnAFailingDiskAndAfterARestore() throws Exception {
-        LongTests.require();
         Programs.require("strace", "mkfs.ext4");
         Set<FaultKind> kinds = EnumSet.copyOf(NEED_PROGRAMS);
         kinds.add(FaultKind.SNAPSHOT);

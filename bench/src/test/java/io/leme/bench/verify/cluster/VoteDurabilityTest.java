@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("process")
+@Tag("cluster")
 class VoteDurabilityTest {
     private static final Duration BOUND = Duration.ofMinutes(2);
     private static final long TERM = 100;

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("process")
+@Tag("cluster")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "reads /proc")
 class GatewayRoundTest {
     @TempDir private Path directory;
