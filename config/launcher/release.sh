@@ -30,7 +30,7 @@ TEXT
 }
 
 make_release() {
-  local output=$home/target/dist target runtime='' install=no name tree
+  local output=$home/target/dist target runtime='' install=no name
   target=$(platform)
   while (($# > 0)); do
     case $1 in
@@ -57,7 +57,15 @@ make_release() {
   name=leme-$(version)-$target
   mkdir -p "$output"
   output=$(cd "$output" && pwd -P)
-  tree=$output/$name
+  make_tree "$output" "$name" "$target" "$runtime"
+  pack "$output" "$name"
+  say "made $output/$name.tar.xz ($(du -m "$output/$name.tar.xz" | cut -f1) MB)"
+  [[ $install == no ]] || install_release "$output" "$name" "$target"
+}
+
+# make_tree FOLDER NAME PLATFORM RUNTIME: the files of a release. An empty RUNTIME is made of the JDK.
+make_tree() {
+  local output=$1 name=$2 target=$3 runtime=$4 tree=$1/$2
   rm -rf "$tree"
   mkdir -p "$tree/bin" "$tree/lib/launcher" "$tree/lib/native"
   say "packing $name ..."
@@ -73,9 +81,6 @@ make_release() {
   if [[ ${LEME_AOT:-on} != off && $target == "$(platform)" ]]; then
     (make_caches "$tree" "$output")
   fi
-  pack "$output" "$name"
-  say "made $output/$name.tar.xz ($(du -m "$output/$name.tar.xz" | cut -f1) MB)"
-  [[ $install == no ]] || install_release "$output" "$name" "$target"
 }
 
 # check_target PLATFORM RUNTIME: a wrong runtime would only be noticed where it does not start.
