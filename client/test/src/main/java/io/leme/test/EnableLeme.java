@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// }
 /// ```
 ///
-/// Parameters of these types are resolved, and fields of these types are set:
+/// Parameters of these types are resolved, and fields that the test has not set are set:
 /// - `io.fabric8.kubernetes.client.KubernetesClient`
 /// - `io.kubernetes.client.openapi.ApiClient`
 /// - `io.leme.client.LemeClient`, connected to an empty store with etcd's API
@@ -27,7 +27,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 ///
 /// All classes of the JVM with the same [#nodes] and [#options] share one server, which starts when
 /// it is first needed. Each test has a namespace of its own, which is the default one of its
-/// clients. Static fields and `@BeforeAll` methods have that of their class.
+/// clients. Static fields and `@BeforeAll` methods have that of their class. What a test has
+/// created is deleted after it, also if it has finalizers.
+///
+/// A fabric8 client that is built without settings reaches this server, and not the developer's
+/// cluster, unless the system property `leme.defaultClient` is `off`.
 ///
 /// The system property `leme.emulatedVersion`, such as `1.36`, selects an earlier release of
 /// Kubernetes.

@@ -17,13 +17,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /// The requests that prepare tests. They need no client library, because a project may have any.
 final class KubernetesRequests {
+    /// Tells these requests from those of tests in the server's history.
+    static final String USER_AGENT = "leme-test";
+
     private static final String NAMESPACES = "/api/v1/namespaces";
     private static final String DEFINITIONS =
             "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
@@ -31,12 +32,6 @@ final class KubernetesRequests {
     private static final long PAUSE_NANOS = Duration.ofMillis(5).toNanos();
     private static final int NOT_FOUND = 404;
     private static final int CONFLICT = 409;
-
-    /// The server's answer to a definition names what it serves from then on.
-    private static final Pattern PLURAL =
-            Pattern.compile("\"acceptedNames\":\\{[^}]*\"plural\":\"([^\"]+)\"");
-
-    private static final Pattern VERSION = Pattern.compile("\"storedVersions\":\\[\"([^\"]+)\"");
 
     private final URI server;
     private final String token;
@@ -67,10 +62,7 @@ final class KubernetesRequests {
 
     /// Empty if there is no such object.
     Optional<Json> find(String path) {
-        HttpResponse<String> response = send(request(path).GET());
-        return response.statusCode() == NOT_FOUND
-                ? Optional.empty()
-                : Optional.of(answer(response));
+        return answerIfPresent(send(request(path).GET()));
     }
 
     /// @param object as [Json#write] takes it
@@ -85,19 +77,17 @@ final class KubernetesRequests {
 
     /// Does nothing if there is no such object.
     void delete(String path) {
-        HttpResponse<String> response = send(request(path).DELETE());
-        if (response.statusCode() != NOT_FOUND) {
-            answer(response);
-        }
+        answerIfPresent(send(request(path).DELETE()));
     }
 
     /// Sends any request. An answer without a body has no fields.
     Json send(String method, String path, String contentType, String body) {
-        return answer(
-                send(
-                        request(path)
-                                .header("Content-Type", contentType)
-                                .method(method, BodyPublishers.ofString(body))));
+        return answer(send(request(method, path, contentType, body)));
+    }
+
+    /// Empty if there is no such object.
+    Optional<Json> sendIfPresent(String method, String path, String contentType, String body) {
+        return answerIfPresent(send(request(method, path, contentType, body)));
     }
 
     /// Asks until there is a value, for at most a minute.
@@ -117,34 +107,46 @@ final class KubernetesRequests {
         }
     }
 
-    void createNamespace(String name) {
-        create(
-                NAMESPACES,
-                "{\"apiVersion\":\"v1\",\"kind\":\"Namespace\",\"metadata\":{\"name\":\""
-                        + name
-                        + "\"}}");
+    /// Returns the revision of the new namespace; empty if there is one with this name.
+    Optional<String> createNamespace(String name) {
+        String namespace = Json.write(Map.of("metadata", Map.of("name", name)));
+        return Optional.of(create(NAMESPACES, namespace).text("metadata", "resourceVersion"))
+                .filter(revision -> !revision.isEmpty());
     }
 
-    /// Returns without waiting for the answer.
-    void deleteNamespace(String name) {
-        var unused =
-                client.sendAsync(
-                        request(NAMESPACES + "/" + name).DELETE().build(),
-                        BodyHandlers.discarding());
+    /// Whether a custom resource definition exists, and is not being deleted.
+    boolean hasDefinition(String name) {
+        return find(DEFINITIONS + "/" + name)
+                .filter(found -> found.text("metadata", "deletionTimestamp").isEmpty())
+                .isPresent();
     }
 
-    /// Creates a custom resource definition, unless there is one with its name, and returns when
-    /// its resource is served.
+    /// Creates a custom resource definition, unless there is one with its name, and returns that
+    /// name when its resource is served.
     ///
     /// @param definition as YAML or JSON
-    void createDefinition(String definition) {
-        String created = create(DEFINITIONS, definition);
-        if (created.isEmpty()) {
-            return;
-        }
-        String plural = find(PLURAL, created);
-        String group = find(Pattern.compile("\"name\":\"" + plural + "\\.([^\"]+)\""), created);
-        String path = "/apis/" + group + "/" + find(VERSION, created) + "/" + plural;
+    String createDefinition(String definition) {
+        return await(
+                "a definition of this name is still being deleted",
+                () -> {
+                    Json created = create(DEFINITIONS, definition);
+                    if (created.text("kind").equals("Status")) {
+                        return Optional.of(created.text("details", "name"))
+                                .filter(this::hasDefinition);
+                    }
+                    awaitServed(created);
+                    return Optional.of(created.text("metadata", "name"));
+                });
+    }
+
+    private void awaitServed(Json definition) {
+        String path =
+                String.join(
+                        "/",
+                        "/apis",
+                        definition.text("spec", "group"),
+                        definition.items("status", "storedVersions").get(0).text(),
+                        definition.text("spec", "names", "plural"));
         await(
                 path + " is not served",
                 () ->
@@ -152,21 +154,18 @@ final class KubernetesRequests {
                                 .filter(response -> response.statusCode() != NOT_FOUND));
     }
 
-    /// Returns the created object, or an empty text if there is one with its name.
-    private String create(String path, String object) {
-        HttpResponse<String> response =
-                send(
-                        request(path)
-                                // Which also reads JSON.
-                                .header("Content-Type", "application/yaml")
-                                .POST(BodyPublishers.ofString(object)));
-        if (response.statusCode() == CONFLICT) {
-            return "";
-        }
-        if (response.statusCode() / 100 != 2) {
-            throw new IllegalStateException("the API server refuses it: " + response.body());
-        }
-        return response.body();
+    /// Returns the created object, or a `Status` if there is one with its name.
+    ///
+    /// @param object as YAML or JSON
+    private Json create(String path, String object) {
+        HttpResponse<String> response = send(request("POST", path, "application/yaml", object));
+        return response.statusCode() == CONFLICT ? Json.parse(response.body()) : answer(response);
+    }
+
+    private static Optional<Json> answerIfPresent(HttpResponse<String> response) {
+        return response.statusCode() == NOT_FOUND
+                ? Optional.empty()
+                : Optional.of(answer(response));
     }
 
     private static Json answer(HttpResponse<String> response) {
@@ -183,10 +182,17 @@ final class KubernetesRequests {
         return Json.parse(body.isEmpty() ? "{}" : body);
     }
 
+    private HttpRequest.Builder request(String method, String path, String type, String body) {
+        return request(path)
+                .header("Content-Type", type)
+                .method(method, BodyPublishers.ofString(body));
+    }
+
     private HttpRequest.Builder request(String path) {
         return HttpRequest.newBuilder(server.resolve(path))
                 .timeout(TIMEOUT)
                 .header("Authorization", "Bearer " + token)
+                .header("User-Agent", USER_AGENT)
                 .header("Accept", "application/json");
     }
 
@@ -219,13 +225,5 @@ final class KubernetesRequests {
         } catch (GeneralSecurityException | IOException e) {
             throw new IllegalStateException("the certificate in the kubeconfig can't be used", e);
         }
-    }
-
-    private static String find(Pattern pattern, String text) {
-        Matcher matcher = pattern.matcher(text);
-        if (!matcher.find()) {
-            throw new IllegalStateException("no " + pattern + " in " + text);
-        }
-        return matcher.group(1);
     }
 }

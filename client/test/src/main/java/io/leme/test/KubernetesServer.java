@@ -7,10 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,7 +34,10 @@ final class KubernetesServer {
     private final String token;
     private final KubernetesRequests requests;
     private final AtomicInteger namespaces = new AtomicInteger();
-    private final Set<Path> defined = new HashSet<>();
+    private final Leftovers leftovers;
+    private final Map<String, String> creationRevisionsByNamespace = new ConcurrentHashMap<>();
+    private final Map<String, String> namesByDefinition = new HashMap<>();
+    private final Map<String, Path> kubeconfigsByName = new ConcurrentHashMap<>();
 
     private KubernetesServer(Path kubeconfig, String yaml) {
         this.kubeconfig = kubeconfig;
@@ -43,6 +48,7 @@ final class KubernetesServer {
         this.requests =
                 new KubernetesRequests(
                         URI.create(url), Base64.getDecoder().decode(authority), token);
+        this.leftovers = new Leftovers(requests);
     }
 
     static KubernetesServer at(Path kubeconfig) {
@@ -60,6 +66,10 @@ final class KubernetesServer {
     /// Sends requests as the administrator.
     KubernetesRequests requests() {
         return requests;
+    }
+
+    Leftovers leftovers() {
+        return leftovers;
     }
 
     /// The certificate that signs the server's, as PEM in Base64.
@@ -80,7 +90,12 @@ final class KubernetesServer {
                 : writeKubeconfig(namespace, kubeconfigYaml(namespace));
     }
 
+    /// Writes it once, because a client may be reading it.
     Path writeKubeconfig(String name, String content) {
+        return kubeconfigsByName.computeIfAbsent(name, key -> write(name, content));
+    }
+
+    private Path write(String name, String content) {
         try {
             return Files.writeString(kubeconfig.resolveSibling("kubeconfig-" + name), content);
         } catch (IOException e) {
@@ -109,14 +124,20 @@ final class KubernetesServer {
 
     /// Creates a namespace with a new name.
     String createNamespace() {
-        String name = "test-" + namespaces.incrementAndGet();
-        requests.createNamespace(name);
-        return name;
+        while (true) {
+            String name = "test-" + namespaces.incrementAndGet();
+            Optional<String> revision = requests.createNamespace(name);
+            if (revision.isPresent()) {
+                creationRevisionsByNamespace.put(name, revision.get());
+                return name;
+            }
+        }
     }
 
-    /// Deletes a namespace and everything in it, without waiting.
+    /// Deletes a namespace from [#createNamespace], and returns when it is empty.
     void deleteNamespace(String name) {
-        requests.deleteNamespace(name);
+        leftovers.deleteNamespace(
+                name, Objects.requireNonNull(creationRevisionsByNamespace.remove(name)));
     }
 
     /// Replaces the entry of one port in the annotation of a Service.
@@ -144,21 +165,18 @@ final class KubernetesServer {
     }
 
     /// Adds the custom resource definitions of files and folders, and returns when their objects
-    /// can be created. What was added before is left out.
+    /// can be created. What was added before is left out, unless a test has deleted it.
     synchronized void define(List<Path> files) {
-        for (Path file : files) {
-            Path path = file.toAbsolutePath().normalize();
-            if (!defined.contains(path)) {
-                define(path);
-                defined.add(path);
-            }
-        }
+        files.forEach(file -> define(file.toAbsolutePath().normalize()));
     }
 
     private void define(Path path) {
         for (String definition : CustomResourceDefinitions.read(path)) {
             try {
-                requests.createDefinition(definition);
+                String name = namesByDefinition.get(definition);
+                if (name == null || !requests.hasDefinition(name)) {
+                    namesByDefinition.put(definition, requests.createDefinition(definition));
+                }
             } catch (IllegalStateException e) {
                 throw new IllegalStateException(path + ": " + e.getMessage(), e);
             }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// ```
 ///
 /// Its data is in memory. The process ends when it is closed or when this JVM ends, however it
-/// ends.
+/// ends. Until then a fabric8 client that is built without settings reaches it.
 public final class Leme implements AutoCloseable {
     private final KubernetesServer kubernetes;
     private final String namespace;

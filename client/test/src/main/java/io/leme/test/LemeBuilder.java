@@ -46,8 +46,14 @@ public final class LemeBuilder {
         try {
             KubernetesServer kubernetes = servers.kubernetes();
             kubernetes.define(crds);
-            Once<String> store = new Once<>(servers::borrowStore);
-            return new Leme(kubernetes, "default", store::get, servers::close);
+            Once<String> store = new Once<>(() -> servers.borrowStore().endpoints());
+            Runnable endDefault = DefaultClients.directTo(() -> kubernetes.kubeconfig("default"));
+            Runnable end =
+                    () -> {
+                        endDefault.run();
+                        servers.close();
+                    };
+            return new Leme(kubernetes, "default", store::get, end);
         } catch (RuntimeException e) {
             servers.close();
             throw e;

@@ -25,6 +25,8 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
+import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 import org.junit.platform.commons.support.AnnotationSupport;
@@ -38,10 +40,12 @@ public final class LemeExtension
                 AfterEachCallback,
                 AfterAllCallback,
                 ParameterResolver,
+                TestInstancePreConstructCallback,
                 TestTemplateInvocationContextProvider {
     private static final ExtensionContext.Namespace STORE =
             ExtensionContext.Namespace.create(LemeExtension.class);
     private static final String VERSION = "--emulated-version";
+    private static final String PARALLEL = "junit.jupiter.execution.parallel.enabled";
 
     /// The servers of this JVM. They are not in the store of the root context, because Surefire
     /// gives each class a root context of its own if it reuses its forks. Nobody has to close them:
@@ -49,12 +53,33 @@ public final class LemeExtension
     private static final Map<List<String>, LemeServers> SERVERS_BY_OPTIONS =
             new ConcurrentHashMap<>();
 
+    /// Keeps default fabric8 clients from the developer's cluster already, because JUnit runs the
+    /// initializers of static extensions before any callback.
+    public LemeExtension() {
+        DefaultClients.guard();
+    }
+
+    /// Begins the test or the class, because the initializers of its fields may build clients.
+    @Override
+    public void preConstructTestInstance(
+            TestInstanceFactoryContext factory, ExtensionContext context) {
+        if (context.getTestMethod().isPresent()) {
+            scope(context);
+        } else {
+            beforeAll(context);
+        }
+    }
+
     @Override
     public void beforeAll(ExtensionContext context) {
+        if (context.getStore(STORE).get(context.getUniqueId()) != null) {
+            return;
+        }
         Class<?> test = context.getRequiredTestClass();
         prepareResets(context);
         LemeServers servers = servers(context);
         prepare(test, servers);
+        scope(context);
         AnnotationSupport.findAnnotation(test, EnableLeme.class)
                 .map(annotation -> Stream.of(annotation.crds()).map(Path::of).toList())
                 .filter(crds -> !crds.isEmpty())
@@ -219,21 +244,32 @@ public final class LemeExtension
     /// Contexts see the values of their parents, so each needs a key of its own.
     @SuppressWarnings("deprecation") // Its successor does not exist in JUnit 5.
     private static TestScope scope(ExtensionContext context) {
-        return Objects.requireNonNull(
-                context.getStore(STORE)
-                        .getOrComputeIfAbsent(
-                                context.getUniqueId(), id -> newScope(context), TestScope.class));
+        TestScope scope =
+                Objects.requireNonNull(
+                        context.getStore(STORE)
+                                .getOrComputeIfAbsent(
+                                        context.getUniqueId(),
+                                        id -> newScope(context),
+                                        TestScope.class));
+        scope.directDefaultClients(
+                context.getConfigurationParameter(PARALLEL, Boolean::parseBoolean).orElse(false));
+        return scope;
     }
 
     /// The reset comes before anything of a test is made, such as its user.
     private static TestScope newScope(ExtensionContext context) {
         FaultSettings faults = FaultSettings.of(context, annotations(context));
         ResettingServer resetting = resetting(context).orElse(null);
-        if (resetting == null || !isTest(context)) {
-            return new TestScope(servers(context), faults, resetting, () -> {});
+        LemeServers servers = servers(context);
+        boolean ofTest = isTest(context);
+        AutoCloseable end = () -> {};
+        if (resetting == null) {
+            end = servers.begin(context.getUniqueId());
+        } else if (ofTest) {
+            resetting.beginTest();
+            end = resetting::endTest;
         }
-        resetting.beginTest();
-        return new TestScope(resetting.servers(), faults, resetting, resetting::endTest);
+        return new TestScope(servers, faults, resetting, ofTest, end);
     }
 
     /// The context around the invocations of a parameterized test has a method too.
@@ -252,13 +288,8 @@ public final class LemeExtension
                         each -> Modifier.isStatic(each.getModifiers()) == (instance == null))) {
             Optional<Injectable> value = Injectable.of(field.getType());
             if (value.isPresent() && !Modifier.isFinal(field.getModifiers())) {
-                try {
-                    field.setAccessible(true);
-                    boolean calm = AnnotationSupport.isAnnotated(field, Calm.class);
-                    field.set(instance, scope(context).get(value.get(), calm));
-                } catch (IllegalAccessException e) {
-                    throw new IllegalStateException(field + " can't be set", e);
-                }
+                boolean calm = AnnotationSupport.isAnnotated(field, Calm.class);
+                scope(context).inject(field, instance, value.get(), calm);
             }
         }
     }

@@ -1,12 +1,5 @@
 package io.leme.test;
 
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -22,16 +15,20 @@ final class LemeServers implements AutoCloseable {
     private static final List<String> FOR_TESTS = List.of("--in-memory", "--exit-on-stdin-close");
     private static final String ANY_PORT = "http://127.0.0.1:0";
 
-    /// From the key of one zero byte on, without an end.
-    private static final String ALL_KEYS = "{\"key\":\"AA==\",\"range_end\":\"AA==\"}";
-
-    private static final int OK = 200;
-
     private final @Nullable Path home;
     private final List<String> options;
     private final Deque<LemeProcess> processes = new ConcurrentLinkedDeque<>();
     private final Once<KubernetesServer> kubernetes = new Once<>(this::startKubernetes);
-    private final Queue<String> idleStores = new ConcurrentLinkedQueue<>();
+    private final Queue<ReusableStore> idleStores = new ConcurrentLinkedQueue<>();
+
+    /// JUnit's unique IDs of the tests and classes that run.
+    private final List<String> running = new ArrayList<>();
+
+    /// The last moment at which none was running.
+    private String lastIdle = Leftovers.OLDEST;
+
+    /// Null until the API server has started.
+    private volatile @Nullable Leftovers leftovers;
 
     /// @param home folder of Leme; null to look for it
     /// @param options further options of `leme up`
@@ -49,29 +46,39 @@ final class LemeServers implements AutoCloseable {
         return kubernetes.get();
     }
 
-    /// The endpoints of an empty store with etcd's API, which nobody else uses until it is
-    /// returned.
-    String borrowStore() {
-        String idle = idleStores.poll();
+    /// Begins a test or a class. Closing the result deletes the objects that were created meanwhile
+    /// outside its namespace. If those may belong to a test that runs beside it, they are left to
+    /// the class around it, or to the last class that ends.
+    ///
+    /// @param id JUnit's unique ID, which begins with those of the classes around it
+    synchronized AutoCloseable begin(String id) {
+        String since = leftovers == null ? Leftovers.OLDEST : leftovers.now();
+        if (running.isEmpty()) {
+            lastIdle = since;
+        }
+        running.add(id);
+        return () -> end(id, since);
+    }
+
+    private synchronized void end(String id, String since) {
+        running.remove(id);
+        if (leftovers != null && running.stream().allMatch(other -> id.startsWith(other + "/"))) {
+            leftovers.deleteSharedObjects(running.isEmpty() ? lastIdle : since);
+        }
+    }
+
+    /// An empty store, which nobody else uses until it is returned.
+    ReusableStore borrowStore() {
+        ReusableStore idle = idleStores.poll();
         return idle == null ? startStore() : idle;
     }
 
-    /// Empties a store for its next user. One that can't be emptied is not used again.
-    void returnStore(String endpoints) {
-        HttpRequest deletion =
-                HttpRequest.newBuilder(URI.create(endpoints + "/v3/kv/deleterange"))
-                        .POST(BodyPublishers.ofString(ALL_KEYS))
-                        .build();
-        try {
-            HttpResponse<Void> response =
-                    HttpClient.newHttpClient().send(deletion, BodyHandlers.discarding());
-            if (response.statusCode() == OK) {
-                idleStores.add(endpoints);
-            }
-        } catch (IOException e) {
-            // The store has ended, which its log tells.
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+    /// Empties a store for its next user, or ends it if it can't be emptied.
+    void returnStore(ReusableStore store) {
+        if (store.empty()) {
+            idleStores.add(store);
+        } else {
+            store.close();
         }
     }
 
@@ -109,10 +116,12 @@ final class LemeServers implements AutoCloseable {
         KubernetesRequests.load();
         process.await("Stop with Ctrl-C.");
         String kubeconfig = process.log().find(Pattern.compile("^ +kubeconfig +(.+)$"));
-        return KubernetesServer.at(Path.of(kubeconfig));
+        KubernetesServer server = KubernetesServer.at(Path.of(kubeconfig));
+        leftovers = server.leftovers();
+        return server;
     }
 
-    private String startStore() {
+    private ReusableStore startStore() {
         List<String> arguments = new ArrayList<>(List.of("store"));
         arguments.addAll(FOR_TESTS);
         for (String flag :
@@ -125,7 +134,8 @@ final class LemeServers implements AutoCloseable {
         }
         LemeProcess process = start(arguments);
         process.await("ready to serve client requests");
-        return process.log().find(Pattern.compile("listening for clients on \\[(http[^,\\]]+)"));
+        Pattern url = Pattern.compile("listening for clients on \\[(http[^,\\]]+)");
+        return new ReusableStore(process, process.log().find(url));
     }
 
     private LemeProcess start(List<String> arguments) {

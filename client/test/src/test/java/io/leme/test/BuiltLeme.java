@@ -17,7 +17,11 @@ public final class BuiltLeme {
     private BuiltLeme() {}
 
     /// Lets this JVM find it.
-    public static void install() {
+    public static synchronized void install() {
+        // The classes share their servers, so further calls plan no further starts.
+        if (HOME.toString().equals(System.getProperty("leme.home"))) {
+            return;
+        }
         Path launcher = HOME.resolve("leme");
         CACHE.plan(1);
         try {

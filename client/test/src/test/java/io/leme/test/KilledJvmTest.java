@@ -18,6 +18,8 @@ class KilledJvmTest {
         Process tests =
                 new ProcessBuilder(
                                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                                "-XX:TieredStopAtLevel=1",
+                                "-XX:+UseSerialGC",
                                 "-Dleme.home=" + System.getProperty("leme.home"),
                                 "-cp",
                                 System.getProperty("java.class.path"),
@@ -25,7 +27,9 @@ class KilledJvmTest {
                         .redirectError(ProcessBuilder.Redirect.INHERIT)
                         .start();
         try (BufferedReader output = tests.inputReader()) {
-            Path data = Path.of(output.readLine()).getParent();
+            String kubeconfig = output.readLine();
+            assertThat(output.readLine()).as("that of default clients").isEqualTo(kubeconfig);
+            Path data = Path.of(kubeconfig).getParent();
             assertThat(data).isDirectory();
             var servers = tests.children().toList();
             assertThat(servers).hasSize(2);
@@ -49,6 +53,7 @@ class KilledJvmTest {
             Leme leme = Leme.start();
             leme.endpoints();
             System.out.println(leme.kubeconfig());
+            System.out.println(System.getProperty("kubeconfig"));
             System.in.read();
             leme.close();
         }

@@ -1,5 +1,6 @@
 package io.leme.test.fault;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import java.io.ByteArrayOutputStream;
@@ -11,7 +12,7 @@ import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineExecutionResults;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
-/// The outcome of a test class that JUnit has run, with its tests in parallel.
+/// The outcome of a test class that JUnit has run.
 ///
 /// @param passed the display names of the tests
 /// @param failures of tests and classes
@@ -21,6 +22,8 @@ public record JupiterRun(List<String> passed, List<Throwable> failures) {
 
     private static final String PARALLEL = "junit.jupiter.execution.parallel.";
 
+    /// Runs the tests of a class in parallel.
+    ///
     /// @param chaos the value of `leme.chaos`; empty for none
     public static JupiterRun of(Class<?> test, String chaos) {
         EngineExecutionResults results =
@@ -36,6 +39,23 @@ public record JupiterRun(List<String> passed, List<Throwable> failures) {
                         .configurationParameters(
                                 chaos.isEmpty() ? Map.of() : Map.of("leme.chaos", chaos))
                         .execute();
+        return of(results);
+    }
+
+    /// Runs classes and their tests one after the other.
+    public static void assertPassInTurn(Class<?>... classes) {
+        for (Class<?> test : classes) {
+            JupiterRun run =
+                    of(
+                            EngineTestKit.engine("junit-jupiter")
+                                    .selectors(selectClass(test))
+                                    .execute());
+            assertThat(run.failures()).isEmpty();
+            assertThat(run.passed()).isNotEmpty();
+        }
+    }
+
+    private static JupiterRun of(EngineExecutionResults results) {
         return new JupiterRun(
                 results.testEvents()
                         .succeeded()

@@ -3,7 +3,6 @@ package io.leme.test.guide;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.leme.fixtures.LongTests;
 import io.leme.test.BuiltLeme;
 import io.leme.test.EnableLeme;
 import io.leme.test.fault.Calm;
@@ -79,8 +78,6 @@ class FaultsGuideTest {
 
     @Test
     void theMendedOperatorPassesAHundredSeeds() {
-        LongTests.require();
-
         JupiterRun run = JupiterRun.of(MendedOperatorTest.class, "");
 
         assertThat(run.failures()).isEmpty();

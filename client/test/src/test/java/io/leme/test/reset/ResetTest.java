@@ -14,7 +14,6 @@ import io.kubernetes.client.openapi.ApiClient;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1ConfigMapList;
 import io.kubernetes.client.util.generic.GenericKubernetesApi;
-import io.leme.fixtures.LongTests;
 import io.leme.test.BuiltLeme;
 import io.leme.test.EnableLeme;
 import io.leme.test.Leme;
@@ -31,7 +30,6 @@ import org.junit.platform.testkit.engine.EngineTestKit;
 class ResetTest {
     @Test
     void eachTestBeginsWithTheStateOfItsClass() {
-        LongTests.require();
         BuiltLeme.install();
 
         EngineTestKit.engine("junit-jupiter")

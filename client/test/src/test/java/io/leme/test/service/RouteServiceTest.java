@@ -11,7 +11,6 @@ import io.fabric8.kubernetes.api.model.admission.v1.AdmissionReview;
 import io.fabric8.kubernetes.api.model.admission.v1.AdmissionReviewBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
-import io.leme.fixtures.LongTests;
 import io.leme.test.BuiltLeme;
 import io.leme.test.EnableLeme;
 import io.leme.test.Leme;
@@ -58,7 +57,6 @@ class RouteServiceTest {
     static final class Installation implements BeforeAllCallback {
         @Override
         public void beforeAll(ExtensionContext context) {
-            LongTests.require();
             BuiltLeme.install();
         }
     }

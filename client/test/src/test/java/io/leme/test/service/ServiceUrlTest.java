@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.leme.fixtures.LongTests;
 import io.leme.test.BuiltLeme;
 import io.leme.test.EnableLeme;
 import io.leme.test.Leme;
@@ -44,7 +43,6 @@ class ServiceUrlTest {
 
     @BeforeAll
     static void install() {
-        LongTests.require();
         BuiltLeme.install();
     }
 
