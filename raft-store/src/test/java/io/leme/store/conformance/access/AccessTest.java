@@ -121,13 +121,29 @@ class AccessTest {
 
         outsider.kill();
         certificates.revoke(proper);
-        outsider.start();
+        startRevoked(outsider, proper);
         assertThat(isOutside(outsider)).as("a peer that is revoked is outside").isTrue();
         members.getFirst().awaitReady();
         certificates.revoke();
         outsider.awaitReady();
 
         usersAreKnownByTheirTokens();
+    }
+
+    /// Begins as a stranger, because a member that hears a leader which it can't call lets its
+    /// clients wait for a minute.
+    private void startRevoked(Member outsider, Identity revoked) throws IOException {
+        byte[] certificate = Files.readAllBytes(revoked.certificate());
+        byte[] key = Files.readAllBytes(revoked.key());
+        certificates.issue("c", "stranger");
+        outsider.start();
+        Eventually.eventually(BOUND, "it serves clients", () -> outsider.status().isGiven());
+        Files.write(revoked.key(), key);
+        Files.write(revoked.certificate(), certificate);
+        Eventually.eventually(
+                BOUND,
+                "a peer refuses the revoked certificate",
+                () -> members.stream().anyMatch(member -> member.logTail().contains(" revoked")));
     }
 
     private void usersAreKnownByTheirTokens() {
