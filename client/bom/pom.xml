@@ -63,4 +63,25 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Lets `-pl client/bom -am` build the client for applications too. It adds nothing to a class path. -->
+    <profile>
+      <id>libraries</id>
+      <activation>
+        <property>
+          <name>!leme.servers-only</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.leme</groupId>
+          <artifactId>leme-client</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>
