@@ -15,7 +15,7 @@ on_signal() {
 # that Maven begins, if the command is Maven. Returns the status of the command.
 with_progress() {
   local activity=$1 output=$2 started=$SECONDS said=$SECONDS running=yes line pid status=0
-  local module='^\[INFO\] Building Leme ([a-z -]+) [0-9].* \[([0-9]+/[0-9]+)\]$'
+  local module='^\[INFO\] Building Leme ([A-Za-z -]+) [0-9].* \[([0-9]+/[0-9]+)\]$'
   shift 2
   : >"$output"
   "$@" >"$output" 2>&1 </dev/null &

@@ -81,7 +81,8 @@ run_checks() {
   maven checking "$home/target/leme-check.log" --threads 2 --fail-at-end -Dleme.target=target/check -DskipTests "$@" verify
   if (($# == 0)); then
     if can_check "the scripts" shellcheck; then
-      shellcheck --external-sources --check-sourced leme mvnw .ci/* config/release/kubebuilder/* config/image/bin/*
+      shellcheck --external-sources --check-sourced leme mvnw .ci/* config/release/kubebuilder/* config/image/bin/* \
+        client/shaded/src/it/check.sh
     fi
     if can_check "the console" npm; then
       [[ -d api-gateway/console/node_modules ]] || npm --prefix api-gateway/console ci --no-audit --no-fund --loglevel=error
