@@ -3,6 +3,7 @@ package io.leme.test;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -38,6 +39,9 @@ final class Leftovers {
             Pattern.compile(
                     "|system:(?!serviceaccount:).*"
                             + "|system:serviceaccount:kube-system:(?!leme-test-).*");
+
+    private static final Pattern SERVER_FINALIZERS =
+            Pattern.compile("(.+\\.)?(kubernetes|k8s)\\.io/.*");
 
     /// How long a deleted webhook or policy may go on refusing requests.
     private static final Duration ADMISSION_DELAY = Duration.ofSeconds(2);
@@ -118,13 +122,19 @@ final class Leftovers {
 
     /// Deletes what tests have created since a moment: namespaces with their content, custom
     /// resource definitions with their objects, other cluster-scoped objects, and objects in the
-    /// namespaces that every cluster has.
+    /// namespaces that every cluster has. By default only those with an operator's finalizer go,
+    /// because a suite may install the others once for all of its tests.
     void deleteSharedObjects(String since) {
         List<Change> all = existing("since=" + since);
+        boolean everything = Boolean.getBoolean("leme.deleteSharedObjects");
+        Set<String> namespaces = new HashSet<>(SHARED_NAMESPACES);
+        all.stream()
+                .filter(each -> each.isByTest() && each.resource().equals(NAMESPACE_RESOURCE))
+                .forEach(each -> namespaces.add(each.name()));
         List<Change> shared =
                 all.stream()
-                        .filter(each -> SHARED_NAMESPACES.contains(each.namespace()))
-                        .filter(Change::isByTest)
+                        .filter(each -> each.isByTest() && namespaces.contains(each.namespace()))
+                        .filter(each -> everything || hasOperatorFinalizer(each))
                         .toList();
         deleteAdmissionRules(shared);
         for (Change each : all) {
@@ -139,6 +149,17 @@ final class Leftovers {
                 attempt(() -> finalizeNamespace(each));
             }
         }
+    }
+
+    /// An object that can't be read, as without its conversion webhook, can't be deleted either.
+    private boolean hasOperatorFinalizer(Change object) {
+        List<Json> finalizers = new ArrayList<>();
+        attempt(() ->
+                requests.find(object.path())
+                        .ifPresent(
+                                found -> finalizers.addAll(found.items("metadata", "finalizers"))));
+        return finalizers.stream()
+                .anyMatch(each -> !SERVER_FINALIZERS.matcher(each.text()).matches());
     }
 
     /// They go first, because a webhook that has ended with its test refuses all requests.

@@ -11,14 +11,17 @@ import io.leme.test.EnableLeme;
 import io.leme.test.fault.JupiterRun;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What a test finds of the objects that others have created.
 @Tag("process")
 class LeftoversTest {
+    private static final String DELETE_SHARED = "leme.deleteSharedObjects";
     private static final String HELD = "labels: {left: over}, finalizers: [example.org/clean]";
     private static final String BOATS = "/apis/fleet.example/v1/boats";
     private static final String MAPS = "/api/v1/configmaps";
@@ -56,13 +59,25 @@ class LeftoversTest {
         BuiltLeme.install();
     }
 
+    @AfterEach
+    void restoreDefault() {
+        System.clearProperty(DELETE_SHARED);
+    }
+
+    @Test
+    void byDefaultOnlySharedObjectsWithFinalizersAreDeleted() {
+        JupiterRun.assertPassInTurn(InstallsOnce.class, FindsNothing.class);
+    }
+
     @Test
     void noObjectOutlivesItsTestByAFinalizer() {
+        System.setProperty(DELETE_SHARED, "true");
         JupiterRun.assertPassInTurn(Finalizers.class, FindsNothing.class);
     }
 
     @Test
     void aWebhookThatEndedWithItsTestKeepsNothing() {
+        System.setProperty(DELETE_SHARED, "true");
         String printed =
                 JupiterRun.printedBy(() ->
                         JupiterRun.assertPassInTurn(WebhookOfATest.class, FindsNothing.class));
@@ -72,6 +87,7 @@ class LeftoversTest {
 
     @Test
     void whatTheWebhookOfAClassKeepsIsNamedAndGoesWithTheClass() {
+        System.setProperty(DELETE_SHARED, "true");
         String printed =
                 JupiterRun.printedBy(() ->
                         JupiterRun.assertPassInTurn(WebhookOfAClass.class, FindsNothing.class));
@@ -86,6 +102,7 @@ class LeftoversTest {
 
     @Test
     void aServiceInTheNamespaceOfAClassKeepsItsAddress() {
+        System.setProperty(DELETE_SHARED, "true");
         JupiterRun.assertPassInTurn(SharedService.class);
     }
 
@@ -151,6 +168,24 @@ class LeftoversTest {
             assertEventually(
                     () -> assertThat(client.raw("/apis/port.example/v1")).contains("docks"));
             create(client, "port.example/v1, kind: Dock", "a");
+        }
+    }
+
+    @EnableLeme
+    static class InstallsOnce {
+        @RepeatedTest(2)
+        void run(KubernetesClient client, RepetitionInfo repetition) {
+            var namespace =
+                    client.resource(
+                            "---\n{apiVersion: v1, kind: Namespace, metadata: {name: once}}");
+            if (repetition.getCurrentRepetition() == 1) {
+                namespace.create();
+                create(client, MAP, "a, namespace: once");
+                create(client, ROLE, "held");
+            } else {
+                assertNothingLeft(client, MAPS, ROLES);
+                assertThat(namespace.get().isMarkedForDeletion()).isFalse();
+            }
         }
     }
 
