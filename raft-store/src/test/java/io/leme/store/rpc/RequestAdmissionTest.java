@@ -193,9 +193,14 @@ class RequestAdmissionTest {
                 BOUND, count + " MiB are reserved", () -> pool.reservedBytes() / MEBIBYTE == count);
     }
 
+    /// With retries, gRPC flushes a message before it ends the stream, at times in a frame of its
+    /// own. The server then takes the message for one of a stream, and releases it on arrival.
     private ManagedChannel connect() {
         ManagedChannel channel =
-                NettyChannelBuilder.forAddress("127.0.0.1", port).usePlaintext().build();
+                NettyChannelBuilder.forAddress("127.0.0.1", port)
+                        .usePlaintext()
+                        .disableRetry()
+                        .build();
         resources.<AutoCloseable>add("channel", channel::shutdownNow);
         return channel;
     }
