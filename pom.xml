@@ -645,7 +645,7 @@
           <version>3.7.0</version>
           <configuration>
             <!-- `leme test` has a runner of its own, which schedules tests across modules. -->
-            <argLine>@{argLine} "@${leme.root}/config/launcher/test.options"</argLine>
+            <argLine>@{argLine} "@${leme.root}/config/test.options"</argLine>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <forkedProcessTimeoutInSeconds>${leme.test.fork-seconds}</forkedProcessTimeoutInSeconds>
             <trimStackTrace>false</trimStackTrace>
@@ -678,7 +678,7 @@
                   <include>**/*InterleavingTest.java</include>
                 </includes>
                 <groups>interleavings</groups>
-                <argLine>@{argLine} "@${leme.root}/config/launcher/test.options" "@${leme.root}/config/launcher/test-interleavings.options"</argLine>
+                <argLine>@{argLine} "@${leme.root}/config/test.options" "@${leme.root}/config/test-interleavings.options"</argLine>
               </configuration>
             </execution>
           </executions>

@@ -9,7 +9,7 @@ target_of() {
 }
 
 jar_of() {
-  printf '%s' "$(target_of "$1")/leme-${1/api-gateway/gateway-launcher}-$(version).jar"
+  printf '%s' "$(target_of "$1")/leme-${1/api-gateway/gateway-launcher}-$revision.jar"
 }
 
 # stamp_of SCOPE: a file with the time at which the last good build of the scope began.
@@ -97,10 +97,10 @@ exec_maven() {
 }
 
 # The servers that run in a build, a test or a training must neither take the settings of a real one,
-# nor tell its service manager that they are ready.
+# nor tell its service manager that they are ready. The variables keep their values in this shell.
 hide_server_settings() {
   local name
   for name in ${!ETCD_@} ${!NOTIFY_SOCKET@} ${!WATCHDOG_@}; do
-    unset "$name"
+    export -n "${name?}"
   done
 }

@@ -26,8 +26,10 @@ or the usual folders. If there is none it fetches one, unless LEME_FETCH_JDK=off
 TEXT
 }
 
+revision=$(sed -n 's:.*<revision>\(.*\)</revision>.*:\1:p' "$home/pom.xml")
+
 version() {
-  sed -n 's:.*<revision>\(.*\)</revision>.*:\1:p' "$home/pom.xml"
+  printf '%s' "$revision"
 }
 
 class_path_of() {
@@ -116,13 +118,17 @@ has_cache() {
 
 # ensure_trained PROGRAM...: makes the caches that are missing. The benchmarks supply the load.
 ensure_trained() {
-  local module
+  local module name
   [[ ${LEME_AOT:-on} != off ]] || return 0
   hide_server_settings
   find_jdk
   ensure_built bench
   for module in "$@"; do
     exclusively "$home/target/leme-train.lock" train_once "$module"
+  done
+  # They may be meant for the servers of a benchmark.
+  for name in ${!ETCD_@}; do
+    export "${name?}"
   done
 }
 

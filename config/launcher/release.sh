@@ -150,6 +150,7 @@ settle_times() {
 # Runs the release itself: its caches fit its own files alone.
 make_caches() {
   say "preparing faster starts ..."
+  hide_server_settings
   home=$1
   . "$parts/installed.sh"
   local module
