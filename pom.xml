@@ -960,7 +960,6 @@
       <properties>
         <leme.errorprone>-parameters</leme.errorprone>
         <leme.errorprone.tests>-parameters</leme.errorprone.tests>
-        <leme.lint>-Xlint:none</leme.lint>
         <leme.warnings-fail>false</leme.warnings-fail>
         <leme.phase.checks>none</leme.phase.checks>
         <leme.phase.documents>none</leme.phase.documents>
@@ -974,6 +973,7 @@
                 <compilerArgs combine.self="override">
                   <arg>-h</arg>
                   <arg>-XDuseUnsharedTable=false</arg>
+                  <arg>-Xlint:none</arg>
                 </compilerArgs>
                 <annotationProcessorPaths combine.self="override"/>
               </configuration>

@@ -14,7 +14,7 @@ import java.util.Properties;
 /// Descriptions of messages, fields and parameters. The build takes most of them out of the Java
 /// client of Kubernetes; a file beside this class has the rest.
 final class SchemaDescriptions {
-    private final Properties extracted = read("kubernetes.descriptions");
+    private final Properties extracted = read("/io/leme/machinery/kubernetes.descriptions");
     private final Properties own = read("descriptions.properties");
 
     /// A new schema with the description of a message, if it has one.
