@@ -134,6 +134,6 @@ ensure_trained() {
 
 train_once() {
   ! has_cache "$1" || return 0
-  say "training the AOT cache of $1${with_nodes:+ with nodes}, which takes up to a minute"
+  say "training the AOT cache of $1${with_nodes:+ with nodes}, which takes about a minute"
   train "$1" "$home/target" "$(target_of "$1")/native" || say "the training failed; $1 starts without a cache"
 }
