@@ -93,6 +93,19 @@ final class AdministrationTest {
         }
     }
 
+    /// A change of the password ends the user's tokens, however young they are.
+    @Test
+    void aTokenThatIsRefusedAtOnceIsRenewed() {
+        addReaderOfA();
+        client.auth().enable();
+        try (LemeClient root = user("root", "root")) {
+            for (int i = 0; i < 3; i++) {
+                root.auth().changePassword("root", "root");
+                assertThat(root.kv().get(A).first()).isEmpty();
+            }
+        }
+    }
+
     @Test
     void membersAreAddedAndRemoved() {
         Member added = client.cluster().add(List.of("http://127.0.0.1:1"), true);

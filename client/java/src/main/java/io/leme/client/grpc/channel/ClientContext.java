@@ -47,8 +47,7 @@ public final class ClientContext implements AutoCloseable {
         UserAuthentication authentication =
                 user == null
                         ? null
-                        : new UserAuthentication(
-                                user, settings.timing().requestTimeout(), nanoTime);
+                        : new UserAuthentication(user, settings.timing().requestTimeout());
         try {
             return new ClientContext(
                     EndpointPool.open(settings, executors.timer(), nanoTime, authentication),

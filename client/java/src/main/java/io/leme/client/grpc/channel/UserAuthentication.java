@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Sends a token of the user with each request and stream. The store gives one for the password,
@@ -28,19 +27,13 @@ final class UserAuthentication implements ClientInterceptor {
             Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
     private static final String NOT_ENABLED = "etcdserver: authentication is not enabled";
 
-    /// A token that was refused is older: several requests can fail with the same one.
-    private static final long MIN_AGE_NANOS = TimeUnit.SECONDS.toNanos(1);
-
     private final UserPassword user;
     private final Duration timeout;
-    private final LongSupplier nanoTime;
     private @Nullable CompletableFuture<String> token;
-    private long requestedNanos;
 
-    UserAuthentication(UserPassword user, Duration timeout, LongSupplier nanoTime) {
+    UserAuthentication(UserPassword user, Duration timeout) {
         this.user = user;
         this.timeout = timeout;
-        this.nanoTime = nanoTime;
     }
 
     @Override
@@ -53,9 +46,10 @@ final class UserAuthentication implements ClientInterceptor {
                 method, authenticates ? options : options.withCallCredentials(new Token(next)));
     }
 
-    /// The store has refused the token: the next request asks for another one.
+    /// The store has refused a token: the next request asks for another one. Requests that are
+    /// refused while that is on its way share it.
     synchronized void expire() {
-        if (nanoTime.getAsLong() - requestedNanos >= MIN_AGE_NANOS) {
+        if (token != null && token.isDone()) {
             token = null;
         }
     }
@@ -65,7 +59,6 @@ final class UserAuthentication implements ClientInterceptor {
         if (known == null || known.isCompletedExceptionally()) {
             known = new CompletableFuture<>();
             token = known;
-            requestedNanos = nanoTime.getAsLong();
             authenticate(channel, known);
         }
         return known;
