@@ -115,8 +115,6 @@
     <!-- Each module names its own import law; the root has no code, and any file serves. -->
     <leme.import-control>import-control-client.xml</leme.import-control>
     <leme.root>${maven.multiModuleProjectDirectory}</leme.root>
-    <!-- `leme check` builds in a folder of its own. -->
-    <leme.target>target</leme.target>
     <!-- A step in the phase "none" does not run, and Maven neither downloads nor loads its plugin. -->
     <leme.phase.checks>validate</leme.phase.checks>
     <leme.phase.flatten>none</leme.phase.flatten>
@@ -501,7 +499,6 @@
   </dependencies>
 
   <build>
-    <directory>${project.basedir}/${leme.target}</directory>
     <resources>
       <resource>
         <directory>${project.basedir}/src/main/resources</directory>
@@ -954,7 +951,7 @@
         </dependency>
       </dependencies>
     </profile>
-    <!-- Builds without the static checks, as all commands of `leme` do but `leme check`. -->
+    <!-- Builds without the static checks, as `leme` does. -->
     <profile>
       <id>quick</id>
       <properties>

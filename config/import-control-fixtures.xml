@@ -5,6 +5,7 @@
 <!-- Who may import what in client/fixtures: nothing of ours, because the tests of all modules use it. -->
 <import-control pkg="io.leme.fixtures">
   <allow pkg="java"/>
+  <allow pkg="javax.tools"/>
   <allow pkg="com.sun.management"/>
   <allow pkg="net.bytebuddy.agent"/>
   <allow pkg="org.jetbrains.kotlinx.lincheck"/>

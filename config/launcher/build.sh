@@ -85,7 +85,7 @@ build() {
 maven() {
   mkdir -p "${2%/*}"
   ! with_progress "$1" "$2" exec_maven --batch-mode "${@:3}" || return 0
-  grep -E '^\[(ERROR|WARN)|^Error|error:' "$2" | grep -vE '^\[ERROR\] (-> )?\[Help|Re-run Maven|full stack|^\[[A-Z]*\] *$' \
+  grep -E '^\[(ERROR|WARN)|^Error|(error|warning):' "$2" | grep -vE '^\[ERROR\] (-> )?\[Help|Re-run Maven|full stack|^\[[A-Z]*\] *$' \
     | sed -n '1,60p' >&2 || tail -n 40 "$2" >&2
   die "$1 failed; all of Maven's output is in $2"
 }

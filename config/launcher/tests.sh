@@ -18,7 +18,7 @@ They need nothing but a JDK. Logs and the time of each test go to target/test-re
   -Dleme.NAME=VALUE   Set a system property for the tests.
   -h, --help          Print this text.
 
-With any other option, such as -pl or -Dtest, Maven runs the tests and gets all options.
+With any other option, such as -pl or -Dtest, Maven runs the tests of all tiers, and gets all options.
 TEXT
 }
 
@@ -61,24 +61,33 @@ run_tests() {
 
 check_usage() {
   cat <<'TEXT'
-Usage: leme check [OPTION OF MAVEN]...
-Runs the static checks: format, Checkstyle, javac's warnings, Error Prone, NullAway, Javadoc and the
-rules for dependencies. Without options, it also checks the scripts (shellcheck), the console (npm)
-and the generator of tables (go), where these programs are installed.
+Usage: leme check [MODULE]...
+Runs the static checks: format, Checkstyle, javac's warnings, Error Prone, NullAway and the rules for
+dependencies. Without a module, it also checks the scripts (shellcheck), the console (npm) and the
+generator of tables (go), where these programs are installed.
 
-  leme check -pl raft-store -am    one module, and those that it needs
-  ./mvnw spotless:apply            formats the code
+  leme check raft-store    the modules in this folder
+  ./mvnw spotless:apply    formats the code
 TEXT
 }
 
+# Once the tests are built it only reads the build, so it can run beside them.
 run_checks() {
   [[ ${1:-} != -h && ${1:-} != --help ]] || { check_usage && return; }
-  local tables=api-gateway/machinery/src/build/tables
-  find_jdk
+  local tables=api-gateway/machinery/src/build/tables folder found projects='' analysis status=0
   cd "$home" || exit
+  for folder in "${@:-.}"; do
+    found=$(modules_in "$folder")
+    [[ -n $found ]] || { say "check: there is no module with Java sources in '$folder'" && exit 2; }
+    projects+=$found
+  done
+  find_jdk
+  ensure_built tests
   say "checking the Java code"
-  # It builds in folders of its own, because the compiler would skip the classes of an unchecked build.
-  maven checking "$home/target/leme-check.log" --threads 2 --fail-at-end -Dleme.target=target/check -DskipTests "$@" verify
+  maven "running Error Prone" target/leme-analysis.log --projects client/fixtures exec:java@analysis "-Dleme.analyzed=${projects%,}" &
+  analysis=$!
+  (maven "checking format and style" target/leme-check.log --fail-at-end ${1:+--projects "${projects%,}"} validate) || status=$?
+  wait "$analysis" && ((status == 0)) || exit 1
   if (($# == 0)); then
     if can_check "the scripts" shellcheck; then
       shellcheck --external-sources --check-sourced leme mvnw .ci/* config/release/kubebuilder/* config/image/bin/* \
@@ -94,6 +103,14 @@ run_checks() {
     fi
   fi
   say "the checks passed"
+}
+
+# modules_in FOLDER: those with Java sources, each with a comma after it.
+modules_in() {
+  local module
+  for module in "${1%/}"{,/*,/*/*}; do
+    [[ ! -f $module/pom.xml || ! (-d $module/src/main/java || -d $module/src/test/java) ]] || printf '%s,' "${module#./}"
+  done
 }
 
 # can_check SUBJECT PROGRAM
