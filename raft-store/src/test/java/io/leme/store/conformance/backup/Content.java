@@ -85,7 +85,7 @@ final class Content {
 
     List<KeyValue> keysAt(long revision) {
         var all = RangeRequest.newBuilder().setKey(ZERO).setRangeEnd(ZERO).setRevision(revision);
-        return member.client().call(KVGrpc.getRangeMethod(), all.build()).orFail().getKvsList();
+        return member.client().settle(KVGrpc.getRangeMethod(), all.build()).orFail().getKvsList();
     }
 
     List<Long> leases() {
@@ -102,7 +102,7 @@ final class Content {
     /// etcd's checksum over all that is kept, which both programs compute alike.
     int hash() {
         return member.client()
-                .call(MaintenanceGrpc.getHashKVMethod(), HashKVRequest.getDefaultInstance())
+                .settle(MaintenanceGrpc.getHashKVMethod(), HashKVRequest.getDefaultInstance())
                 .orFail()
                 .getHash();
     }

@@ -1,7 +1,5 @@
 package io.leme.store.conformance.fault;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.google.protobuf.ByteString;
 import io.leme.fixtures.Eventually;
 import io.leme.store.conformance.process.Cluster;
@@ -53,9 +51,8 @@ class LearnerTest {
             Eventually.eventually(BOUND, "the learner is promoted", () -> promote(first, id));
             learner.awaitReady();
 
-            move(first, id);
-            Puts.put(learner, "led", "by the learner", BOUND).orFail();
-            assertThat(learner.leads()).isTrue();
+            Eventually.eventually(BOUND, "the learner leads", () -> move(first, learner, id));
+            Puts.put(learner, "led", "by the learner");
             Members.assertSame(List.of(first, learner));
         }
     }
@@ -102,8 +99,12 @@ class LearnerTest {
         return asked.client().call(ClusterGrpc.getMemberPromoteMethod(), request).isGiven();
     }
 
-    private static void move(Member leader, long id) {
+    private static boolean move(Member asked, Member learner, long id) {
         var request = MoveLeaderRequest.newBuilder().setTargetID(id).build();
-        leader.client().call(MaintenanceGrpc.getMoveLeaderMethod(), request).orFail();
+        var answer = asked.client().call(MaintenanceGrpc.getMoveLeaderMethod(), request);
+        if (!answer.says("etcdserver: not leader")) {
+            answer.orFail();
+        }
+        return learner.leads();
     }
 }

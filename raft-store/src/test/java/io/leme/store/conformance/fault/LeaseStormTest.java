@@ -33,7 +33,6 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 class LeaseStormTest {
     private static final int LEASES = Integer.getInteger("leme.leases", 0);
     private static final long TTL_SECONDS = Long.getLong("leme.leases.ttl", 120);
-    private static final Duration ONE_TRY = Duration.ofMinutes(1);
     private static final Duration BOUND = Duration.ofSeconds(120 + TTL_SECONDS);
     private static final int AT_ONCE = 64;
     private static final int KEYS_IN_TXN = 100;
@@ -73,7 +72,10 @@ class LeaseStormTest {
 
     private static void grant(Member member, long lease) {
         var request = LeaseGrantRequest.newBuilder().setID(lease).setTTL(TTL_SECONDS).build();
-        member.client().call(LeaseGrpc.getLeaseGrantMethod(), request).orFail();
+        var answer = member.client().settle(LeaseGrpc.getLeaseGrantMethod(), request);
+        if (!answer.says("lease already exists")) {
+            answer.orFail();
+        }
     }
 
     private static void attach(Member member) {
@@ -86,7 +88,7 @@ class LeaseStormTest {
                                 .setLease(i);
                 txn.addSuccessBuilder().setRequestPut(put);
             }
-            member.client().call(KVGrpc.getTxnMethod(), txn.build()).orFail();
+            member.client().settle(KVGrpc.getTxnMethod(), txn.build()).orFail();
         }
     }
 
@@ -95,7 +97,7 @@ class LeaseStormTest {
     private static int putsUntilAllHaveEnded(Member member) {
         int puts = 0;
         while (count(member) > 0) {
-            Puts.put(member, "between", "" + puts, ONE_TRY).orFail();
+            Puts.put(member, "between", "" + puts);
             puts++;
         }
         return puts;
@@ -108,6 +110,6 @@ class LeaseStormTest {
                         .setRangeEnd(AFTER_KEYS)
                         .setCountOnly(true)
                         .build();
-        return member.client().call(KVGrpc.getRangeMethod(), request, ONE_TRY).orFail().getCount();
+        return member.client().settle(KVGrpc.getRangeMethod(), request).orFail().getCount();
     }
 }
