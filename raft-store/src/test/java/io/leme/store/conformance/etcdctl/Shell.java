@@ -139,6 +139,8 @@ final class Shell implements AutoCloseable {
             var builder = new ProcessBuilder(line);
             builder.environment().keySet().removeIf(name -> name.startsWith("ETCDCTL_"));
             builder.environment().put("ETCDCTL_API", "3");
+            // A command ends before its garbage matters.
+            builder.environment().put("GOGC", "off");
             builder.redirectOutput(output.toFile()).redirectError(errors.toFile());
             return new Job(words, builder.start(), output, errors);
         } catch (IOException failure) {
