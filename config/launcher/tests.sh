@@ -74,7 +74,7 @@ TEXT
 # Once the tests are built it only reads the build, so it can run beside them.
 run_checks() {
   [[ ${1:-} != -h && ${1:-} != --help ]] || { check_usage && return; }
-  local tables=api-gateway/machinery/src/build/tables folder found projects='' analysis status=0
+  local tables=api-gateway/machinery/src/build/tables folder found projects='' analysis style status=0
   cd "$home" || exit
   for folder in "${@:-.}"; do
     found=$(modules_in "$folder")
@@ -86,8 +86,12 @@ run_checks() {
   say "checking the Java code"
   maven "running Error Prone" target/leme-analysis.log --projects client/fixtures exec:java@analysis "-Dleme.analyzed=${projects%,}" &
   analysis=$!
-  (maven "checking format and style" target/leme-check.log --fail-at-end ${1:+--projects "${projects%,}"} validate) || status=$?
+  maven "checking format and style" target/leme-check.log --fail-at-end ${1:+--projects "${projects%,}"} validate &
+  style=$!
+  on_signal "kill $analysis $style 2>/dev/null"
+  wait "$style" || status=$?
   wait "$analysis" && ((status == 0)) || exit 1
+  trap - INT TERM
   if (($# == 0)); then
     if can_check "the scripts" shellcheck; then
       shellcheck --external-sources --check-sourced leme mvnw .ci/* config/release/kubebuilder/* config/image/bin/* \
