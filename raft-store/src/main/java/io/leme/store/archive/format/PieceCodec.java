@@ -1,7 +1,5 @@
 package io.leme.store.archive.format;
 
-import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
-import com.github.luben.zstd.ZstdOutputStreamNoFinalizer;
 import io.leme.store.base.Digests;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -66,7 +64,7 @@ final class PieceCodec {
         byte[] header = header(name, cipher.keyId());
         summed.write(header);
         try (OutputStream sealed = cipher.encrypt(summed, header);
-                var compressed = new ZstdOutputStreamNoFinalizer(sealed, effort.level);
+                var compressed = Zstandard.compress(sealed, effort.level);
                 var content =
                         new DataOutputStream(new BufferedOutputStream(compressed, BUFFER_BYTES))) {
             encoder.writeTo(content);
@@ -100,7 +98,7 @@ final class PieceCodec {
     private <T> T decode(String name, InputStream source, Decoder<T> decoder) throws IOException {
         String keyId = readHeader(name, new DataInputStream(source));
         try (InputStream opened = cipher.decrypt(keyId, source, header(name, keyId));
-                var expanded = new ZstdInputStreamNoFinalizer(opened);
+                var expanded = Zstandard.expand(opened);
                 var content =
                         new DataInputStream(new BufferedInputStream(expanded, BUFFER_BYTES))) {
             T result = decoder.read(content);

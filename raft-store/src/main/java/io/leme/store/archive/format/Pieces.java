@@ -1,6 +1,5 @@
 package io.leme.store.archive.format;
 
-import com.github.luben.zstd.util.Native;
 import io.leme.store.archive.bucket.Bucket;
 import io.leme.store.archive.format.PieceCodec.Effort;
 import io.leme.store.consensus.LogPosition;
@@ -30,11 +29,7 @@ public final class Pieces {
 
     /// Loads the native library of Zstandard, which would otherwise fail with the first piece.
     public static void requireCompression() throws IOException {
-        try {
-            Native.load();
-        } catch (LinkageError unusable) {
-            throw new IOException("cannot load Zstandard: " + unusable.getMessage(), unusable);
-        }
+        Zstandard.load();
     }
 
     /// @param term of the last entry in the state

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.github.luben.zstd.ZstdInputStream;
 import io.leme.store.archive.bucket.FaultyBucket;
 import io.leme.store.consensus.CommittedEntry;
 import io.leme.store.consensus.LogPosition;
@@ -185,7 +184,7 @@ final class PiecesTest {
         var whole = new ByteArrayOutputStream();
         whole.write(piece, 0, header);
         try (var content =
-                new ZstdInputStream(
+                Zstandard.expand(
                         new ByteArrayInputStream(piece, header, piece.length - header - 32))) {
             content.transferTo(whole);
         }
