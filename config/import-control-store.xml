@@ -229,6 +229,7 @@
     <!-- The only place that names the AWS SDK. -->
     <subpackage name="bucket">
       <allow pkg="software.amazon.awssdk"/>
+      <allow class="javax.xml.stream.XMLStreamException"/>
     </subpackage>
 
     <subpackage name="restore">
@@ -246,7 +247,8 @@
     <!-- The only place that names Zstandard and Tink. -->
     <subpackage name="format">
       <allow pkg="com.google.crypto.tink"/>
-      <allow pkg="com.github.luben.zstd"/>
+      <!-- Its other classes are used through Zstandard, which says why. -->
+      <allow class="com.github.luben.zstd.util.ZstdVersion"/>
       <allow pkg="io.leme.store.consensus"/>
       <allow pkg="io.leme.store.storage.files"/>
       <allow pkg="io.leme.store.archive.format"/>

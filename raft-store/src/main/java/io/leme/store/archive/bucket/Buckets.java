@@ -22,6 +22,10 @@ public final class Buckets {
 
     /// The same, with AWS's variables from `environment`.
     public static Bucket open(String url, Map<String, String> environment) {
+        return open(url, environment, false);
+    }
+
+    private static Bucket open(String url, Map<String, String> environment, boolean failsFast) {
         if (url.isBlank()) {
             throw new IllegalArgumentException("the URL is empty");
         }
@@ -31,13 +35,19 @@ public final class Buckets {
         }
         return switch (scheme.group(1)) {
             case "file" -> new FolderBucket(folder(url));
-            case "s3" -> S3Bucket.open(url, environment);
+            case "s3" -> S3Bucket.open(url, environment, failsFast);
             default ->
                     throw new IllegalArgumentException(
                             ("expected a folder, file:///PATH or s3://BUCKET/PREFIX, but"
                                             + " the scheme is ")
                                     + scheme.group(1));
         };
+    }
+
+    /// As [#open(String)], for a member. Its requests fail after seconds instead of minutes, so
+    /// that an outage shows in its log and its metrics. Its next round makes them again.
+    public static Bucket openFailingFast(String url) {
+        return open(url, System.getenv(), true);
     }
 
     private static Path folder(String url) {

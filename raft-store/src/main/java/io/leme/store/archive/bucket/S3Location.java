@@ -12,14 +12,22 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// Where in S3 an archive is: `s3://BUCKET/PREFIX?endpoint=URL&region=NAME&path-style=BOOLEAN`.
+/// Where in S3 an archive is:
+/// `s3://BUCKET/PREFIX?endpoint=URL&region=NAME&path-style=BOOLEAN&part-mib=N`.
 ///
 /// @param prefix of all keys; empty, or ends with `/`
 /// @param endpoint empty for that of AWS
 /// @param pathStyle whether the bucket is named in the path of requests, and not in their host
+/// @param partBytes the size of the parts of an upload
 record S3Location(
-        String bucket, String prefix, Optional<URI> endpoint, String region, boolean pathStyle) {
-    private static final List<String> PARAMETERS = List.of("endpoint", "region", "path-style");
+        String bucket,
+        String prefix,
+        Optional<URI> endpoint,
+        String region,
+        boolean pathStyle,
+        int partBytes) {
+    private static final List<String> PARAMETERS =
+            List.of("endpoint", "region", "path-style", "part-mib");
 
     /// What servers without regions expect in signatures.
     private static final String DEFAULT_REGION = "us-east-1";
@@ -50,9 +58,11 @@ record S3Location(
                                                 + " set AWS_REGION"));
         boolean pathStyle =
                 first(query, "path-style").map(S3Location::pathStyle).orElse(endpoint.isPresent());
+        int partBytes =
+                first(query, "part-mib").map(S3Location::partBytes).orElse(S3Upload.PART_BYTES);
         String path = url.getPath().replaceAll("^/+|/+$", "");
         return new S3Location(
-                bucket, path.isEmpty() ? "" : path + "/", endpoint, region, pathStyle);
+                bucket, path.isEmpty() ? "" : path + "/", endpoint, region, pathStyle, partBytes);
     }
 
     private static URI uri(String text, String what) {
@@ -80,14 +90,15 @@ record S3Location(
         return values;
     }
 
-    private static Optional<String> first(Map<String, String> values, String... names) {
+    /// The first of these values that is not blank.
+    static Optional<String> first(Map<String, String> values, String... names) {
         return Stream.of(names)
                 .map(name -> values.getOrDefault(name, ""))
                 .filter(value -> !value.isBlank())
                 .findFirst();
     }
 
-    private static URI endpoint(String text) {
+    static URI endpoint(String text) {
         URI url = uri(text, "the endpoint");
         boolean web = "http".equals(url.getScheme()) || "https".equals(url.getScheme());
         if (!web || url.getHost() == null || url.getUserInfo() != null) {
@@ -102,6 +113,15 @@ record S3Location(
             case "false" -> false;
             default -> throw new IllegalArgumentException("path-style is not true or false");
         };
+    }
+
+    /// S3 takes no part below 5 MiB.
+    private static int partBytes(String text) {
+        int mib = text.matches("\\d{1,3}") ? Integer.parseInt(text) : 0;
+        if (mib < 5 || mib > 512) {
+            throw new IllegalArgumentException("part-mib is not a number from 5 to 512");
+        }
+        return mib << 20;
     }
 
     @Override

@@ -15,16 +15,18 @@ import software.amazon.awssdk.services.s3.model.CompletedPart;
 
 /// Writes one object of unknown size, and holds one part of it in memory. An object of a single
 /// part takes one request, and a larger one is a multipart upload. It appears only at [#complete].
+/// All parts but the last have the same size, because Cloudflare R2 takes no others.
 final class S3Upload extends OutputStream {
-    /// S3 takes 10,000 parts. They grow by this size after every thousand, which gives 430 GiB.
+    /// The default size of a part, which allows objects of 78 GiB.
     static final int PART_BYTES = 8 << 20;
 
-    private static final int PARTS_OF_ONE_SIZE = 1_000;
+    private static final int MAX_PARTS = 10_000;
 
     private final S3Calls calls;
     private final String bucket;
     private final String key;
     private final String name;
+    private final int partBytes;
     private final Part part = new Part();
     private final List<CompletedPart> uploaded = new ArrayList<>();
     private @Nullable String uploadId;
@@ -34,6 +36,7 @@ final class S3Upload extends OutputStream {
         this.bucket = location.bucket();
         this.key = location.prefix() + name;
         this.name = name;
+        this.partBytes = location.partBytes();
     }
 
     @Override
@@ -44,7 +47,7 @@ final class S3Upload extends OutputStream {
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
         for (int done = 0; done < length; ) {
-            int room = PART_BYTES * (1 + uploaded.size() / PARTS_OF_ONE_SIZE) - part.size();
+            int room = partBytes - part.size();
             if (room == 0) {
                 uploadPart();
             }
@@ -66,7 +69,7 @@ final class S3Upload extends OutputStream {
             return;
         }
         uploadPart();
-        calls.call(
+        calls.transfer(
                 name,
                 s3 ->
                         s3.completeMultipartUpload(request ->
@@ -103,8 +106,13 @@ final class S3Upload extends OutputStream {
                             .uploadId();
         }
         int number = uploaded.size() + 1;
+        if (number > MAX_PARTS) {
+            throw new IOException(
+                    "%s needs more than %d parts: raise part-mib in the archive's URL"
+                            .formatted(name, MAX_PARTS));
+        }
         String tag =
-                calls.call(
+                calls.transfer(
                                 name,
                                 s3 ->
                                         s3.uploadPart(

@@ -44,7 +44,7 @@ public final class MemberArchive implements AutoCloseable {
         this.cipher = settings.keyFile().map(MemberArchive::cipher).orElse(PieceCipher.NONE);
         try {
             Pieces.requireCompression();
-            this.bucket = Buckets.open(settings.url());
+            this.bucket = Buckets.openFailingFast(settings.url());
         } catch (IOException | IllegalArgumentException unusable) {
             throw new InvalidSettingsException("--archive-url: " + unusable.getMessage());
         }

@@ -70,7 +70,7 @@ final class S3BucketTest {
         var location = S3Location.parse(server.url("one/two"), SeaweedServer.ENVIRONMENT);
         try (Bucket bucket =
                         new S3Bucket(
-                                location, SeaweedServer.ENVIRONMENT, Duration.ofMinutes(2), 1);
+                                location, SeaweedServer.ENVIRONMENT, S3RetryPolicy.DEFAULT, 1);
                 Bucket other = server.open("one/two-more")) {
             other.put("x/1/1", target -> target.write(1));
             for (String name : List.of("y/0", "x/2/4", "x/1/3", "x/1/1", "x/3/5")) {
@@ -117,8 +117,9 @@ final class S3BucketTest {
         try (var silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
             String url = "s3://archives?endpoint=http://127.0.0.1:" + silent.getLocalPort();
             var location = S3Location.parse(url, SeaweedServer.ENVIRONMENT);
-            try (var bucket =
-                    new S3Bucket(location, SeaweedServer.ENVIRONMENT, Duration.ofMillis(100), 1)) {
+            var minute = Duration.ofMinutes(1);
+            var policy = new S3RetryPolicy(Duration.ofMillis(100), minute, minute, _ -> {});
+            try (var bucket = new S3Bucket(location, SeaweedServer.ENVIRONMENT, policy, 1)) {
                 assertThatThrownBy(() -> bucket.put("a/b", target -> target.write(1)))
                         .hasMessage("s3://archives/a/b: no answer within 100ms");
             }

@@ -16,12 +16,13 @@ final class S3LocationTest {
 
     @Test
     void theQueryGoesBeforeTheEnvironment() {
-        String url = "s3://b/p/q/?endpoint=http%3A//127.0.0.1:2&region=r&path-style=false";
+        String url =
+                "s3://b/p/q/?endpoint=http%3A//127.0.0.1:2&region=r&path-style=false&part-mib=16";
 
         assertThat(S3Location.parse(url, ENVIRONMENT))
-                .isEqualTo(new S3Location("b", "p/q/", endpoint(2), "r", false));
+                .isEqualTo(new S3Location("b", "p/q/", endpoint(2), "r", false, 16 << 20));
         assertThat(S3Location.parse("s3://b", ENVIRONMENT))
-                .isEqualTo(new S3Location("b", "", endpoint(1), "eu-west-1", true));
+                .isEqualTo(new S3Location("b", "", endpoint(1), "eu-west-1", true, 8 << 20));
     }
 
     @ParameterizedTest
@@ -32,6 +33,7 @@ final class S3LocationTest {
         "s3://b/p?secret=hush, the query has \"secret\"",
         "s3://b/p?endpoint=hush, the endpoint is not http",
         "s3://b/hush p, the URL is malformed",
+        "s3://b/p?region=r&part-mib=4, part-mib is not a number from 5 to 512",
         "s3://b/p?region=r&path-style=hush, path-style is not true or false"
     })
     void saysWhatIsWrongWithoutQuotingValues(String url, String problem) {

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -88,7 +87,7 @@ public final class SeaweedServer implements AutoCloseable {
                         new S3Calls(
                                 S3Location.parse(url(""), ENVIRONMENT),
                                 ENVIRONMENT,
-                                Duration.ofMinutes(1));
+                                S3RetryPolicy.DEFAULT.failingFast());
                 Bucket bucket = open("ready")) {
             Eventually.eventually(() -> !process.isAlive() || listens());
             assertThat(process.isAlive()).as(() -> contentOf(log.toFile())).isTrue();
