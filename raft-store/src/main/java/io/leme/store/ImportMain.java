@@ -1,5 +1,6 @@
 package io.leme.store;
 
+import io.leme.common.time.LocalZone;
 import io.leme.store.apply.StateRestore;
 import io.leme.store.cli.DataDirectoryOptions;
 import io.leme.store.cli.OfflineCommandRunner;
@@ -28,6 +29,7 @@ public final class ImportMain implements Runnable {
 
     /// Exits with 2 on invalid options and with 1 on failure.
     public static void main(String[] arguments) {
+        LocalZone.install();
         System.exit(OfflineCommandRunner.run(new ImportMain(), arguments));
     }
 

@@ -1,6 +1,7 @@
 package io.leme.store;
 
 import io.leme.common.lifecycle.Closer;
+import io.leme.common.time.LocalZone;
 import io.leme.store.cli.LogSetup;
 import io.leme.store.cli.MemoryDirectory;
 import io.leme.store.cli.MemoryWatchdog;
@@ -31,6 +32,7 @@ public final class StoreMain {
     /// Exits with 2 on invalid settings, 1 when the member cannot start, 3 after a fatal error, and
     /// 4 when it did not stop in time.
     public static void main(String[] arguments) {
+        LocalZone.install();
         StopSignals.exitWithZero();
         LogSetup.redirectLibraries();
         Closer resources = new Closer();

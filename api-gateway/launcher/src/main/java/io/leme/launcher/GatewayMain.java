@@ -2,6 +2,7 @@ package io.leme.launcher;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
+import io.leme.common.time.LocalZone;
 import io.leme.gateway.webhook.WebhookClient;
 import io.leme.launcher.cli.CommandRunner;
 import io.leme.launcher.cli.StandaloneGateway;
@@ -17,6 +18,7 @@ public final class GatewayMain {
     private GatewayMain() {}
 
     public static void main(String[] arguments) {
+        LocalZone.install();
         StopSignals.exitWithZero();
         WebhookClient.allowHostField();
         exitOnFailure(GatewayMain::run, List.of(arguments));

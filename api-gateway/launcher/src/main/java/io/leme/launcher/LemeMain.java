@@ -1,5 +1,6 @@
 package io.leme.launcher;
 
+import io.leme.common.time.LocalZone;
 import io.leme.gateway.webhook.WebhookClient;
 import io.leme.launcher.cli.CommandRunner;
 import io.leme.launcher.cli.EnvCommand;
@@ -14,6 +15,7 @@ public final class LemeMain {
     private LemeMain() {}
 
     public static void main(String[] arguments) {
+        LocalZone.install();
         StopSignals.exitWithZero();
         WebhookClient.allowHostField();
         System.setProperty(StoreBudget.SHARED_HEAP, "true");

@@ -1,5 +1,6 @@
 package io.leme.launcher;
 
+import io.leme.common.time.LocalZone;
 import io.leme.launcher.terminal.TerminalCommands;
 import io.leme.launcher.terminal.text.Terminal;
 import java.util.List;
@@ -10,6 +11,7 @@ public final class TerminalMain {
     private TerminalMain() {}
 
     public static void main(String[] arguments) {
+        LocalZone.install();
         // These commands log nothing, and setting up Logback would delay their start.
         System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
         System.setProperty("slf4j.internal.verbosity", "WARN");

@@ -11,8 +11,9 @@ import java.time.ZoneOffset;
 final class TypedMoment {
     /// For the help of a command.
     static final String HELP =
-            "A MOMENT is a time (14:05, 'yesterday 14:05', '2026-12-26 14:05:30', RFC 3339), a time"
-                    + " ago (10m, 2h30m, 1d), a revision, the name of a change, now or oldest.";
+            "A MOMENT is a time (14:05, 'yesterday 14:05', '2026-12-26 14:05:30', RFC 3339, the"
+                    + " output of date), a time ago (10m, 2h30m, 1d, '10 minutes ago'), a revision,"
+                    + " the name of a change, now or oldest.";
 
     /// The clocks of client and server may differ that much.
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
