@@ -1,5 +1,6 @@
 package io.leme.store;
 
+import io.leme.common.time.LocalZone;
 import io.leme.store.cli.LogCommand;
 import io.leme.store.cli.OfflineCommandRunner;
 import io.leme.store.cli.snapshot.ClientOptions;
@@ -12,7 +13,6 @@ import io.leme.store.rpc.SnapshotDownload;
 import io.leme.store.storage.files.DurableFiles;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
@@ -37,6 +37,7 @@ public final class SnapshotMain implements Runnable {
 
     /// Exits with 2 on invalid options and with 1 on failure.
     public static void main(String[] arguments) {
+        LocalZone.install();
         System.exit(OfflineCommandRunner.run(new SnapshotMain(), arguments));
     }
 
@@ -53,16 +54,11 @@ public final class SnapshotMain implements Runnable {
     void save(
             @Parameters(paramLabel = "FILE", description = "Where to; replaced when it is there.")
                     Path file,
-            @Option(
-                            names = {"--endpoint", "--endpoints"},
-                            defaultValue = "http://127.0.0.1:2379",
-                            description = "The member to ask.")
-                    URI endpoint,
             @Mixin ClientOptions options)
             throws IOException {
         Path draft = file.resolveSibling(file.getFileName() + ".part");
         try {
-            new SnapshotDownload(options.member(endpoint)).to(draft);
+            SnapshotDownload.ofFirstAvailable(options.members()).to(draft);
             new SnapshotFile(draft).verify();
             DurableFiles.move(draft, file);
         } finally {

@@ -5,11 +5,15 @@ import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.MetadataUtils;
+import io.leme.store.config.DiscoverySettings.Login;
 import io.leme.store.config.SocketUrl;
 import io.leme.store.rpc.call.CallerCredentials;
 import io.leme.store.tls.RestrictedTrustManager;
 import io.leme.wire.rpc.AuthGrpc;
 import io.leme.wire.rpc.AuthenticateRequest;
+import io.leme.wire.rpc.LeaseGrpc;
+import io.leme.wire.rpc.LeaseTimeToLiveRequest;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -20,16 +24,22 @@ import io.netty.handler.ssl.SslContextBuilder;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /// The connection of a command to one member.
 final class MemberConnection implements AutoCloseable {
+    static final Duration CALL_TIMEOUT = Duration.ofMinutes(1);
+
     private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(10);
 
     private final SnapshotDownload.Member member;
     private final EventLoopGroup loop =
             new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final ManagedChannel channel;
+    private Metadata headers = new Metadata();
 
     /// Connects with the first call.
     MemberConnection(SnapshotDownload.Member member) throws IOException {
@@ -42,6 +52,41 @@ final class MemberConnection implements AutoCloseable {
         }
     }
 
+    /// Connects to the first member that takes the credentials and reaches a leader.
+    ///
+    /// @throws IOException with a line for each member, when none does
+    static MemberConnection toFirstAvailable(List<SnapshotDownload.Member> members)
+            throws IOException {
+        List<String> problems = new ArrayList<>();
+        for (SnapshotDownload.Member member : members) {
+            var connection = new MemberConnection(member);
+            try {
+                var _ =
+                        LeaseGrpc.newBlockingStub(connection.channel)
+                                .withInterceptors(
+                                        MetadataUtils.newAttachHeadersInterceptor(
+                                                connection.logIn()))
+                                .withDeadlineAfter(
+                                        members.size() == 1 ? CALL_TIMEOUT : LOGIN_TIMEOUT)
+                                .leaseTimeToLive(LeaseTimeToLiveRequest.getDefaultInstance());
+                return connection;
+            } catch (StatusRuntimeException refused) {
+                connection.close();
+                problems.add(member.endpoint() + ": " + refused.getMessage());
+            }
+        }
+        throw new IOException(String.join("\n", problems));
+    }
+
+    SnapshotDownload.Member member() {
+        return member;
+    }
+
+    /// The headers of the last [#logIn].
+    Metadata headers() {
+        return headers;
+    }
+
     ManagedChannel channel() {
         return channel;
     }
@@ -52,21 +97,32 @@ final class MemberConnection implements AutoCloseable {
 
     /// Returns the headers for calls: a new token, if there is an account.
     Metadata logIn() {
-        Metadata metadata = new Metadata();
+        headers = new Metadata();
         member.account()
-                .ifPresent(account ->
-                        metadata.put(
-                                CallerCredentials.TOKEN,
-                                AuthGrpc.newBlockingStub(channel)
-                                        .withDeadlineAfter(
-                                                LOGIN_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-                                        .authenticate(
-                                                AuthenticateRequest.newBuilder()
-                                                        .setName(account.user())
-                                                        .setPassword(account.password())
-                                                        .build())
-                                        .getToken()));
-        return metadata;
+                .flatMap(this::token)
+                .ifPresent(token -> headers.put(CallerCredentials.TOKEN, token));
+        return headers;
+    }
+
+    /// Empty if the store has no authentication: etcd's clients go on without a token then.
+    private Optional<String> token(Login account) {
+        var request =
+                AuthenticateRequest.newBuilder()
+                        .setName(account.user())
+                        .setPassword(account.password());
+        try {
+            return Optional.of(
+                    AuthGrpc.newBlockingStub(channel)
+                            .withDeadlineAfter(LOGIN_TIMEOUT)
+                            .authenticate(request.build())
+                            .getToken());
+        } catch (StatusRuntimeException refused) {
+            if ("etcdserver: authentication is not enabled"
+                    .equals(refused.getStatus().getDescription())) {
+                return Optional.empty();
+            }
+            throw refused;
+        }
     }
 
     private ManagedChannel open() throws IOException {

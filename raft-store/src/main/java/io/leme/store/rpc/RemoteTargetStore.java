@@ -3,7 +3,6 @@ package io.leme.store.rpc;
 import com.google.protobuf.ByteString;
 import io.grpc.CallOptions;
 import io.grpc.ClientInterceptors;
-import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -21,31 +20,30 @@ import io.leme.wire.rpc.LeaseTimeToLiveRequest;
 import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.TxnRequest;
 import java.io.IOException;
-import java.time.Duration;
+import java.net.ConnectException;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 
 /// A [TargetStore] behind etcd's API, so it may be an etcd too.
 public final class RemoteTargetStore implements TargetStore, AutoCloseable {
-    private static final Duration CALL_TIMEOUT = Duration.ofMinutes(1);
     private static final int MAX_RESPONSE_BYTES = 64 << 20;
 
-    private final MemberConnection connection;
-    private Metadata headers;
+    private final List<SnapshotDownload.Member> members;
+    private MemberConnection connection;
 
     /// Halved whenever a page is too large.
     private int pageKeys = 512;
 
     /// Logs in and makes a call, so that a wrong address or password shows at once.
-    public RemoteTargetStore(SnapshotDownload.Member member) throws IOException {
-        this.connection = new MemberConnection(member);
-        try {
-            this.headers = connection.logIn();
-            call(LeaseGrpc.getLeaseTimeToLiveMethod(), LeaseTimeToLiveRequest.getDefaultInstance());
-        } catch (StatusRuntimeException refused) {
-            connection.close();
-            throw connection.failure(refused);
-        }
+    public RemoteTargetStore(List<SnapshotDownload.Member> members) throws IOException {
+        this.members = List.copyOf(members);
+        this.connection = MemberConnection.toFirstAvailable(members);
+    }
+
+    /// Of the member that gets the next call.
+    public URI endpoint() {
+        return connection.member().endpoint();
     }
 
     @Override
@@ -149,26 +147,42 @@ public final class RemoteTargetStore implements TargetStore, AutoCloseable {
         return txn.build();
     }
 
-    /// A token may expire while the operator reads the plan. A call with it has had no effect.
-    private <Q, A> A call(MethodDescriptor<Q, A> method, Q request) {
+    /// A token may expire, or a member stop, while the operator reads the plan.
+    private <Q, A> A call(MethodDescriptor<Q, A> method, Q request) throws IOException {
         try {
             return callOnce(method, request);
         } catch (StatusRuntimeException refused) {
-            if (!is(refused, Status.Code.UNAUTHENTICATED)) {
+            if (is(refused, Status.Code.UNAUTHENTICATED)) {
+                connection.logIn();
+            } else if (members.size() > 1 && mayGoElsewhere(method, refused)) {
+                MemberConnection other = MemberConnection.toFirstAvailable(members);
+                connection.close();
+                connection = other;
+            } else {
                 throw refused;
             }
-            headers = connection.logIn();
             return callOnce(method, request);
         }
+    }
+
+    /// A transaction that may have arrived is not sent again: its own writes would look like those
+    /// of another client.
+    private static boolean mayGoElsewhere(
+            MethodDescriptor<?, ?> method, StatusRuntimeException refused) {
+        return method.equals(KVGrpc.getTxnMethod())
+                ? refused.getCause() instanceof ConnectException
+                : is(refused, Status.Code.UNAVAILABLE)
+                        || is(refused, Status.Code.DEADLINE_EXCEEDED);
     }
 
     private <Q, A> A callOnce(MethodDescriptor<Q, A> method, Q request) {
         return ClientCalls.blockingUnaryCall(
                 ClientInterceptors.intercept(
-                        connection.channel(), MetadataUtils.newAttachHeadersInterceptor(headers)),
+                        connection.channel(),
+                        MetadataUtils.newAttachHeadersInterceptor(connection.headers())),
                 method,
                 CallOptions.DEFAULT
-                        .withDeadlineAfter(CALL_TIMEOUT)
+                        .withDeadlineAfter(MemberConnection.CALL_TIMEOUT)
                         .withMaxInboundMessageSize(MAX_RESPONSE_BYTES),
                 request);
     }

@@ -17,6 +17,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 
 /// The client side of a snapshot: requests it from one member and writes it to a file.
@@ -37,6 +38,16 @@ public final class SnapshotDownload {
 
     public SnapshotDownload(Member member) {
         this.member = member;
+    }
+
+    /// A single member is not probed, so that it can be saved while its cluster has no leader.
+    public static SnapshotDownload ofFirstAvailable(List<Member> members) throws IOException {
+        if (members.size() == 1) {
+            return new SnapshotDownload(members.getFirst());
+        }
+        try (var connection = MemberConnection.toFirstAvailable(members)) {
+            return new SnapshotDownload(connection.member());
+        }
     }
 
     /// Writes the snapshot: an archive, or a database if the member is an etcd. It may be

@@ -1,47 +1,163 @@
 package io.leme.store.cli.snapshot;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.leme.store.config.DiscoverySettings.Login;
 import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.config.PortTlsSettings.KeyFiles;
 import io.leme.store.config.SocketUrl;
 import io.leme.store.rpc.SnapshotDownload;
+import java.io.ByteArrayOutputStream;
+import java.io.Console;
+import java.io.IOException;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// The credentials of the client.
+/// The members that a command calls, and its credentials, as etcdctl takes them. Each option
+/// overrides its variable `ETCDCTL_NAME`.
 public final class ClientOptions {
+    @Option(
+            names = {"--endpoint", "--endpoints"},
+            paramLabel = "URLS",
+            description =
+                    "Members of the store; the first that answers is used. This and the next five"
+                            + " are as in etcdctl, with its variables such as ETCDCTL_ENDPOINTS.")
+    private List<String> endpoints = new ArrayList<>();
+
     @Option(names = "--cacert", description = "CA that the member's certificate comes from.")
-    private @Nullable Path authority;
+    private @Nullable String authority;
 
     @Option(names = "--cert", description = "Certificate to show.")
-    private @Nullable Path certificate;
+    private @Nullable String certificate;
 
     @Option(names = "--key", description = "Its private key.")
-    private @Nullable Path key;
+    private @Nullable String key;
 
-    @Option(names = "--user", description = "name:password, where the store asks for one.")
+    @Option(names = "--user", paramLabel = "NAME[:PASSWORD]", description = "A user of the store.")
     private @Nullable String user;
 
-    public SnapshotDownload.Member member(URI endpoint) {
-        var socket = new SocketUrl(endpoint);
-        if (socket.unixPath().isEmpty() && (socket.port() < 0 || socket.host().isEmpty())) {
-            throw new InvalidSettingsException("--endpoint: not http://host:port: " + endpoint);
-        }
-        return new SnapshotDownload.Member(
-                endpoint,
-                Optional.ofNullable(authority),
-                KeyFiles.of(Optional.ofNullable(certificate), Optional.ofNullable(key)),
-                Optional.ofNullable(user).map(ClientOptions::account));
+    @Option(names = "--password", paramLabel = "TEXT", description = "Default: asks for it.")
+    private @Nullable String password;
+
+    private final Map<String, String> environment;
+
+    public ClientOptions() {
+        this(System.getenv());
     }
 
-    private static Login account(String text) {
-        int colon = text.indexOf(':');
-        if (colon < 1) {
-            throw new InvalidSettingsException("--user: not name:password");
+    ClientOptions(Map<String, String> environment) {
+        this.environment = environment;
+    }
+
+    boolean namesEndpoints() {
+        return endpointList().isPresent();
+    }
+
+    /// At least one. Asks for the password of a user who has none.
+    public List<SnapshotDownload.Member> members() throws IOException {
+        Optional<Path> trusted = value(authority, "CACERT").map(Path::of);
+        Optional<Path> chain = value(certificate, "CERT").map(Path::of);
+        Optional<Path> secret = value(key, "KEY").map(Path::of);
+        if (chain.isPresent() != secret.isPresent()) {
+            throw new InvalidSettingsException("--cert and --key need each other");
         }
-        return new Login(text.substring(0, colon), text.substring(colon + 1));
+        String scheme = trusted.isPresent() || chain.isPresent() ? "https" : "http";
+        List<URI> urls =
+                Stream.of(endpointList().orElse("127.0.0.1:2379").split(","))
+                        .filter(text -> !text.isBlank())
+                        .map(text -> url(text.strip(), scheme))
+                        .toList();
+        if (urls.isEmpty()) {
+            throw new InvalidSettingsException("--endpoints names no member");
+        }
+        Optional<Login> account = account();
+        Optional<KeyFiles> own = KeyFiles.of(chain, secret);
+        return urls.stream()
+                .map(url -> new SnapshotDownload.Member(url, trusted, own, account))
+                .toList();
+    }
+
+    private Optional<String> endpointList() {
+        return endpoints.isEmpty()
+                ? value(null, "ENDPOINTS")
+                : Optional.of(String.join(",", endpoints));
+    }
+
+    private static URI url(String text, String defaultScheme) {
+        try {
+            var url =
+                    new URI(
+                            text.matches("(?i)(https?://|unixs?:).*")
+                                    ? text
+                                    : defaultScheme + "://" + text);
+            var socket = new SocketUrl(url);
+            if (socket.unixPath().isPresent()
+                    || (socket.port() > 0 && socket.port() <= 0xffff && !socket.host().isEmpty())) {
+                return url;
+            }
+        } catch (URISyntaxException ignored) {
+            // Refused below.
+        }
+        throw new InvalidSettingsException("--endpoints: not [http[s]://]HOST:PORT: " + text);
+    }
+
+    /// With `--password`, a colon belongs to the name, as in etcdctl.
+    private Optional<Login> account() throws IOException {
+        String name = value(user, "USER").orElse("");
+        if (name.isEmpty()) {
+            return Optional.empty();
+        }
+        int colon = name.indexOf(':');
+        // A password in the option --user overrides the variable too.
+        Optional<String> given =
+                user != null && colon >= 0
+                        ? Optional.ofNullable(password)
+                        : value(password, "PASSWORD");
+        if (given.isPresent()) {
+            return Optional.of(new Login(name, given.get()));
+        }
+        return Optional.of(
+                colon < 0
+                        ? new Login(name, askForPassword())
+                        : new Login(name.substring(0, colon), name.substring(colon + 1)));
+    }
+
+    /// Reads no more than one line, because the answer to another question may follow.
+    private static String askForPassword() throws IOException {
+        Optional<Console> terminal =
+                Optional.ofNullable(System.console()).filter(Console::isTerminal);
+        String typed;
+        if (terminal.isPresent()) {
+            typed =
+                    terminal.map(console -> console.readPassword("Password: "))
+                            .map(String::new)
+                            .orElse("");
+        } else {
+            System.err.println("Password, from standard input:");
+            var line = new ByteArrayOutputStream();
+            for (int next = System.in.read(); next >= 0 && next != '\n'; next = System.in.read()) {
+                line.write(next);
+            }
+            typed = line.toString(UTF_8).replace("\r", "");
+        }
+        if (typed.isEmpty()) {
+            throw new InvalidSettingsException(
+                    "--user has no password; give it with --password or ETCDCTL_PASSWORD");
+        }
+        return typed;
+    }
+
+    private Optional<String> value(@Nullable String option, String name) {
+        return Optional.ofNullable(option)
+                .or(() -> Optional.ofNullable(environment.get("ETCDCTL_" + name)))
+                .filter(text -> !text.isEmpty());
     }
 }

@@ -3,6 +3,7 @@ package io.leme.store.cli.snapshot;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.leme.store.base.Bytes;
+import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.offline.DataDirectoryBuilder;
 import io.leme.store.offline.prefix.KeyAction;
 import io.leme.store.offline.prefix.PrefixRestore;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -30,12 +32,6 @@ final class PrefixOptions {
             names = "--prefix",
             description = "Write the keys with this prefix into a store that runs.")
     private @Nullable String prefix;
-
-    @Option(
-            names = {"--endpoint", "--endpoints"},
-            paramLabel = "URL",
-            description = "A member of that store.")
-    private @Nullable URI endpoint;
 
     @Option(names = "--delete-newer", description = "Also delete the keys that the backup lacks.")
     private boolean deleteNewer;
@@ -56,6 +52,13 @@ final class PrefixOptions {
         return prefix != null;
     }
 
+    /// Unlike etcdctl, this has no default endpoint, because it overwrites keys.
+    void check() {
+        if (isGiven() && !client.namesEndpoints()) {
+            throw new InvalidSettingsException("--prefix needs --endpoints or ETCDCTL_ENDPOINTS");
+        }
+    }
+
     /// Returns whether all that the plan had was written.
     ///
     /// @param work an empty directory
@@ -63,7 +66,7 @@ final class PrefixOptions {
         var request =
                 new PrefixRestore.Request(
                         Bytes.utf8(Objects.requireNonNull(prefix)), deleteNewer, regrantLeases);
-        try (var target = new RemoteTargetStore(client.member(Objects.requireNonNull(endpoint)))) {
+        try (var target = new RemoteTargetStore(client.members())) {
             Path files = Files.createDirectory(work.resolve("state"));
             source.fill(files);
             try (RocksBackend state = RocksBackend.open(files)) {
@@ -74,17 +77,23 @@ final class PrefixOptions {
                     System.out.println("nothing to write");
                     return true;
                 }
-                return isConfirmed() && carryOut(restore);
+                return isConfirmed(target.endpoint()) && carryOut(restore);
             }
         }
     }
 
     private static void showPlan(PrefixRestore restore) throws IOException {
         Map<KeyAction, Long> counts = new EnumMap<>(KeyAction.class);
-        restore.plan((key, action) -> {
+        var held = new AtomicLong();
+        restore.plan((key, action, lease) -> {
+            if (lease != 0 && action.writes()) {
+                held.incrementAndGet();
+            }
             counts.merge(action, 1L, Long::sum);
             if (action != KeyAction.UNCHANGED) {
-                System.out.println(action.label() + " " + key);
+                String holder =
+                        lease == 0 ? "" : " (now held by live lease %016x)".formatted(lease);
+                System.out.println(action.label() + " " + key + holder);
             }
         });
         System.out.println(
@@ -95,6 +104,12 @@ final class PrefixOptions {
                                         .map(count ->
                                                 count.getValue() + " " + count.getKey().label())
                                         .collect(Collectors.joining(", "))));
+        if (held.get() > 0) {
+            System.out.println(
+                    "live leases hold "
+                            + held
+                            + " of the keys to change; their owners may rely on them");
+        }
         if (counts.containsKey(KeyAction.KEEP_NEWER)) {
             System.out.println("--delete-newer would delete the keys that were created later");
         }
@@ -103,7 +118,7 @@ final class PrefixOptions {
         }
     }
 
-    private boolean isConfirmed() throws IOException {
+    private boolean isConfirmed(URI endpoint) throws IOException {
         if (confirmed) {
             return true;
         }

@@ -85,9 +85,9 @@ public final class RestoreCommand implements Callable<Integer> {
         rules.need("--archive", "--at", "--at-revision", "--archive-key-file", "--timeline");
         rules.exclude("--archive", "--skip-hash-check");
         rules.exclude("--at", "--at-revision");
-        rules.need("--endpoint", "--prefix");
+        prefix.check();
         rules.need("--prefix", "--endpoint", "--delete-newer", "--regrant-leases", "--yes");
-        rules.need("--prefix", "--cacert", "--cert", "--key", "--user", "--temp-dir");
+        rules.need("--prefix", "--cacert", "--cert", "--key", "--user", "--password", "--temp-dir");
         rules.exclude("--prefix", "--up-data-dir", "--bump-revision", "--mark-compacted");
         rules.exclude(
                 "--prefix",

@@ -51,6 +51,13 @@ public final class PrefixRestore {
     /// @param regrantsLeases whether leases that have ended are granted again, for their keys
     public record Request(Bytes prefix, boolean deletesNewer, boolean regrantsLeases) {}
 
+    /// Takes the keys of a plan.
+    @FunctionalInterface
+    public interface PlanListener {
+        /// @param liveLease that holds the key in the store now; 0 for none
+        void accept(Bytes key, KeyAction action, long liveLease);
+    }
+
     /// @param plan a file that is created
     public PrefixRestore(Reader state, TargetStore target, Request request, Path plan) {
         this.state = state;
@@ -63,7 +70,7 @@ public final class PrefixRestore {
     /// Compares state and store, and changes nothing.
     ///
     /// @param listener gets each key of either, in order
-    public void plan(BiConsumer<Bytes, KeyAction> listener) throws IOException {
+    public void plan(PlanListener listener) throws IOException {
         KeyInterval range = range(request.prefix());
         var live = new LiveKeys(target, range);
         try (Cursor old = state.cursor(Table.LIVE, range.from(), range.upperBound().orElse(null));
@@ -76,7 +83,7 @@ public final class PrefixRestore {
                 Optional<VersionedKeyValue> now = live.takeIf(key::equals);
                 KeyAction action = compare(StoredVersion.of(old.value(), state), now);
                 add(steps, key, action, now.map(VersionedKeyValue::modRevision).orElse(0L));
-                listener.accept(key, action);
+                listener.accept(key, action, now.map(VersionedKeyValue::lease).orElse(0L));
             }
             planNewer(live, Optional.empty(), steps, listener);
         }
@@ -84,16 +91,13 @@ public final class PrefixRestore {
 
     /// Plans the keys of the store before `until`, which the state lacks.
     private void planNewer(
-            LiveKeys live,
-            Optional<Bytes> until,
-            DataOutputStream steps,
-            BiConsumer<Bytes, KeyAction> listener)
+            LiveKeys live, Optional<Bytes> until, DataOutputStream steps, PlanListener listener)
             throws IOException {
         KeyAction action = request.deletesNewer() ? KeyAction.DELETE : KeyAction.KEEP_NEWER;
         Predicate<Bytes> before = key -> until.isEmpty() || key.compareTo(until.get()) < 0;
         for (var now = live.takeIf(before); now.isPresent(); now = live.takeIf(before)) {
             add(steps, now.get().key(), action, now.get().modRevision());
-            listener.accept(now.get().key(), action);
+            listener.accept(now.get().key(), action, now.get().lease());
         }
     }
 

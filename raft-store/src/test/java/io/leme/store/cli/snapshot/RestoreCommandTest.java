@@ -17,10 +17,10 @@ import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.TxnRequest;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -65,7 +65,7 @@ final class RestoreCommandTest {
                                             .setTTL(3600)
                                             .build());
         }
-        Stream.of("a/changed", "a/deleted", "a/same", "a0", "b/raced", "b/written")
+        Stream.of("a/changed", "a/deleted", "a/same", "a0", "b/raced", "b/written", "c/lock")
                 .forEach(key -> put(key, "old", 0));
         put("a/expired", "old", 1);
         put("a/leased", "old", 2);
@@ -112,7 +112,7 @@ final class RestoreCommandTest {
             var all = KVGrpc.newBlockingStub(client).range(prefix("").setCountOnly(true).build());
             client.shutdownNow();
             assertThat(all.getHeader().getRevision()).isEqualTo(revision);
-            assertThat(all.getCount()).isEqualTo(MANY + 9);
+            assertThat(all.getCount()).isEqualTo(MANY + 10);
         }
     }
 
@@ -197,6 +197,37 @@ final class RestoreCommandTest {
     }
 
     @Test
+    void thePlanNamesKeysThatALiveLeaseHolds() {
+        put("c/lock", "new", 2);
+        put("c/newer", "new", 2);
+
+        assertThat(restoreKeys("c/", "n", () -> {}, "--delete-newer").outputWith(1))
+                .contains(
+                        "update c/lock (now held by live lease 0000000000000002)",
+                        "delete c/newer (now held by live lease 0000000000000002)",
+                        "live leases hold 2 of the keys");
+    }
+
+    @Test
+    void takesTheFirstMemberThatAnswersAndAPasswordFromItsInput() {
+        put("d/newer", "new", 0);
+
+        var run =
+                CommandRun.of(
+                        new RestoreCommand(),
+                        new ByteArrayInputStream("secret\ny\n".getBytes(UTF_8)),
+                        folder.archiveFlag(),
+                        folder.keysFlag(),
+                        at(),
+                        "--prefix=d/",
+                        "--delete-newer",
+                        "--user=alice",
+                        "--endpoints=" + absentMember() + ",127.0.0.1:" + store.clientPort);
+
+        assertThat(run.outputWith(0)).contains("changes to " + endpoint(), "made 1 of 1");
+    }
+
+    @Test
     void manyKeysTakeSeveralPagesAndTransactions() {
         var all = prefix("many/");
         var _ =
@@ -214,7 +245,9 @@ final class RestoreCommandTest {
     @Test
     void aSnapshotIsVerifiedToo(@TempDir Path other) throws IOException {
         Path file = other.resolve("saved.db");
-        new SnapshotDownload(new ClientOptions().member(URI.create(endpoint()))).to(file);
+        var client =
+                new ClientOptions(Map.of("ETCDCTL_ENDPOINTS", absentMember() + "," + endpoint()));
+        SnapshotDownload.ofFirstAvailable(client.members()).to(file);
 
         assertThat(CommandRun.verify(file.toString()).outputWith(0)).contains("is whole: revision");
         byte[] bytes = Files.readAllBytes(file);
@@ -260,6 +293,10 @@ final class RestoreCommandTest {
                 new RestoreCommand(),
                 input,
                 Stream.concat(words, Stream.of(more)).toArray(String[]::new));
+    }
+
+    private static String absentMember() {
+        return "unix://" + directory.resolve("absent");
     }
 
     private static String at() {
