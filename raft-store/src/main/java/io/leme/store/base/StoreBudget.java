@@ -40,6 +40,11 @@ public record StoreBudget(long totalBytes) {
         return (int) (part(16, 4, 128) / 128);
     }
 
+    /// The most entries that the Raft log keeps for a member that copies the state.
+    public long heldEntries() {
+        return totalBytes / 4 / 128;
+    }
+
     /// For requests from their first byte, and for the commands that they become.
     public long requestBytes() {
         return part(6, 6, 256);

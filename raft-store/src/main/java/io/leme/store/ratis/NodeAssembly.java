@@ -78,6 +78,8 @@ final class NodeAssembly {
     private final AppliedIndex applied;
     private final StartupReplay replay;
     private final StateMachineBridge bridge;
+    private final CheckpointFetch checkpoints;
+    private final CheckpointSender copies;
     private final LeadershipHandover handover;
     private final NetworkDelay network;
     private final QuorumWatchdog quorum;
@@ -109,12 +111,11 @@ final class NodeAssembly {
         replay = new StartupReplay(AppliedMarker.open(settings.directory()), threads.completions());
         var supervisor = new Supervisor("raft-" + Long.toHexString(settings.self()), halt);
         var directory = new DirectorySync(settings, supervisor);
-        bridge =
-                new StateMachineBridge(
-                        state, supervisor, directory, new LogEvents(), threads.slow(), retention);
         Path home = settings.directory();
-        var checkpoints = new CheckpointFetch(channels, sibling(home, "incoming"), ticker);
-        service.serveCheckpoints(new CheckpointSender(state, sibling(home, "outgoing"), ticker));
+        checkpoints = new CheckpointFetch(channels, sibling(home, "incoming"), ticker);
+        copies = new CheckpointSender(state, sibling(home, "outgoing"), threads.slow(), ticker);
+        service.serveCheckpoints(copies);
+        bridge = newBridge(state, supervisor, directory, retention);
         server =
                 RatisServer.build(
                         settings,
@@ -160,6 +161,10 @@ final class NodeAssembly {
 
     CompletableFuture<Void> replayed() {
         return replay.done();
+    }
+
+    private StateMachineBridge newBridge(ReplicatedState state, Supervisor supervisor, DirectorySync directory, Retention retention) {
+        return new StateMachineBridge(state, supervisor, directory, new LogEvents(), threads.slow(), retention, copies);
     }
 
     private RatisReadIndex newReadIndex() {
@@ -275,6 +280,10 @@ final class NodeAssembly {
         readIndex.expire();
         activity.check();
         network.check();
+        checkpoints.check();
+        if (copies.check(membership::acknowledged)) {
+            server.purge();
+        }
     }
 
     /// With a delay and not at a rate, because checks that were missed in a pause need not be made

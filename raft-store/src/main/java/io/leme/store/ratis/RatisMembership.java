@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftPeer;
@@ -141,13 +142,19 @@ final class RatisMembership implements Membership {
     @Override
     public double progress(long id) {
         long last = server.division().getRaftLog().getLastCommittedIndex();
+        return followers(id).mapToDouble(follower -> progress(follower, last)).max().orElse(0);
+    }
+
+    /// The last entry that a member is known to have; -1 unless this one leads.
+    long acknowledged(long id) {
+        return followers(id).mapToLong(FollowerInfo::getMatchIndex).max().orElse(-1);
+    }
+
+    private Stream<FollowerInfo> followers(long id) {
         return observer.currentTerm().stream()
                 .flatMap(term -> term.appenders().stream())
                 .map(LogAppender::getFollower)
-                .filter(follower -> PeerIds.member(follower.getPeer().getId()) == id)
-                .mapToDouble(follower -> progress(follower, last))
-                .max()
-                .orElse(0);
+                .filter(follower -> PeerIds.member(follower.getPeer().getId()) == id);
     }
 
     private static double progress(FollowerInfo follower, long last) {

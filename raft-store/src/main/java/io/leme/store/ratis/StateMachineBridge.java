@@ -6,6 +6,7 @@ import io.leme.store.consensus.ReplicatedState;
 import io.leme.store.ratis.append.ProposedEntry;
 import io.leme.store.ratis.checkpoint.CheckpointFetch;
 import io.leme.store.ratis.checkpoint.CheckpointInstallation;
+import io.leme.store.ratis.checkpoint.CheckpointSender;
 import io.leme.store.ratis.config.RatisSettings.Retention;
 import io.leme.store.ratis.log.LogRetention;
 import java.util.Collection;
@@ -62,6 +63,7 @@ final class StateMachineBridge extends BaseStateMachine implements LogSpace {
     private final Executor slow;
     private final StateFlusher flusher;
     private final LogRetention retention;
+    private final CheckpointSender copies;
 
     /// Whether the next purge keeps no entries for other members.
     private final AtomicBoolean purgesAll = new AtomicBoolean();
@@ -90,7 +92,9 @@ final class StateMachineBridge extends BaseStateMachine implements LogSpace {
             DirectorySync directory,
             Events events,
             Executor slow,
-            Retention retention) {
+            Retention retention,
+            CheckpointSender copies) {
+        this.copies = copies;
         this.state = state;
         this.supervisor = supervisor;
         this.directory = directory;
@@ -189,6 +193,7 @@ final class StateMachineBridge extends BaseStateMachine implements LogSpace {
         updateLastAppliedTermIndex(position.term(), position.index());
         events.applied(position);
         retention.add(position.index(), bytes);
+        copies.applied(bytes);
         flusher.applied(bytes);
         evictEarly(bytes);
     }
@@ -228,9 +233,8 @@ final class StateMachineBridge extends BaseStateMachine implements LogSpace {
                     ? RaftLog.INVALID_LOG_INDEX
                     : purgeable;
         }
-        purgeable =
-                Math.clamp(
-                        retention.purgeable(position.index(), applied), purgeable, notForArchive);
+        long notForMembers = Math.min(retention.purgeable(position.index(), applied), copies.firstHeld() - 1);
+        purgeable = Math.clamp(notForMembers, purgeable, notForArchive);
         return purgeable;
     }
 
@@ -250,6 +254,7 @@ final class StateMachineBridge extends BaseStateMachine implements LogSpace {
 
     @Override
     public void purgeDurable() {
+        copies.freeSpace();
         purgesAll.set(true);
         events.purgeable();
     }

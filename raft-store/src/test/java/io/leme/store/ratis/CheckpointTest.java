@@ -78,6 +78,32 @@ class CheckpointTest {
         assertThat(cluster.node(away).halts()).isEmpty();
     }
 
+    @Test
+    void theLogIsHeldDuringASlowCopyAndPurgedAfterIt() {
+        var received = new AtomicInteger();
+        cluster.isolate(away);
+        cluster.start(away);
+        cluster.node(away)
+                .state()
+                .whenReceived(() -> {
+                    if (received.incrementAndGet() == 1) {
+                        write(MORE_THAN_KEPT);
+                    }
+                });
+        long copied = leader().leadership().appliedIndex();
+
+        cluster.reconnect(away);
+
+        eventually("it catches up", this::equalsTheLeader);
+        assertThat(received).hasValue(1);
+        eventually(
+                "the log is purged again",
+                () -> {
+                    write(1);
+                    return firstLogIndex(leader()) > copied + 100;
+                });
+    }
+
     /// Each read makes the leader send heartbeats, which the member refuses until it has the copy.
     @Test
     void itCatchesUpWhileTheLeaderConfirmsReads() {

@@ -3,12 +3,12 @@ package io.leme.store.ratis.checkpoint;
 import io.leme.store.base.Ticker;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.PeerCounters;
-import io.leme.store.ratis.log.Directories;
+import io.leme.store.error.GrpcCode;
 import io.leme.store.ratis.peer.PeerChannels;
 import io.leme.store.ratis.transport.PeerStream;
 import io.leme.store.ratis.transport.StreamException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -21,27 +21,32 @@ import org.slf4j.LoggerFactory;
 /// Fetches a checkpoint from the leader when its log no longer reaches back to this member's state.
 ///
 /// The checkpoint is complete, checked and on disk before the log is deleted and the state
-/// replaced. A failed transfer begins anew when the leader asks again.
+/// replaced. A transfer may take any time. One that has failed is resumed when a leader asks again.
 public final class CheckpointFetch {
     private static final Logger LOG = LoggerFactory.getLogger(CheckpointFetch.class);
 
-    private static final Duration TIMEOUT = Duration.ofMinutes(30);
+    /// For a sender that answers pings, but sends no frame. A silent connection is closed sooner.
+    static final Duration MAX_STALL = Duration.ofMinutes(2);
+
+    /// The files of a failed transfer are deleted when no leader has asked again for so long.
+    static final Duration MAX_UNUSED = Duration.ofHours(1);
 
     private static final Duration FAILURE_DELAY = Duration.ofMillis(500);
 
     private final Ticker ticker;
     private final PeerChannels channels;
-    private final Path directory;
+    private final IncomingCheckpoint files;
     private final AtomicReference<@Nullable CompletableFuture<LogPosition>> running =
             new AtomicReference<>();
+    private volatile @Nullable PeerStream stream;
+    private volatile long progressNanos;
 
-    /// @param directory for the incoming files: on the file system of the state, emptied here
-    public CheckpointFetch(PeerChannels channels, Path directory, Ticker ticker)
-            throws IOException {
+    /// @param directory for the incoming files: on the file system of the state
+    public CheckpointFetch(PeerChannels channels, Path directory, Ticker ticker) {
         this.ticker = ticker;
         this.channels = channels;
-        this.directory = directory;
-        Directories.delete(directory);
+        this.files = new IncomingCheckpoint(directory);
+        this.progressNanos = ticker.nanos();
     }
 
     /// Takes over the directory of a complete checkpoint.
@@ -71,38 +76,84 @@ public final class CheckpointFetch {
     /// @param atLeast index that the checkpoint must have reached
     CompletableFuture<LogPosition> fetch(long leader, long atLeast, Receiver receiver) {
         CompletableFuture<LogPosition> transfer = new CompletableFuture<>();
-        CompletableFuture<LogPosition> result =
-                delayFailure(
-                        transfer.thenCompose(
-                                position -> receiver.receive(directory).thenApply(_ -> position)));
+        CompletableFuture<LogPosition> result = delayFailure(transfer);
         @Nullable CompletableFuture<LogPosition> other = running.compareAndExchange(null, result);
         if (other != null) {
             return other;
         }
-        LOG.info("fetching a checkpoint at {} or later from the leader", atLeast);
         PeerCounters.Transfers transfers = channels.traffic().of(leader).receivedSnapshots();
         transfers.began();
         long beganNanos = ticker.nanos();
         var _ =
-                result.whenComplete((position, failure) -> {
-                    running.set(null);
-                    transfers.ended(failure == null, ticker.nanos() - beganNanos);
-                    if (failure != null) {
-                        LOG.warn("fetching a checkpoint failed: {}", failure.toString());
-                    }
-                });
-        var frames = new CheckpointReceiver(directory, transfer);
-        PeerStream stream =
-                channels.checkpoint(
-                        leader, ByteBuffer.allocate(Long.BYTES).putLong(atLeast).array(), frames);
-        frames.listenTo(stream);
-        var _ =
-                transfer.copy()
-                        .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                        .exceptionally(failure -> {
-                            stream.fail(StreamException.of(failure));
-                            return LogPosition.NONE;
-                        });
-        return result;
+                transfer.completeAsync(
+                        () -> transfer(leader, atLeast, receiver), CheckpointFetch::startThread);
+        return result.whenComplete((position, failure) -> {
+            running.set(null);
+            transfers.ended(failure == null, ticker.nanos() - beganNanos);
+            if (failure != null) {
+                LOG.warn("fetching a checkpoint failed: {}", failure.toString());
+            }
+        });
+    }
+
+    /// Keeps the files only if the stream has failed. They are deleted after a failed write too,
+    /// because they may have filled the disk.
+    private synchronized LogPosition transfer(long leader, long atLeast, Receiver receiver) {
+        boolean resumable = false;
+        try {
+            LogPosition position = download(leader, files.begin(atLeast));
+            receiver.receive(files.directory()).join();
+            return position;
+        } catch (StreamException failure) {
+            // A leader of a release that can't resume refuses a request that names files.
+            resumable = failure.status() != GrpcCode.INVALID_ARGUMENT;
+            throw failure;
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        } finally {
+            if (!resumable) {
+                discard();
+            }
+        }
+    }
+
+    private LogPosition download(long leader, CheckpointRequest request) throws IOException {
+        LOG.info(
+                "fetching a checkpoint at {} or later from the leader; {} bytes are here already",
+                request.atLeast(),
+                request.files().values().stream().mapToLong(CheckpointRequest.Part::bytes).sum());
+        progressNanos = ticker.nanos();
+        var frames = new CheckpointReceiver(files, () -> progressNanos = ticker.nanos());
+        PeerStream opened = channels.checkpoint(leader, request.encode(), frames);
+        stream = opened;
+        try {
+            return frames.await(opened);
+        } finally {
+            stream = null;
+        }
+    }
+
+    /// Ends a transfer that has stalled, and deletes unused files. Called on every tick.
+    public void check() {
+        PeerStream open = stream;
+        long idleNanos = ticker.nanos() - progressNanos;
+        if (open != null && idleNanos > MAX_STALL.toNanos()) {
+            open.fail(new StreamException(GrpcCode.DEADLINE_EXCEEDED, "the sender has stalled"));
+        } else if (idleNanos > MAX_UNUSED.toNanos() && running.get() == null) {
+            progressNanos = ticker.nanos();
+            startThread(this::discard);
+        }
+    }
+
+    private synchronized void discard() {
+        try {
+            files.discard();
+        } catch (IOException failure) {
+            LOG.warn("{} could not be deleted: {}", files.directory(), failure.toString());
+        }
+    }
+
+    private static void startThread(Runnable task) {
+        Thread.ofPlatform().daemon().name("checkpoint-fetch").start(task);
     }
 }

@@ -7,11 +7,14 @@ import java.nio.ByteBuffer;
 
 /// One message of a checkpoint stream: a tag byte and its content.
 ///
-/// A stream is the position, then the start, the pieces and the end of each file, then the end of
-/// the checkpoint.
+/// A stream is the files that the receiver may keep, the position, then the start, the missing
+/// pieces and the end of each file, then the end of the checkpoint.
 sealed interface CheckpointFrame {
     /// Bytes of a file in one message.
     int PIECE_BYTES = 1 << 20;
+
+    /// The checkpoint's file begins with the bytes that the [CheckpointRequest] has named.
+    record Kept(String name) implements CheckpointFrame {}
 
     record Position(LogPosition position) implements CheckpointFrame {}
 
@@ -28,6 +31,10 @@ sealed interface CheckpointFrame {
 
     static byte[] encode(CheckpointFrame frame) {
         return switch (frame) {
+            case Kept(String name) -> {
+                byte[] encoded = name.getBytes(UTF_8);
+                yield tagged('K', encoded.length).put(encoded).array();
+            }
             case Position(LogPosition position) ->
                     tagged('P', 16).putLong(position.term()).putLong(position.index()).array();
             case FileStart(String name, long bytes) -> {
@@ -49,6 +56,7 @@ sealed interface CheckpointFrame {
         }
         byte tag = buffer.get();
         return switch (tag) {
+            case 'K' -> new Kept(UTF_8.decode(buffer).toString());
             case 'P' -> new Position(new LogPosition(buffer.getLong(), buffer.getLong()));
             case 'F' -> {
                 long bytes = buffer.getLong();

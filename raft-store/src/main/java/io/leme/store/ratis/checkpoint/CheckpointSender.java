@@ -1,7 +1,7 @@
 package io.leme.store.ratis.checkpoint;
 
+import io.leme.store.base.StoreBudget;
 import io.leme.store.base.Ticker;
-import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.PeerCounters;
 import io.leme.store.consensus.ReplicatedState;
 import io.leme.store.error.GrpcCode;
@@ -11,21 +11,30 @@ import io.leme.store.ratis.transport.OutboundMessage;
 import io.leme.store.ratis.transport.PeerStream;
 import io.leme.store.ratis.transport.StreamException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
-import java.util.concurrent.Semaphore;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.zip.CRC32C;
+import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Sends checkpoints of the state to members that ask for one.
+/// Sends checkpoints of the state to members that ask for one, and holds the log for them.
 ///
-/// Each transfer has a thread and a checkpoint directory of its own. At most [#MAX_TRANSFERS] run;
-/// further requests are refused and come again.
+/// A member has one *copy* at a time: a checkpoint, which stays until the member has installed it,
+/// and a [LogHold], which stays until it has caught up. A *transfer* is one attempt to send the
+/// checkpoint, on a thread of its own. At most [#MAX_TRANSFERS] run; further requests are refused
+/// and come again.
+///
+/// Threads: any. Nothing uses the disk under the lock.
 public final class CheckpointSender implements PeerService.CheckpointSource {
     private static final Logger LOG = LoggerFactory.getLogger(CheckpointSender.class);
 
@@ -34,93 +43,106 @@ public final class CheckpointSender implements PeerService.CheckpointSource {
     private final Ticker ticker;
     private final ReplicatedState state;
     private final Path root;
-    private final Semaphore permits = new Semaphore(MAX_TRANSFERS);
-    private final AtomicLong numbers = new AtomicLong();
+    private final Executor deletions;
+    private final AtomicLong appliedBytes = new AtomicLong();
+    private final Map<Long, Copy> copies = new HashMap<>();
+    private long lastNumber;
+    private int transfers;
 
     /// @param root for the checkpoints: on the file system of the state, emptied here
-    public CheckpointSender(ReplicatedState state, Path root, Ticker ticker) throws IOException {
+    /// @param deletions runs what may block
+    public CheckpointSender(ReplicatedState state, Path root, Executor deletions, Ticker ticker)
+            throws IOException {
         this.ticker = ticker;
         this.state = state;
         this.root = root;
+        this.deletions = deletions;
         Directories.delete(root);
     }
 
+    /// Called for each entry that was applied.
+    public void applied(int bytes) {
+        appliedBytes.addAndGet(bytes);
+    }
+
+    /// The first entry that the log has to keep; [Long#MAX_VALUE] if none is held.
+    public synchronized long firstHeld() {
+        return copies.values().stream()
+                .mapToLong(copy -> copy.hold.index())
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
+
+    /// Ends the copies of members that have caught up, or exceed a bound. Called on every tick.
+    ///
+    /// @param acknowledged the last entry that a member is known to have, or -1
+    /// @return whether one has ended
+    public synchronized boolean check(LongUnaryOperator acknowledged) {
+        return endIf(copy -> copy.isOver(acknowledged.applyAsLong(copy.member)));
+    }
+
+    /// Ends the copies without a transfer, because the disk is full.
+    public synchronized void freeSpace() {
+        var _ = endIf(copy -> copy.receiver == null);
+    }
+
+    private boolean endIf(Predicate<Copy> condition) {
+        List<Copy> over = copies.values().stream().filter(condition).toList();
+        over.forEach(Copy::end);
+        return !over.isEmpty();
+    }
+
     @Override
-    public void stream(byte[] payload, PeerStream receiver) {
-        if (payload.length != Long.BYTES) {
-            throw new StreamException(GrpcCode.INVALID_ARGUMENT, "no index of the log");
+    public synchronized void stream(long member, byte[] payload, PeerStream receiver) {
+        CheckpointRequest request = CheckpointRequest.decode(payload);
+        Copy earlier = copies.get(member);
+        if (earlier != null && earlier.receiver != null) {
+            // The member has noticed first that the connection is dead.
+            var ending = new StreamException(GrpcCode.UNAVAILABLE, "an earlier transfer is ending");
+            earlier.receiver.fail(ending);
+            throw ending;
         }
-        if (!permits.tryAcquire()) {
+        if (transfers == MAX_TRANSFERS) {
             throw new StreamException(GrpcCode.RESOURCE_EXHAUSTED, "too many checkpoint transfers");
         }
-        PeerCounters.Transfers transfers =
-                receiver.counters().orElseGet(PeerCounters::new).sentSnapshots();
-        long atLeast = ByteBuffer.wrap(payload).getLong();
+        if (earlier != null && !earlier.isResumedBy(request)) {
+            earlier.end();
+        }
+        Copy copy = copies.computeIfAbsent(member, Copy::new);
+        copy.receiver = receiver;
+        transfers++;
         Thread.ofPlatform()
                 .daemon()
                 .name("checkpoint-send")
-                .start(() -> {
-                    transfers.began();
-                    long beganNanos = ticker.nanos();
-                    boolean sent = false;
-                    try {
-                        sent = send(atLeast, receiver);
-                    } finally {
-                        transfers.ended(sent, ticker.nanos() - beganNanos);
-                        permits.release();
-                    }
-                });
+                .start(() -> transfer(copy, request, receiver));
     }
 
-    private boolean send(long atLeast, PeerStream receiver) {
-        Path directory = root.resolve(Long.toString(numbers.incrementAndGet()));
+    private void transfer(Copy copy, CheckpointRequest request, PeerStream receiver) {
+        PeerCounters.Transfers counts =
+                receiver.counters().orElseGet(PeerCounters::new).sentSnapshots();
+        counts.began();
+        long beganNanos = ticker.nanos();
+        boolean sent = false;
+        boolean resumable = false;
         try {
-            Files.createDirectories(root);
-            LogPosition position = state.checkpoint(directory);
-            if (position.index() < atLeast) {
-                receiver.fail(
-                        new StreamException(
-                                GrpcCode.UNAVAILABLE, "applied only to " + position.index()));
-                return false;
-            }
-            LOG.info("sending a checkpoint at {} to a member that needs it", position.index());
-            write(receiver, new CheckpointFrame.Position(position));
-            List<Path> files = Directories.files(directory);
-            for (Path file : files) {
-                send(directory, file, receiver);
-            }
-            write(receiver, new CheckpointFrame.End(files.size()));
+            copy.send(request, receiver);
             receiver.complete();
-            return true;
+            sent = true;
         } catch (IOException | RuntimeException e) {
             LOG.warn("sending a checkpoint failed: {}", e.toString());
             receiver.fail(new StreamException(GrpcCode.UNAVAILABLE, e));
-            return false;
+            resumable = e instanceof StreamException;
         } finally {
-            deleteQuietly(directory);
+            transferEnded(copy, sent || resumable);
+            counts.ended(sent, ticker.nanos() - beganNanos);
         }
     }
 
-    private static void send(Path directory, Path file, PeerStream receiver) throws IOException {
-        String name = directory.relativize(file).toString().replace('\\', '/');
-        write(receiver, new CheckpointFrame.FileStart(name, Files.size(file)));
-        CRC32C crc = new CRC32C();
-        ByteBuffer piece = ByteBuffer.allocate(CheckpointFrame.PIECE_BYTES);
-        try (FileChannel channel = FileChannel.open(file)) {
-            while (channel.read(piece.clear()) >= 0) {
-                piece.flip();
-                crc.update(piece.duplicate());
-                write(receiver, new CheckpointFrame.Piece(piece));
-            }
-        }
-        write(receiver, new CheckpointFrame.FileEnd(crc.getValue()));
-    }
-
-    private static void deleteQuietly(Path directory) {
-        try {
-            Directories.delete(directory);
-        } catch (IOException e) {
-            LOG.warn("{} could not be deleted: {}", directory, e.toString());
+    private synchronized void transferEnded(Copy copy, boolean usable) {
+        transfers--;
+        copy.receiver = null;
+        if (!usable || !copies.containsValue(copy)) {
+            copy.end();
         }
     }
 
@@ -128,12 +150,118 @@ public final class CheckpointSender implements PeerService.CheckpointSource {
     private static void write(PeerStream receiver, CheckpointFrame frame) throws IOException {
         try {
             if (!receiver.awaitRoom()) {
-                throw new IOException("the receiver is gone");
+                throw new StreamException(GrpcCode.CANCELLED, "the receiver is gone");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         }
         receiver.send(OutboundMessage.of(CheckpointFrame.encode(frame)));
+    }
+
+    private static void deleteQuietly(Path directory) {
+        try {
+            Directories.delete(directory);
+        } catch (IOException | UncheckedIOException e) {
+            LOG.warn("{} could not be deleted: {}", directory, e.toString());
+        }
+    }
+
+    private final class Copy {
+        private final long member;
+        private final Path directory;
+        private final LogHold hold;
+
+        /// Set during a transfer, whose thread alone uses the checkpoint then.
+        private @Nullable PeerStream receiver;
+
+        private @Nullable OutgoingCheckpoint checkpoint;
+
+        /// Under steady writes a member never has the very last entry, so it has caught up when it
+        /// has this one.
+        private long appliedAtLastCheck = Long.MAX_VALUE;
+
+        /// The hold begins before the checkpoint is made, so that no purge comes between.
+        Copy(long member) {
+            this.member = member;
+            directory = root.resolve(Long.toString(++lastNumber));
+            hold =
+                    new LogHold(
+                            state.applied().index(),
+                            appliedBytes.get(),
+                            StoreBudget.ofHeap().heldEntries(),
+                            ticker);
+        }
+
+        boolean isResumedBy(CheckpointRequest request) {
+            return checkpoint != null
+                    && checkpoint.index() >= request.atLeast()
+                    && !request.files().isEmpty();
+        }
+
+        void send(CheckpointRequest request, PeerStream stream) throws IOException {
+            if (checkpoint == null) {
+                Files.createDirectories(root);
+                checkpoint = new OutgoingCheckpoint(directory, state.checkpoint(directory));
+            }
+            if (checkpoint.index() < request.atLeast()) {
+                throw new IOException("applied only to " + checkpoint.index());
+            }
+            long bytes = checkpoint.bytes();
+            hold.setCheckpointBytes(bytes);
+            LOG.info(
+                    "sending a checkpoint at {} of {} bytes to member {}",
+                    checkpoint.index(),
+                    bytes,
+                    Long.toHexString(member));
+            checkpoint.send(
+                    request,
+                    frame -> {
+                        write(stream, frame);
+                        hold.progressed();
+                    });
+        }
+
+        boolean isOver(long acknowledged) {
+            if (receiver == null) {
+                if (acknowledged >= appliedAtLastCheck) {
+                    LOG.info("member {} has caught up", Long.toHexString(member));
+                    return true;
+                }
+                hold.acknowledged(acknowledged);
+                if (checkpoint != null && acknowledged >= checkpoint.index()) {
+                    deleteCheckpoint();
+                }
+            }
+            appliedAtLastCheck = state.applied().index();
+            Optional<String> exceeded = hold.check(appliedAtLastCheck, appliedBytes.get());
+            exceeded.ifPresent(why ->
+                    LOG.warn(
+                            "the log is no longer held for member {}: {}",
+                            Long.toHexString(member),
+                            why));
+            return exceeded.isPresent();
+        }
+
+        /// A transfer is ended too, because the member could not go on from its checkpoint. The
+        /// next checkpoint shares files with this one, which the member keeps.
+        void end() {
+            copies.remove(member, this);
+            if (receiver == null) {
+                deleteCheckpoint();
+            } else {
+                receiver.fail(
+                        new StreamException(GrpcCode.UNAVAILABLE, "the log is no longer held"));
+            }
+        }
+
+        private void deleteCheckpoint() {
+            checkpoint = null;
+            try {
+                deletions.execute(() -> deleteQuietly(directory));
+            } catch (RejectedExecutionException closing) {
+                LOG.debug("closing: the next start deletes {}", directory);
+            }
+        }
     }
 }

@@ -2,8 +2,9 @@
 ///
 /// The live database is the snapshot of the log, so Ratis transfers none. It tells the follower
 /// that it needs one; [CheckpointInstallation] decides whether that is true, [CheckpointFetch] asks
-/// the leader, and [CheckpointSender] streams the files of a fresh checkpoint. A checkpoint is
-/// complete, checked and on disk before the follower's log is deleted.
+/// the leader, and [CheckpointSender] streams the bytes that the follower lacks, and holds the log
+/// until it has caught up. A checkpoint is complete, checked and on disk before the follower's log
+/// is deleted.
 ///
 /// Called by the state machine of `ratis`.
 @NullMarked

@@ -70,15 +70,14 @@ public final class PeerPort implements AutoCloseable {
                         term -> leaderDisconnected(division, term));
         methods =
                 (method, caller, stream) -> {
-                    caller.flatMap(PeerIds::parseMember)
-                            .flatMap(channels.traffic()::ofKnown)
-                            .ifPresent(stream::countFor);
+                    Optional<Long> member = caller.flatMap(PeerIds::parseMember).filter(id -> channels.traffic().ofKnown(id).isPresent());
+                    member.map(channels.traffic()::of).ifPresent(stream::countFor);
                     return switch (method) {
                         case RatisMessages.APPEND_ENTRIES -> appends.accept(stream);
                         case RatisMessages.REQUEST_VOTE -> raft.requestVote(stream);
                         case RatisMessages.START_ELECTION -> raft.startElection(stream);
                         case RatisMessages.INSTALL_SNAPSHOT -> raft.installSnapshot(stream);
-                        default -> service.accept(method, stream);
+                        default -> service.accept(method, member.orElse(0L), stream);
                     };
                 };
     }

@@ -23,7 +23,7 @@ public final class PeerService {
     private final long cluster;
     private final Map<Byte, PeerCalls.Handler> handlers = new ConcurrentHashMap<>();
     private volatile CheckpointSource checkpoints =
-            (_, _) -> {
+            (_, _, _) -> {
                 throw new StreamException(GrpcCode.UNAVAILABLE, "not started");
             };
     private volatile Consumer<LogPosition> commitListener = committed -> {};
@@ -53,7 +53,8 @@ public final class PeerService {
         flushListener = listener;
     }
 
-    StreamListener accept(String method, PeerStream stream) {
+    /// @param caller 0 unless it names a known member
+    StreamListener accept(String method, long caller, PeerStream stream) {
         return switch (method) {
             case PeerProtocol.CALL -> new SingleRequest(stream, request -> call(request, stream));
             case PeerProtocol.CALLS -> new CallStreamServer(stream, this::handle);
@@ -65,7 +66,8 @@ public final class PeerService {
             case PeerProtocol.CHECKPOINT ->
                     new SingleRequest(
                             stream,
-                            request -> checkpoints.stream(parse(request).payload(), stream));
+                            request ->
+                                    checkpoints.stream(caller, parse(request).payload(), stream));
             default ->
                     throw new StreamException(
                             GrpcCode.UNIMPLEMENTED, "not a method of the peer port");
@@ -154,6 +156,6 @@ public final class PeerService {
         /// Must not block: the stream is written by another thread.
         ///
         /// @throws StreamException to refuse
-        void stream(byte[] payload, PeerStream receiver);
+        void stream(long member, byte[] payload, PeerStream receiver);
     }
 }

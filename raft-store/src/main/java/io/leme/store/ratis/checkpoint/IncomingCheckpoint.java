@@ -1,0 +1,130 @@
+package io.leme.store.ratis.checkpoint;
+
+import io.leme.store.consensus.LogPosition;
+import io.leme.store.ratis.log.Directories;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Writes the files of a checkpoint, checks them and syncs them to disk. They outlast a failed
+/// attempt and a restart, so that the next attempt fetches only the rest.
+///
+/// Threads: one at a time.
+final class IncomingCheckpoint {
+    private final Path directory;
+    private final Map<String, CheckpointFile> files = new HashMap<>();
+    private final Set<String> kept = new HashSet<>();
+    private @Nullable LogPosition position;
+    private CheckpointFrame.@Nullable FileStart started;
+    private int checkedFiles;
+    private boolean complete;
+
+    IncomingCheckpoint(Path directory) {
+        this.directory = directory.normalize();
+    }
+
+    Path directory() {
+        return directory;
+    }
+
+    /// Begins an attempt. The first one reads the files that an earlier process has left.
+    CheckpointRequest begin(long atLeast) throws IOException {
+        kept.clear();
+        position = null;
+        started = null;
+        checkedFiles = 0;
+        complete = false;
+        Files.createDirectories(directory);
+        if (files.isEmpty()) {
+            files.putAll(CheckpointFile.allIn(directory));
+        }
+        Map<String, CheckpointRequest.Part> parts = new HashMap<>();
+        for (var named : files.entrySet()) {
+            named.getValue().seek(Long.MAX_VALUE);
+            parts.put(named.getKey(), named.getValue().part());
+        }
+        return new CheckpointRequest(atLeast, parts);
+    }
+
+    /// After an exception the files have to be discarded.
+    void accept(CheckpointFrame frame) throws IOException {
+        switch (frame) {
+            case CheckpointFrame.Kept(String name) -> kept.add(name);
+            case CheckpointFrame.Position(LogPosition at) -> {
+                deleteUnlessKept();
+                position = at;
+            }
+            case CheckpointFrame.FileStart start -> {
+                if (!files.containsKey(start.name())) {
+                    files.put(start.name(), create(start.name()));
+                }
+                started = start;
+            }
+            case CheckpointFrame.Piece(ByteBuffer bytes) -> startedFile().append(bytes);
+            case CheckpointFrame.FileEnd(long crc32c) -> endFile(crc32c);
+            case CheckpointFrame.End(int sent) -> {
+                if (sent != checkedFiles || sent != files.size()) {
+                    throw new IOException(checkedFiles + " of " + sent + " files arrived");
+                }
+                Directories.sync(directory);
+                Directories.sync(directory.resolve(".."));
+                complete = true;
+            }
+        }
+    }
+
+    /// The position of the checkpoint, when all of it is checked and on disk.
+    Optional<LogPosition> completed() {
+        return Optional.ofNullable(position).filter(_ -> complete);
+    }
+
+    void discard() throws IOException {
+        files.clear();
+        Directories.delete(directory);
+    }
+
+    private void deleteUnlessKept() throws IOException {
+        for (var named : files.entrySet()) {
+            if (!kept.contains(named.getKey())) {
+                Files.delete(named.getValue().path());
+            }
+        }
+        files.keySet().retainAll(kept);
+    }
+
+    private CheckpointFile create(String name) throws IOException {
+        Path path = directory.resolve(name).normalize();
+        if (!path.startsWith(directory) || path.equals(directory)) {
+            throw new IOException("a checkpoint file outside of its directory: " + name);
+        }
+        Files.createDirectories(path.getParent());
+        return new CheckpointFile(Files.createFile(path));
+    }
+
+    private CheckpointFile startedFile() throws IOException {
+        CheckpointFile file = started == null ? null : files.get(started.name());
+        if (file == null) {
+            throw new IOException("data outside of a file");
+        }
+        return file;
+    }
+
+    private void endFile(long crc32c) throws IOException {
+        CheckpointFile file = startedFile();
+        long bytes = Objects.requireNonNull(started).bytes();
+        if (Files.size(file.path()) != bytes || file.part().crc32c() != crc32c) {
+            throw new IOException(file.path().getFileName() + " arrived damaged");
+        }
+        Directories.sync(file.path());
+        started = null;
+        checkedFiles++;
+    }
+}
