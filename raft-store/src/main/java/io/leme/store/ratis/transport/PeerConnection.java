@@ -233,7 +233,7 @@ final class PeerConnection extends Http2EventAdapter {
     }
 
     private void accept(StreamService served, Http2Stream frames, Http2Headers request) {
-        Objects.requireNonNull(account).called();
+        Objects.requireNonNull(account).used(false);
         var stream = new PeerStream(loop);
         attach(stream, frames);
         try {
@@ -248,7 +248,11 @@ final class PeerConnection extends Http2EventAdapter {
     public int onDataRead(
             ChannelHandlerContext ignored, int id, ByteBuf bytes, int padding, boolean last) {
         Http2Stream frames = state.stream(id);
-        int consumed = frames.<PeerStream>getProperty(streams).received(bytes);
+        PeerStream stream = frames.getProperty(streams);
+        int consumed = stream.received(bytes);
+        if (account != null) {
+            account.used(stream.counters().isPresent() && !stream.input().hasEnded());
+        }
         if (last) {
             lastFrame(frames, EmptyHttp2Headers.INSTANCE);
         }

@@ -1,9 +1,13 @@
 package io.leme.store.ratis.transport;
 
 import io.netty.channel.Channel;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.SequencedSet;
 import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
@@ -12,8 +16,9 @@ import org.slf4j.LoggerFactory;
 /// Bounds the connections of the peer port, and the memory that they hold together.
 ///
 /// No limit refuses whoever comes next, because that may be the leader. When memory is short, the
-/// connection that holds most is closed. When there are too many, it is the oldest that has made no
-/// call, as none can without the certificate of a member.
+/// connection that holds most is closed, and that of a member only if no other holds any. When
+/// there are too many, the least recently used one of the most numerous [Standing] is closed. So a
+/// flood of one kind displaces only its own kind, and dead connections go before live ones.
 ///
 /// Threads: the event loop.
 final class PeerLimits {
@@ -29,6 +34,14 @@ final class PeerLimits {
     private final SequencedSet<Account> accounts = new LinkedHashSet<>();
     private long requestBytes;
     private long replyBytes;
+    private long uses;
+
+    /// What a connection has shown of its other side. With TLS, a call needs a certificate.
+    private enum Standing {
+        SILENT,
+        CALLER,
+        MEMBER
+    }
 
     /// @param maxRequestBytes for messages that are incomplete, or wait for their listeners
     /// @param maxReplyBytes for replies that their sockets have not taken
@@ -44,14 +57,13 @@ final class PeerLimits {
         return new PeerLimits(MAX_CONNECTIONS, heap / 2, Math.max(MIN_REPLY_BYTES, heap / 16));
     }
 
-    /// Counts a new connection until it closes. It is closed at once if all others have made calls,
-    /// and they are too many.
+    /// Counts a new connection until it closes.
     Account open(Channel connection) {
         var account = new Account(connection);
         accounts.add(account);
         var _ = connection.closeFuture().addListener(_ -> account.forget());
         if (accounts.size() > maxConnections) {
-            accounts.stream().filter(each -> !each.hasCalled).findFirst().ifPresent(Account::evict);
+            evictLeastUsed();
         }
         return account;
     }
@@ -61,8 +73,19 @@ final class PeerLimits {
         return requestBytes + replyBytes;
     }
 
+    private void evictLeastUsed() {
+        Map<Standing, List<Account>> kinds = new EnumMap<>(Standing.class);
+        accounts.forEach(
+                each -> kinds.computeIfAbsent(each.standing, _ -> new ArrayList<>()).add(each));
+        List<Account> most = Collections.max(kinds.values(), Comparator.comparingInt(List::size));
+        Collections.min(most, Comparator.comparingLong(each -> each.lastUse)).evict();
+    }
+
     private void evictLargest(String what, ToLongFunction<Account> bytes) {
-        Account largest = Collections.max(accounts, Comparator.comparingLong(bytes));
+        Comparator<Account> membersLeast =
+                Comparator.comparing(
+                        each -> each.standing != Standing.MEMBER && bytes.applyAsLong(each) > 0);
+        Account largest = Collections.max(accounts, membersLeast.thenComparingLong(bytes));
         LOG.warn(
                 "closing the peer connection from {}, which holds {} bytes of {}",
                 largest.connection.remoteAddress(),
@@ -77,15 +100,20 @@ final class PeerLimits {
         private final Channel connection;
         private long ownRequestBytes;
         private long ownReplyBytes;
-        private boolean hasCalled;
+        private Standing standing = Standing.SILENT;
+        private long lastUse = ++uses;
         private boolean forgotten;
 
         private Account(Channel connection) {
             this.connection = connection;
         }
 
-        void called() {
-            hasCalled = true;
+        /// Called when a call begins, or brings bytes.
+        ///
+        /// @param byMember whether the call names a known member, and was not refused
+        void used(boolean byMember) {
+            lastUse = ++uses;
+            standing = byMember || standing == Standing.MEMBER ? Standing.MEMBER : Standing.CALLER;
         }
 
         /// @param bytes negative when they are released

@@ -2,6 +2,7 @@ package io.leme.store.ratis.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.store.consensus.PeerCounters;
 import io.leme.store.rpc.EmbeddedConnection;
 import io.leme.store.rpc.Http2Frames;
 import io.netty.handler.codec.http2.Http2FrameTypes;
@@ -65,7 +66,7 @@ class PeerLimitsTest {
     }
 
     @Test
-    void theOldestConnectionWithoutACallMakesRoom() {
+    void theOldestConnectionOfTheMostNumerousKindMakesRoom() {
         connect(new Http2Frames().call(1, "/a/b"));
         connect(new Http2Frames());
         connect(new Http2Frames());
@@ -78,12 +79,53 @@ class PeerLimitsTest {
         connect(new Http2Frames().call(1, "/a/b"));
         assertThat(connections)
                 .map(PeerLimitsTest::isOpen)
-                .containsExactly(true, false, false, true, true, false);
+                .containsExactly(false, false, false, true, true, true);
+    }
+
+    @Test
+    void strangersNeitherDisplaceAMemberNorKeepOneOut() {
+        EmbeddedConnection idle = connect(ofMember(new byte[5]));
+        for (int i = 0; i < 20; i++) {
+            connect(i < 10 ? new Http2Frames() : incomplete(10));
+        }
+
+        EmbeddedConnection next = connect(ofMember(new byte[5]));
+
+        assertThat(List.of(idle, next)).allMatch(PeerLimitsTest::isOpen);
+    }
+
+    @Test
+    void deadConnectionsOfMembersGoBeforeAnOlderOneThatIsUsed() {
+        EmbeddedConnection leader = connect(ofMember(new byte[5]));
+
+        for (int i = 0; i < 10; i++) {
+            leader.receive(new Http2Frames().data(1, 0, new byte[5]).toArray(), Integer.MAX_VALUE);
+            assertThat(isOpen(connect(ofMember(new byte[5])))).isTrue();
+        }
+
+        assertThat(connections).filteredOn(PeerLimitsTest::isOpen).hasSize(3).contains(leader);
+    }
+
+    @Test
+    void aStrangerGivesUpItsMemoryBeforeAMemberThatHoldsMore() {
+        EmbeddedConnection stranger = connect(incomplete(10_000));
+        EmbeddedConnection member = connect(ofMember(startOfMessage(16_000)));
+
+        connect(incomplete(100));
+
+        assertThat(List.of(isOpen(stranger), isOpen(member))).containsExactly(false, true);
+    }
+
+    private static Http2Frames ofMember(byte[] data) {
+        return new Http2Frames().call(1, "/a/member").data(1, 0, data);
+    }
+
+    private static byte[] startOfMessage(int bytes) {
+        return ByteBuffer.allocate(bytes).put((byte) 0).putInt(1 << 20).array();
     }
 
     private static Http2Frames incomplete(int bytes) {
-        byte[] start = ByteBuffer.allocate(bytes).put((byte) 0).putInt(1 << 20).array();
-        return new Http2Frames().call(1, "/a/b").data(1, 0, start);
+        return new Http2Frames().call(1, "/a/b").data(1, 0, startOfMessage(bytes));
     }
 
     private EmbeddedConnection connect(Http2Frames frames) {
@@ -92,7 +134,12 @@ class PeerLimitsTest {
         PeerConnection.serve(
                 PeerFramesFuzzTest.loopOf(connection),
                 connection.channel(),
-                (_, _, stream) -> echo(stream),
+                (method, _, stream) -> {
+                    if (method.equals("/a/member")) {
+                        stream.countFor(new PeerCounters());
+                    }
+                    return echo(stream);
+                },
                 limits);
         connection.receive(Http2Frames.preface(), Integer.MAX_VALUE);
         connection.receive(frames.toArray(), Integer.MAX_VALUE);
