@@ -73,10 +73,13 @@ public final class Applier
     private volatile long firstTerm = -1;
 
     /// The rows about the cluster, which change rarely.
-    private record ClusterRows(MemberRegistry members, long format, long timeline) {
+    private record ClusterRows(MemberRegistry members, long format, long timeline, long origin) {
         static ClusterRows of(Reader rows) {
             return new ClusterRows(
-                    MemberTable.read(rows), StateFormat.of(rows), TimelineRow.read(rows));
+                    MemberTable.read(rows),
+                    StateFormat.of(rows),
+                    TimelineRow.read(rows),
+                    OriginRow.read(rows));
         }
     }
 
@@ -95,9 +98,10 @@ public final class Applier
     private void startOn(Backend engine) {
         backend = new MemTableBackend(engine, MEMTABLE_BYTES, this::refresh);
         sweeper = new CompactionSweeper(backend, compactionStats);
+        // First, because whoever sees the position expects its origin.
+        cluster = ClusterRows.of(backend);
         position = positionOf(backend);
         counter = KeyCounter.of(backend);
-        cluster = ClusterRows.of(backend);
         admission.load(backend);
         publisher.publish(backend.snapshot(), position, counter);
     }
@@ -200,6 +204,11 @@ public final class Applier
     @Override
     public LogPosition applied() {
         return logPosition(position);
+    }
+
+    @Override
+    public long origin() {
+        return cluster.origin;
     }
 
     @Override

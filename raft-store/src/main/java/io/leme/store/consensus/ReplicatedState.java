@@ -13,6 +13,10 @@ public interface ReplicatedState {
     /// The last entry whose effects survive a crash without the log.
     LogPosition durable();
 
+    /// Identifies the state before the first entry; 0 for an empty one. Equal logs lead to equal
+    /// states only from the same origin.
+    long origin();
+
     /// Applies an entry. An entry at or before [#applied] is skipped.
     void apply(LogPosition position, ByteBuffer entry);
 

@@ -1,5 +1,6 @@
 package io.leme.store.offline;
 
+import io.leme.store.apply.OriginRow;
 import io.leme.store.apply.StateRestore;
 import io.leme.store.config.MemberDirectory;
 import io.leme.store.config.StoreSettings;
@@ -16,7 +17,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// Builds the data directory of an initial member of a new cluster, from the state of a snapshot or
-/// of another store. The directories of all initial members must be built from the same state.
+/// of another store. The directories of all initial members must be built from the same state, or
+/// they refuse each other ([OriginRow]).
 public final class DataDirectoryBuilder {
     private static final String STATE = "state";
     private static final String RAFT = "raft";
@@ -125,7 +127,9 @@ public final class DataDirectoryBuilder {
         try (Backend backend = backends.open(state)) {
             StateFormat.checkAndWrite(backend);
             restore.run(backend);
-            return SnapshotStatus.hash(backend);
+            StateHash hash = SnapshotStatus.hash(backend);
+            OriginRow.write(backend, hash);
+            return hash;
         }
     }
 

@@ -104,7 +104,7 @@ final class NodeAssembly {
         clock = new RaftClock(electionTicker, tickLength(), this::afterReading);
         timeout = new ElectionTimeout(ticker, electionTimeout);
         service = new PeerService(settings.cluster());
-        channels = new PeerChannels(settings, threads.messages(), traffic);
+        channels = new PeerChannels(settings, threads.messages(), traffic, state::origin);
         confirmation = new LeadershipConfirmation(threads.completions(), threads.timer());
         observer = newObserver(traffic, electionTimeout);
         applied = new AppliedIndex(state.applied(), threads.completions());
@@ -163,8 +163,13 @@ final class NodeAssembly {
         return replay.done();
     }
 
-    private StateMachineBridge newBridge(ReplicatedState state, Supervisor supervisor, DirectorySync directory, Retention retention) {
-        return new StateMachineBridge(state, supervisor, directory, new LogEvents(), threads.slow(), retention, copies);
+    private StateMachineBridge newBridge(
+            ReplicatedState state,
+            Supervisor supervisor,
+            DirectorySync directory,
+            Retention retention) {
+        return new StateMachineBridge(
+                state, supervisor, directory, new LogEvents(), threads.slow(), retention, copies);
     }
 
     private RatisReadIndex newReadIndex() {

@@ -107,7 +107,7 @@ final class RatisServer implements AutoCloseable {
                         .setThreadGroup(supervisor)
                         .build();
         RaftServer.Division division = server.getDivision(group.getGroupId());
-        port.connect(division, former);
+        port.connect(division, former, bridge::origin);
         return new RatisServer(server, division, supervisor, port);
     }
 

@@ -12,6 +12,7 @@ import io.leme.store.ratis.log.LogRetention;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -233,7 +234,8 @@ final class StateMachineBridge extends BaseStateMachine implements LogSpace {
                     ? RaftLog.INVALID_LOG_INDEX
                     : purgeable;
         }
-        long notForMembers = Math.min(retention.purgeable(position.index(), applied), copies.firstHeld() - 1);
+        long notForMembers =
+                Math.min(retention.purgeable(position.index(), applied), copies.firstHeld() - 1);
         purgeable = Math.clamp(notForMembers, purgeable, notForArchive);
         return purgeable;
     }
@@ -241,6 +243,15 @@ final class StateMachineBridge extends BaseStateMachine implements LogSpace {
     /// As [io.leme.store.consensus.CommittedLog#keepAfter].
     void keepAfter(long index) {
         archived = index;
+    }
+
+    /// Empty for a member without data, which takes the origin of its leader. Only the log of a
+    /// cluster that has begun empty has the entry 0.
+    OptionalLong origin() {
+        boolean hasData =
+                state.applied().index() >= 0
+                        || Objects.requireNonNull(division).getRaftLog().getTermIndex(0) != null;
+        return hasData ? OptionalLong.of(state.origin()) : OptionalLong.empty();
     }
 
     long replacedIndex() {

@@ -86,7 +86,7 @@ class PeerTlsTest {
                                 tls)
                         .settings();
         try (var loop = new PeerEventLoop(Duration.ZERO);
-                var channels = new PeerChannels(stranger, loop, new PeerTraffic())) {
+                var channels = new PeerChannels(stranger, loop, new PeerTraffic(), () -> 0)) {
             get(channels.call(1, RatisLog.FORWARD, new byte[1], Duration.ofMinutes(1)));
             return true;
         } catch (CompletionException e) {

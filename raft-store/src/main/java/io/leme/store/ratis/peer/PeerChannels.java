@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Calls the other members, each at its latest address and on one connection.
@@ -42,6 +43,7 @@ public final class PeerChannels implements AutoCloseable, Leadership.Listener {
     private final PeerEventLoop loop;
     private final Optional<PeerTlsHandlers> tls;
     private final PeerTraffic traffic;
+    private final LongSupplier origin;
     private final Map<Long, Member> addresses = new ConcurrentHashMap<>();
     private final Map<Long, PeerLink> links = new ConcurrentHashMap<>();
     private final Map<Long, CallStream> shared = new ConcurrentHashMap<>();
@@ -52,10 +54,13 @@ public final class PeerChannels implements AutoCloseable, Leadership.Listener {
     private volatile boolean closed;
 
     /// @param traffic counts the calls
-    public PeerChannels(RatisSettings settings, PeerEventLoop loop, PeerTraffic traffic)
+    /// @param origin of this member's state, which each call names
+    public PeerChannels(
+            RatisSettings settings, PeerEventLoop loop, PeerTraffic traffic, LongSupplier origin)
             throws IOException {
         this.loop = loop;
         this.traffic = traffic;
+        this.origin = origin;
         cluster = settings.cluster();
         self = settings.self();
         tls = PeerTlsHandlers.of(settings.tls(), loop.ticker());
@@ -108,7 +113,9 @@ public final class PeerChannels implements AutoCloseable, Leadership.Listener {
                     new StreamException(
                             GrpcCode.UNAVAILABLE, "no member " + Long.toHexString(member)));
         }
-        PeerStream stream = links.computeIfAbsent(member, this::newLink).open(method, listener);
+        Optional<String> named = Optional.of(Long.toHexString(origin.getAsLong()));
+        PeerStream stream =
+                links.computeIfAbsent(member, this::newLink).open(method, named, listener);
         stream.countFor(traffic.of(member));
         return stream;
     }

@@ -16,7 +16,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.ElectionTimers;
 import org.apache.ratis.server.impl.LogWriteQueue;
@@ -44,13 +46,16 @@ public final class PeerPort implements AutoCloseable {
     /// Called once, before the port opens.
     ///
     /// @param former members whose calls are refused
-    public void connect(RaftServer.Division division, Set<Long> former) {
+    /// @param origin of this member's state; empty while it has no data
+    public void connect(
+            RaftServer.Division division, Set<Long> former, Supplier<OptionalLong> origin) {
         commits.connect(division);
         var filter =
                 new RaftCallFilter(
                         settings.self(),
                         settings.cluster(),
                         former,
+                        origin,
                         () -> division.getInfo().getCurrentTerm(),
                         channels.traffic()::ofKnown,
                         channels.loop().ticker());
@@ -70,7 +75,9 @@ public final class PeerPort implements AutoCloseable {
                         term -> leaderDisconnected(division, term));
         methods =
                 (method, caller, stream) -> {
-                    Optional<Long> member = caller.flatMap(PeerIds::parseMember).filter(id -> channels.traffic().ofKnown(id).isPresent());
+                    Optional<Long> member =
+                            caller.flatMap(PeerIds::parseMember)
+                                    .filter(id -> channels.traffic().ofKnown(id).isPresent());
                     member.map(channels.traffic()::of).ifPresent(stream::countFor);
                     return switch (method) {
                         case RatisMessages.APPEND_ENTRIES -> appends.accept(stream);

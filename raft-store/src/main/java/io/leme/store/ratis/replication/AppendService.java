@@ -70,6 +70,9 @@ public final class AppendService {
             if (term == NO_MESSAGE) {
                 // All messages of a stream have the same sender, recipient and term.
                 filter.admitLeader(request.getServerRequest(), request.getLeaderTerm(), stream);
+            } else {
+                // A checkpoint of an earlier leader may have replaced the state since.
+                filter.requireSameOrigin(request.getServerRequest(), stream);
             }
             term = request.getLeaderTerm();
             Runnable append = () -> append(request);

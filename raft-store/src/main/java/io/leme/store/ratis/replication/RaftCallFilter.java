@@ -9,15 +9,17 @@ import io.leme.store.ratis.transport.PeerStream;
 import io.leme.store.ratis.transport.StreamException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Refuses two kinds of Raft's calls that Ratis would serve.
+/// Refuses three kinds of Raft's calls that Ratis would serve.
 ///
 /// - Calls for another member. They arrive when this member has the address of that one, or was
 ///   started with the wrong data directory. The leader would count its replies as the other's.
@@ -25,6 +27,8 @@ import org.slf4j.LoggerFactory;
 ///   id, and may still elect a leader among themselves. Ratis follows every leader with a higher
 ///   term, which would replace the log of the new cluster by its own. They are known by their terms
 ///   ([Generations]), and by their ids where an earlier release has forced the cluster.
+/// - Calls from members that have begun with another state, because they were restored from another
+///   backup, or not at all. Raft compares only the logs, which would match.
 public final class RaftCallFilter {
     private static final Logger LOG = LoggerFactory.getLogger(RaftCallFilter.class);
     private static final Duration BETWEEN_WARNINGS = Duration.ofMinutes(1);
@@ -33,16 +37,19 @@ public final class RaftCallFilter {
     private final ByteString group;
     private final String identity;
     private final Set<Long> former;
+    private final Supplier<OptionalLong> origin;
     private final LongSupplier ownTerm;
     private final Function<Long, Optional<PeerCounters>> counters;
     private final Ticker ticker;
     private long nextWarningNanos;
 
+    /// @param origin of this member's state; empty while it has no data
     /// @param counters the counts of a member, if it is known
     public RaftCallFilter(
             long self,
             long cluster,
             Set<Long> former,
+            Supplier<OptionalLong> origin,
             LongSupplier ownTerm,
             Function<Long, Optional<PeerCounters>> counters,
             Ticker ticker) {
@@ -51,6 +58,7 @@ public final class RaftCallFilter {
         this.group = PeerIds.group(cluster).toByteString();
         this.identity = "member %x of cluster %x".formatted(self, cluster);
         this.former = former;
+        this.origin = origin;
         this.ownTerm = ownTerm;
         this.ticker = ticker;
         this.nextWarningNanos = ticker.nanos();
@@ -82,7 +90,39 @@ public final class RaftCallFilter {
         if (Generations.isEarlier(term, ownTerm.getAsLong())) {
             throw removed();
         }
+        requireSameOrigin(header, stream);
         caller.flatMap(counters).ifPresent(stream::countFor);
+    }
+
+    /// @throws StreamException if both members have an origin, and these differ
+    void requireSameOrigin(RaftRpcRequestProto header, PeerStream stream) {
+        OptionalLong own = origin.get();
+        Optional<String> theirs = stream.origin();
+        if (own.isEmpty()
+                || theirs.isEmpty()
+                || theirs.get().equals(Long.toHexString(own.getAsLong()))) {
+            return;
+        }
+        if (isWarningDue()) {
+            LOG.error(
+                    "member {} is refused, because it has begun with another state (origin {})"
+                            + " than this one (origin {}): restore all members from the same"
+                            + " backup, with the same arguments and release",
+                    memberText(header.getRequestorId()),
+                    theirs.get(),
+                    Long.toHexString(own.getAsLong()));
+        }
+        throw new StreamException(
+                GrpcCode.FAILED_PRECONDITION, "the members have begun with different states");
+    }
+
+    private synchronized boolean isWarningDue() {
+        long now = ticker.nanos();
+        boolean due = now - nextWarningNanos >= 0;
+        if (due) {
+            nextWarningNanos = now + BETWEEN_WARNINGS.toNanos();
+        }
+        return due;
     }
 
     private static StreamException removed() {
@@ -93,12 +133,10 @@ public final class RaftCallFilter {
 
     /// Begins with etcd's words, because the start script of bitnami's image waits for them, and
     /// then replaces the member.
-    private synchronized void warnOfMismatch(RaftRpcRequestProto header) {
-        long now = ticker.nanos();
-        if (now - nextWarningNanos < 0) {
+    private void warnOfMismatch(RaftRpcRequestProto header) {
+        if (!isWarningDue()) {
             return;
         }
-        nextWarningNanos = now + BETWEEN_WARNINGS.toNanos();
         LOG.warn(
                 "ignored streaming request; ID mismatch: member {} calls member {} of cluster {},"
                         + " but the data directory is that of {}",

@@ -22,6 +22,9 @@ final class GrpcHeaders {
     /// Member id of the caller, in hexadecimal digits.
     private static final AsciiString CALLER = AsciiString.cached("leme-member");
 
+    /// See [PeerStream#origin].
+    static final AsciiString ORIGIN = AsciiString.cached("leme-origin");
+
     /// Keeps trailers below gRPC's limit of 8 KB, also if every character is escaped.
     private static final int MAX_DESCRIPTION_CHARACTERS = 500;
 
@@ -40,6 +43,10 @@ final class GrpcHeaders {
 
     static Optional<String> caller(Http2Headers request) {
         return Optional.ofNullable(request.get(CALLER)).map(CharSequence::toString);
+    }
+
+    static Optional<String> origin(Http2Headers request) {
+        return Optional.ofNullable(request.get(ORIGIN)).map(CharSequence::toString);
     }
 
     static Http2Headers response() {

@@ -61,7 +61,12 @@ public final class PeerLink {
     /// Begins a call. Its messages wait for the connection. If the event loop is closed, the
     /// listener gets its failure on this thread.
     public PeerStream open(String method, StreamListener listener) {
-        var stream = new PeerStream(loop);
+        return open(method, Optional.empty(), listener);
+    }
+
+    /// The same with a [PeerStream#origin].
+    public PeerStream open(String method, Optional<String> origin, StreamListener listener) {
+        var stream = new PeerStream(loop, origin);
         stream.input().setListener(listener);
         if (!loop.execute(() -> open(stream, method))) {
             stream.ended(stopped());

@@ -19,6 +19,7 @@ public final class PeerStream {
     private static final int MAX_UNSENT_BYTES = 1 << 20;
 
     private final PeerEventLoop loop;
+    private final Optional<String> origin;
     private final StreamInput input =
             new StreamInput(thrown -> failNow(StreamException.of(thrown)));
     private final AtomicLong unsentBytes = new AtomicLong();
@@ -35,7 +36,12 @@ public final class PeerStream {
     private long countedBytes;
 
     PeerStream(PeerEventLoop loop) {
+        this(loop, Optional.empty());
+    }
+
+    PeerStream(PeerEventLoop loop, Optional<String> origin) {
         this.loop = loop;
+        this.origin = origin;
     }
 
     /// A stream that can't be opened. The listener gets the failure on this thread.
@@ -45,6 +51,12 @@ public final class PeerStream {
         stream.input.setListener(listener);
         stream.ended(failure);
         return stream;
+    }
+
+    /// The [io.leme.store.consensus.ReplicatedState#origin] of the caller, in hexadecimal digits.
+    /// Earlier releases name none.
+    public Optional<String> origin() {
+        return origin;
     }
 
     /// Counts the bytes of this stream for that member from now on.

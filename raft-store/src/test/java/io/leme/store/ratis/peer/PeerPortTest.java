@@ -102,7 +102,7 @@ class PeerPortTest {
                                 here.tls())
                         .settings();
         try (var loop = new PeerEventLoop(Duration.ZERO);
-                var channels = new PeerChannels(foreign, loop, new PeerTraffic())) {
+                var channels = new PeerChannels(foreign, loop, new PeerTraffic(), () -> 0)) {
             assertThatThrownBy(() ->
                             get(
                                     channels.call(

@@ -37,7 +37,8 @@ class PeerRpcTest {
     void anOrderToShutDownIsRemovedFromAVote() throws IOException {
         try (var leader = new Loopback((_, _, stream) -> orderingShutdown(stream));
                 var loop = new PeerEventLoop(Duration.ZERO);
-                var channels = new PeerChannels(settings(leader), loop, new PeerTraffic())) {
+                var channels =
+                        new PeerChannels(settings(leader), loop, new PeerTraffic(), () -> 0)) {
             var rpc = new PeerRpc(SupportedRpcType.GRPC, channels, Duration.ofMinutes(2));
             var to = RaftRpcRequestProto.newBuilder().setReplyId(PeerIds.peer(2).toByteString());
 

@@ -15,6 +15,7 @@ import io.leme.store.ratis.transport.StreamException;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -71,6 +72,7 @@ class AppendServiceTest implements RaftServerAsynchronousProtocol {
                                 1,
                                 CLUSTER,
                                 Set.of(),
+                                OptionalLong::empty,
                                 () -> 0,
                                 _ -> Optional.empty(),
                                 Ticker.SYSTEM),

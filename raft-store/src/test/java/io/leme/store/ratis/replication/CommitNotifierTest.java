@@ -56,7 +56,7 @@ class CommitNotifierTest {
             assertThat(get(leader.append(last, 3, Entry.GOOD, 1).getFirst()))
                     .isEqualTo(AppendResult.SUCCESS);
             TermIndex second = leader.after(last, 2);
-            var channels = new PeerChannels(cluster.settings(2), loop, new PeerTraffic());
+            var channels = new PeerChannels(cluster.settings(2), loop, new PeerTraffic(), () -> 0);
             channels.setAddress(
                     new RatisSettings.Member(1, new Address("127.0.0.1", cluster.port(1))));
             CommitNotifier notices = channels.newNotifier(1);
