@@ -97,7 +97,7 @@ public final class StoreServer implements AutoCloseable {
     /// @param halt called when the member must not continue
     /// @throws io.leme.store.config.InvalidSettingsException when the settings do not fit the data
     ///   directory or a port is taken
-    /// @throws IOException when the log cannot be opened
+    /// @throws IOException when the log cannot be opened, or the initial check finds corruption
     public static StoreServer start(StoreSettings settings, FatalErrorHandler halt)
             throws IOException {
         StartCheck.run(settings);
@@ -191,9 +191,8 @@ public final class StoreServer implements AutoCloseable {
         storeMetrics.state(state);
         storeMetrics.watches(hub);
         storeMetrics.applied(events.counts());
-        ClientPort.Services services =
-                new ServiceFactory(settings, node, state, proposals, threads, random)
-                        .create(tokens, leases.clock(), hub, tasks);
+        var factory = new ServiceFactory(settings, node, state, proposals, threads, random);
+        ClientPort.Services services = factory.create(tokens, leases.clock(), hub, tasks);
         events.join(services.maintenanceServices().maintenance().compactions());
         resources.add(
                 "disk monitor",
@@ -201,6 +200,7 @@ public final class StoreServer implements AutoCloseable {
                         state, node.space(), services.maintenanceServices().quota(), threads));
         var membership = new MembershipTasks(settings, node, services.members(), state, threads);
         var _ = membership.start(tasks, events).thenRun(() -> removed.complete(null));
+        factory.checkInitialState(services.members());
         membership.compareClocks(tasks, clock);
         FormatUpgrade upgrade = membership.upgradeFormat(tasks, events.counts(), proposals);
         storeMetrics.members(services.members()::isLearner);

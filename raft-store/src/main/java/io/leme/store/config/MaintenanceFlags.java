@@ -8,8 +8,11 @@ import io.leme.store.config.flag.FlagValues;
 import io.leme.store.config.flag.GoSyntax;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// Parses the flags for the quota, the format, automatic compaction, checks of hashes and
 /// authentication.
@@ -21,6 +24,12 @@ final class MaintenanceFlags {
 
     /// A shorter one would keep a processor busy with compactions.
     private static final Duration SHORTEST_RETENTION = Duration.ofMillis(100);
+
+    private static final String INITIAL_GATE = "InitialCorruptCheck";
+    private static final String COMPACTION_GATE = "CompactHashCheck";
+
+    /// The default of both gates, which are alpha in etcd.
+    private static final String ALL_ALPHA = "AllAlpha";
 
     private final FlagValues values;
 
@@ -42,29 +51,34 @@ final class MaintenanceFlags {
     }
 
     private HashChecks hashChecks() {
-        boolean byGate = isCompactHashGateOn();
+        Map<String, Boolean> gates = gates();
+        boolean all = gates.getOrDefault(ALL_ALPHA, false);
+        boolean byGate = gates.getOrDefault(COMPACTION_GATE, all);
         boolean byFlag = values.isOn(Flag.COMPACT_HASH_CHECK_ENABLED);
         return new HashChecks(
+                values.isOn(Flag.INITIAL_CORRUPT_CHECK) || gates.getOrDefault(INITIAL_GATE, all),
                 Optional.of(values.duration(Flag.CORRUPT_CHECK_TIME)).filter(Duration::isPositive),
                 Optional.of(values.durationOrDefault(Flag.COMPACT_HASH_CHECK_TIME))
                         .filter(_ -> byGate || byFlag));
     }
 
     /// Warns of all other gates, and of values that are no booleans.
-    private boolean isCompactHashGateOn() {
-        boolean on = false;
+    private Map<String, Boolean> gates() {
+        Map<String, Boolean> gates = new HashMap<>();
         for (String gate : values.list(Flag.FEATURE_GATES)) {
             String[] parts = gate.split("=", 2);
+            String name = parts[0].strip();
             Optional<Boolean> value =
-                    parts.length == 2 && parts[0].strip().equals("CompactHashCheck")
+                    parts.length == 2
+                                    && Set.of(INITIAL_GATE, COMPACTION_GATE, ALL_ALPHA)
+                                            .contains(name)
                             ? GoSyntax.bool(parts[1].strip())
                             : Optional.empty();
-            if (value.isEmpty()) {
-                values.warn("--feature-gates=" + gate + " has no effect");
-            }
-            on = value.orElse(on);
+            value.ifPresentOrElse(
+                    on -> gates.put(name, on),
+                    () -> values.warn("--feature-gates=" + gate + " has no effect"));
         }
-        return on;
+        return gates;
     }
 
     /// Costs outside of bcrypt's range are replaced by the default, as in etcd.

@@ -150,7 +150,10 @@ public record MemberSettings(
 
     /// How often the leader compares the keys of all members: at the current revision, and at that
     /// of the last compaction. Empty is never.
-    public record HashChecks(Optional<Duration> current, Optional<Duration> compaction) {}
+    ///
+    /// @param initial whether this member compares its keys with the others at its start
+    public record HashChecks(
+            boolean initial, Optional<Duration> current, Optional<Duration> compaction) {}
 
     /// Logging, metrics and tracing.
     ///

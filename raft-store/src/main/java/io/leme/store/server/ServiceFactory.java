@@ -29,6 +29,7 @@ import io.leme.store.service.maintenance.AutoCompactor;
 import io.leme.store.service.maintenance.AutoDisarmer;
 import io.leme.store.service.maintenance.CompactionHashes;
 import io.leme.store.service.maintenance.CorruptionCheck;
+import io.leme.store.service.maintenance.InitialCorruptionCheck;
 import io.leme.store.service.maintenance.MaintenanceOperations;
 import io.leme.store.service.maintenance.MemberHashes;
 import io.leme.store.service.maintenance.MemberHealth;
@@ -36,6 +37,7 @@ import io.leme.store.service.maintenance.SnapshotArchives;
 import io.leme.store.service.maintenance.SpaceQuota;
 import io.leme.store.storage.Reader;
 import io.leme.store.watch.WatchHub;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,6 +56,7 @@ public final class ServiceFactory {
     private final StoreExecutors threads;
     private final BoundedExecutor reads;
     private final RandomGenerator random;
+    private Optional<InitialCorruptionCheck> initialCheck = Optional.empty();
 
     /// @param proposer proposes for the member itself, not for a client
     public ServiceFactory(
@@ -106,6 +109,17 @@ public final class ServiceFactory {
                 hub,
                 new UsersAndRoles(state::auth, asCaller::bound, node.readIndex(), secrets(signed)),
                 callers);
+    }
+
+    /// Runs the initial check for corruption, if it is enabled. Has to be called after [#create],
+    /// when the addresses of the members are set.
+    ///
+    /// @throws IOException if this member must not start
+    public void checkInitialState(Members members) throws IOException {
+        if (initialCheck.isPresent()) {
+            node.replayed().join();
+            initialCheck.get().run(members.ids());
+        }
     }
 
     private LeaseOperations leases(CallerProposer asCaller, LeaseClock clock) {
@@ -194,6 +208,13 @@ public final class ServiceFactory {
         var hashes =
                 new MemberHashes(state, compactions, node.readIndex(), node.peerCalls(), reads);
         var check = new CorruptionCheck(node.leadership(), members::ids, hashes, alarms);
+        if (periods.initial()) {
+            long self = settings.member().id();
+            initialCheck =
+                    Optional.of(
+                            new InitialCorruptionCheck(
+                                    self, hashes, requestTimeout(), Ticker.SYSTEM));
+        }
         periods.current().ifPresent(period -> tasks.schedule(period, check::checkCurrent));
         if (periods.compaction().isPresent()) {
             compactions.recordAll();

@@ -223,14 +223,14 @@ class EtcdValuesTest {
         Optional<Duration> minute = Optional.of(Duration.ofMinutes(1));
 
         assertThat(hashChecks("--compact-hash-check-time=1s"))
-                .isEqualTo(new HashChecks(never, never));
+                .isEqualTo(new HashChecks(false, never, never));
         assertThat(hashChecks("--feature-gates=CompactHashCheck=false").compaction()).isEmpty();
         assertThat(hashChecks("--experimental-corrupt-check-time=1m"))
-                .isEqualTo(new HashChecks(minute, never));
+                .isEqualTo(new HashChecks(false, minute, never));
         assertThat(hashChecks("--experimental-compact-hash-check-enabled"))
                 .isEqualTo(
                         hashChecks("--feature-gates=LeaseCheckpoint=false,CompactHashCheck=true"))
-                .isEqualTo(new HashChecks(never, minute));
+                .isEqualTo(new HashChecks(false, never, minute));
     }
 
     private static HashChecks hashChecks(String flag) {

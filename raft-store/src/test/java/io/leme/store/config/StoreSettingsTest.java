@@ -10,6 +10,7 @@ import io.leme.store.config.MemberSettings.Tracing;
 import io.leme.store.config.StoreSettings.Request;
 import io.leme.store.config.flag.Flag;
 import io.leme.store.tls.ClientCertificateRules;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -177,10 +179,41 @@ class StoreSettingsTest {
                 .containsExactly(URI.create("http://127.0.0.1:2381"));
         assertThat(settings.member().retention())
                 .isEqualTo(new MemberSettings.LogRetention(20_000, 5_000));
-        assertThat(settings.warnings())
-                .hasSize(2)
-                .anyMatch(line -> line.startsWith("--initial-corrupt-check=true has no effect"))
-                .anyMatch(line -> line.startsWith("--feature-gates="));
+        assertThat(settings.member().maintenance().hashChecks().initial()).isTrue();
+        assertThat(settings.warnings()).isEmpty();
+    }
+
+    @Test
+    void theInitialCheckIsEnabledInEverySpelling(@TempDir Path folder) throws IOException {
+        Path flag =
+                Files.writeString(folder.resolve("a"), "experimental-initial-corrupt-check: true");
+        Path gate =
+                Files.writeString(folder.resolve("b"), "feature-gates: InitialCorruptCheck=true");
+        Predicate<StoreSettings> checks = it -> it.member().maintenance().hashChecks().initial();
+
+        assertThat(
+                        List.of(
+                                start("--initial-corrupt-check"),
+                                start("-experimental-initial-corrupt-check=1"),
+                                start(
+                                        "--feature-gates",
+                                        "LeaseCheckpoint=true, InitialCorruptCheck = True"),
+                                start(
+                                        "--feature-gates=InitialCorruptCheck=true",
+                                        "--feature-gates=CompactHashCheck=true"),
+                                start("--feature-gates=AllAlpha=true"),
+                                start("--config-file=" + flag),
+                                start("--config-file=" + gate),
+                                start(Map.of("ETCD_EXPERIMENTAL_INITIAL_CORRUPT_CHECK", "true")),
+                                start(Map.of("ETCD_FEATURE_GATES", "InitialCorruptCheck=true"))))
+                .allMatch(checks);
+        assertThat(
+                        List.of(
+                                start(),
+                                start("--feature-gates=InitialCorruptCheck=false,AllAlpha=true")))
+                .noneMatch(checks);
+        assertThat(start("--feature-gates=Other=true").warnings())
+                .containsExactly("--feature-gates=Other=true has no effect");
     }
 
     @Test

@@ -142,6 +142,11 @@ public enum Flag {
             "false",
             "Disarm the alarm NOSPACE when there is space again.",
             Shape.SWITCH),
+    INITIAL_CORRUPT_CHECK(
+            "initial-corrupt-check",
+            "false",
+            "Do not start if the keys differ from those of another member.",
+            Shape.SWITCH),
     CORRUPT_CHECK_TIME(
             "corrupt-check-time",
             "0s",
@@ -153,7 +158,9 @@ public enum Flag {
             Shape.SWITCH),
     COMPACT_HASH_CHECK_TIME("compact-hash-check-time", "1m", "Time between these comparisons."),
     FEATURE_GATES(
-            "feature-gates", "", "'CompactHashCheck=true' enables them too; others are ignored."),
+            "feature-gates",
+            "",
+            "'InitialCorruptCheck=true', 'CompactHashCheck=true'; others are ignored."),
     MAX_STORAGE_FORMAT(
             "max-storage-format",
             "0",

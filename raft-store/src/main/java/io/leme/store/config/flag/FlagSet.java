@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -28,6 +29,7 @@ public final class FlagSet {
     /// The file and the line of each flag that the configuration file sets.
     private final Map<String, String> places = new HashMap<>();
 
+    private final StringJoiner gates = new StringJoiner(",");
     private boolean help;
     private boolean version;
 
@@ -156,12 +158,17 @@ public final class FlagSet {
         } else if (isKnown(name)) {
             reader.value(flag, isSwitch(name))
                     .ifPresentOrElse(
-                            value -> set(name, value),
+                            value -> set(name, withEarlierGates(name, value)),
                             () -> problem("--" + name + " needs a value"));
         } else {
             problem("unknown flag --" + name);
             reader.skipValue(flag);
         }
+    }
+
+    /// Several `--feature-gates` add up, as in etcd.
+    private String withEarlierGates(String name, String value) {
+        return name.equals(Flag.FEATURE_GATES.spelling()) ? gates.add(value).toString() : value;
     }
 
     private static boolean isSwitch(String name) {

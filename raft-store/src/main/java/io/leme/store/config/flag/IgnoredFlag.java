@@ -36,8 +36,6 @@ enum IgnoredFlag {
     DEBUG("debug", "false", "use --log-level=debug"),
     ENABLE_PPROF("enable-pprof", "false", "pprof is part of Go"),
     WARNING_APPLY_DURATION("warning-apply-duration", "100ms"),
-    INITIAL_CORRUPT_CHECK(
-            "initial-corrupt-check", "false", "every read verifies the checksum of its block"),
     DOWNGRADE_CHECK_TIME("downgrade-check-time", "5s"),
     LEASE_CHECKPOINT("enable-lease-checkpoint", "false"),
     LEASE_CHECKPOINT_PERSIST("enable-lease-checkpoint-persist", "false"),

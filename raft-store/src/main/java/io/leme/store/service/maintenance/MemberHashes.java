@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 public final class MemberHashes {
     private static final byte CURRENT_HASH = 25;
     private static final byte COMPACTION_HASH = 26;
+    private static final byte APPLIED_HASH = 27;
 
     /// A hash reads all keys.
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
@@ -61,6 +62,7 @@ public final class MemberHashes {
         this.peers = peers;
         this.reads = reads;
         peers.serve(CURRENT_HASH, call -> upTo(revision(call)).thenApply(MemberHashes::reply));
+        peers.serve(APPLIED_HASH, call -> applied(revision(call)).thenApply(MemberHashes::reply));
         peers.serve(
                 COMPACTION_HASH,
                 call -> ofCompaction(revision(call)).thenApply(MemberHashes::reply));
@@ -88,10 +90,21 @@ public final class MemberHashes {
         return ask(member, COMPACTION_HASH, revision);
     }
 
+    /// The hash up to `revision`, or as far as this member has come. It needs no leader.
+    CompletableFuture<Optional<Hash>> applied(long revision) {
+        return reads.submit(() -> read(revision));
+    }
+
+    /// The same of another member. One of an earlier release answers only while there is a leader.
+    CompletableFuture<Optional<Hash>> applied(long member, long revision) {
+        return call(member, APPLIED_HASH, revision)
+                .exceptionallyCompose(_ -> current(member, revision));
+    }
+
     /// After the read index a member has every revision that the caller had, so the hash of a lower
     /// one shows that it has lost writes.
     private CompletableFuture<Optional<Hash>> upTo(long revision) {
-        return readIndex.await().thenCompose(_ -> reads.submit(() -> read(revision)));
+        return readIndex.await().thenCompose(_ -> applied(revision));
     }
 
     private Optional<Hash> read(long revision) {
@@ -111,10 +124,12 @@ public final class MemberHashes {
     }
 
     private CompletableFuture<Optional<Hash>> ask(long member, byte kind, long revision) {
+        return call(member, kind, revision).exceptionally(_ -> Optional.empty());
+    }
+
+    private CompletableFuture<Optional<Hash>> call(long member, byte kind, long revision) {
         byte[] call = ByteBuffer.allocate(Long.BYTES).putLong(revision).array();
-        return peers.call(member, kind, call, TIMEOUT)
-                .thenApply(Hash::decode)
-                .exceptionally(_ -> Optional.empty());
+        return peers.call(member, kind, call, TIMEOUT).thenApply(Hash::decode);
     }
 
     private static long revision(byte[] call) {

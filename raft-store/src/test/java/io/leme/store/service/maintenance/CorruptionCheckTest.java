@@ -2,9 +2,11 @@ package io.leme.store.service.maintenance;
 
 import static io.leme.store.apply.StateUnderTest.put;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.store.apply.BackendKind;
 import io.leme.store.apply.StateUnderTest;
+import io.leme.store.base.ManualTicker;
 import io.leme.store.command.Alarm;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
@@ -21,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -134,6 +137,40 @@ class CorruptionCheckTest {
         assertThat(accused).isEmpty();
     }
 
+    @Test
+    void aMemberDoesNotStartIfAnotherHasOtherKeysAtItsRevision() {
+        write("right", "wrong", "right");
+        member(1).state.apply(put("k", "later"));
+        member(3).handlers.clear();
+
+        assertThatThrownBy(() -> start(2)).hasMessage("2 found data inconsistency with peers");
+        assertThat(accused).isEmpty();
+    }
+
+    @Test
+    void aMemberOfAnEarlierReleaseIsComparedAtTheStartToo() {
+        write("right", "wrong", "right");
+        members.forEach(member -> member.handlers.keySet().retainAll(Set.of((byte) 25)));
+
+        assertThatThrownBy(() -> start(2)).hasMessage("2 found data inconsistency with peers");
+    }
+
+    @Test
+    void aMemberStartsBesideThoseThatAreEqualBehindCompactedOrSilent() throws IOException {
+        write("new", "new");
+        start(1);
+        assertThat(calls).isEqualTo(2);
+
+        member(2).state.apply(new Compact(3));
+        member(3).handlers.clear();
+        start(1);
+    }
+
+    private void start(long id) throws IOException {
+        new InitialCorruptionCheck(id, member(id).hashes, Duration.ofMinutes(1), new ManualTicker())
+                .run(List.of(1L, 2L, 3L));
+    }
+
     private void write(String... values) {
         for (int i = 0; i < values.length; i++) {
             members.get(i).state.apply(put("k", values[i]));
@@ -156,6 +193,7 @@ class CorruptionCheckTest {
         final Map<Byte, Handler> handlers = new HashMap<>();
         final StateUnderTest state;
         final CompactionHashes compactions;
+        final MemberHashes hashes;
         final CorruptionCheck check;
 
         Member(long id, Path directory) {
@@ -170,11 +208,12 @@ class CorruptionCheckTest {
                         accused.add(alarm.member());
                         return CompletableFuture.completedFuture(state.apply(command).getFirst());
                     };
+            hashes = new MemberHashes(state.applier(), compactions, passed, this, reads);
             check =
                     new CorruptionCheck(
                             new AppointedLeadership(id, 1),
                             () -> List.of(1L, 2L, 3L),
-                            new MemberHashes(state.applier(), compactions, passed, this, reads),
+                            hashes,
                             new Alarms(state.applier()::alarms, alarms, passed));
         }
 
