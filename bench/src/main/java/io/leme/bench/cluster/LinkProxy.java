@@ -98,6 +98,7 @@ public final class LinkProxy implements AutoCloseable {
         startThread(() -> {
             for (Chunk chunk = takeWhenDue(chunks); !chunk.isEnd(); chunk = takeWhenDue(chunks)) {
                 link.awaitWhole();
+                LockSupport.parkNanos(link.reserve(chunk.bytes.length));
                 write(to, chunk);
             }
             link.awaitWhole();
