@@ -32,17 +32,57 @@ class ServicesTest extends EngineFixture {
     void portsOfNodesBelongToOnePortEach() {
         assertThat(refusal("a", "'type':'NodePort'", port("a", 80, 30_100), port("b", 81, 30_100)))
                 .isEqualTo(
-                        "Service \"a\" is invalid: spec.ports[1].nodePort: Duplicate value: 30100");
+                        "Service \"a\" is invalid: spec.ports[1].nodePort: Invalid value: 30100:"
+                                + " provided port is already allocated");
         create("a", "'type':'NodePort'", port("a", 80, 30_100));
 
         String taken = "Invalid value: 30100: provided port is already allocated";
         assertThat(refusal("b", "'type':'NodePort'", port("b", 80, 30_100)))
                 .endsWith("spec.ports[0].nodePort: " + taken);
-        String local = "'type':'LoadBalancer','externalTrafficPolicy':'Local'";
-        assertThat(refusal("b", local + ",'healthCheckNodePort':30100", port("b", 80, 0)))
-                .endsWith("spec.healthCheckNodePort: " + taken);
         assertThat(refusal("b", "'type':'NodePort'", port("b", 80, 20_000)))
                 .endsWith("The range of valid ports is 30000-32767");
+    }
+
+    @Test
+    void aPortForHealthChecksThatCannotBeHadIsAnInternalError() {
+        ApiObject balancer = create("a", "'type':'LoadBalancer'", port("a", 80, 30_100));
+        String local =
+                "'type':'LoadBalancer','externalTrafficPolicy':'Local','healthCheckNodePort':";
+        String failed =
+                "Internal error occurred: failed to allocate requested HealthCheck NodePort ";
+        String taken = failed + "30100: provided port is already allocated";
+
+        assertRefused(500, taken, () -> create("b", local + 30_100));
+        assertRefused(
+                500,
+                failed
+                        + "80: provided port is not in the valid range. The range of valid"
+                        + " ports is 30000-32767",
+                () -> create("b", local + 80));
+        ObjectNode changed = balancer.copy();
+        changed.withObjectProperty("spec")
+                .put("externalTrafficPolicy", "Local")
+                .put("healthCheckNodePort", 30_100);
+        assertRefused(500, taken, () -> update(services, balancer, changed.toString()));
+    }
+
+    @Test
+    void anUpdateCannotUseAPortOfItsServiceTwice() {
+        ApiObject service =
+                create(
+                        "a",
+                        "'type':'LoadBalancer','externalTrafficPolicy':'Local'"
+                                + ",'healthCheckNodePort':30102",
+                        port("a", 80, 30_100),
+                        port("b", 81, 30_101));
+        String stored = service.copy().toString();
+
+        assertRefused(
+                500,
+                "duplicate nodePort: {TCP 30100}",
+                () -> update(services, service, stored.replace(":30101", ":30100")));
+        assertThat(refusal(() -> update(services, service, stored.replace(":30101", ":30102"))))
+                .endsWith("Invalid value: 30102: provided port is already allocated");
     }
 
     @Test

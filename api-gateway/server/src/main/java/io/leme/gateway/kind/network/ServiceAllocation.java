@@ -1,5 +1,7 @@
 package io.leme.gateway.kind.network;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.network.allocation.ClusterIpAllocator;
 import io.leme.gateway.kind.network.allocation.IpFamily;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +43,9 @@ final class ServiceAllocation {
     /// These need no guard, because the write succeeds only while the service has them.
     private final ServiceValues stored;
 
+    /// A missing node for a new service.
+    private final JsonNode storedSpec;
+
     private final Set<IpAddress> newAddresses = new HashSet<>();
     private final Set<Integer> newPorts = new HashSet<>();
     private final List<WriteGuard> guards = new ArrayList<>();
@@ -58,6 +64,7 @@ final class ServiceAllocation {
         this.isNew = current == null;
         this.dryRun = dryRun;
         this.stored = ServiceValues.of(current);
+        this.storedSpec = current == null ? MissingNode.getInstance() : current.path("spec");
     }
 
     List<WriteGuard> guards() {
@@ -85,27 +92,63 @@ final class ServiceAllocation {
     }
 
     void port(String path, int port) {
+        if (isStoredHealthPort(port)
+                && !storedSpec
+                        .findValuesAsText(ServiceTypes.NODE_PORT)
+                        .contains(Integer.toString(port))) {
+            throw taken(path, port);
+        }
         if (!hasPort(port)) {
             requireInRange(path, port);
             if (!tryPort(port)) {
-                throw invalid(FieldError.invalid(path, port, PORT_TAKEN));
+                throw taken(path, port);
             }
         }
     }
 
+    ApiException taken(String path, int port) {
+        return invalid(FieldError.invalid(path, port, PORT_TAKEN));
+    }
+
     /// Follows the requested node ports, none of which it may be.
-    void healthPort(String path, int port) {
-        if (newPorts.contains(port)) {
-            throw invalid(FieldError.invalid(path, port, PORT_TAKEN));
+    void healthPort(int port) {
+        if (!isStoredHealthPort(port)) {
+            requireHealthPortInRange(port);
+            if (hasPort(port) || !tryPort(port)) {
+                throw refusedHealthPort(port, PORT_TAKEN);
+            }
         }
-        port(path, port);
+    }
+
+    void requireHealthPortInRange(int port) {
+        if (!ports.range().contains(port)) {
+            throw refusedHealthPort(port, outOfRange());
+        }
+    }
+
+    /// Unlike that of a node port, this error is an internal one in kube-apiserver, and restore
+    /// tools tell them apart by that.
+    private static ApiException refusedHealthPort(int port, String why) {
+        return ApiErrors.internal(
+                "failed to allocate requested HealthCheck NodePort " + port + ": " + why);
     }
 
     int anyPort() {
+        return freePort().orElseThrow(() -> full("nodePort"));
+    }
+
+    int anyHealthPort() {
+        return freePort().orElseThrow(() -> full("HealthCheck NodePort 0"));
+    }
+
+    private OptionalInt freePort() {
         return ports.candidates(allocator.random())
                 .filter(each -> !hasPort(each) && tryPort(each))
-                .findFirst()
-                .orElseThrow(() -> full("nodePort"));
+                .findFirst();
+    }
+
+    private boolean isStoredHealthPort(int port) {
+        return storedSpec.path(ServiceTypes.HEALTH_PORT).asInt(0) == port;
     }
 
     private boolean hasPort(int port) {
@@ -147,13 +190,13 @@ final class ServiceAllocation {
 
     void requireInRange(String path, int port) {
         if (!ports.range().contains(port)) {
-            throw invalid(
-                    FieldError.invalid(
-                            path,
-                            port,
-                            "provided port is not in the valid range. The range of valid ports is "
-                                    + ports.range()));
+            throw invalid(FieldError.invalid(path, port, outOfRange()));
         }
+    }
+
+    private String outOfRange() {
+        return "provided port is not in the valid range. The range of valid ports is "
+                + ports.range();
     }
 
     private ApiException refused(IpAddress address, String why) {

@@ -10,13 +10,16 @@ import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.TextList;
 import io.leme.machinery.meta.WriteGuard;
 import io.leme.machinery.meta.format.IpAddress;
+import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.view.ServiceView;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -61,9 +64,9 @@ public record ServiceAllocator(
         }
     }
 
-    /// Refuses addresses and node ports outside of the ranges, which kube-apiserver does before it
-    /// validates a new service.
-    void requireInRange(ObjectNode service, boolean dryRun) {
+    /// Refuses addresses and node ports outside of the ranges, and one node port for two port
+    /// numbers, which kube-apiserver does before it validates a new service.
+    void requireReservable(ObjectNode service, boolean dryRun) {
         JsonNode spec = service.path("spec");
         if (ServiceTypes.isExternalName(spec)) {
             return;
@@ -72,10 +75,31 @@ public record ServiceAllocator(
         for (String address : TextList.of(spec.path(ServiceClusterIps.ALL))) {
             IpAddress.parse(address).ifPresent(allocation::requireInRange);
         }
+        Map<Integer, Integer> numbers = new HashMap<>();
         for (int i = 0; ServiceTypes.mayUseNodePorts(spec) && i < spec.path("ports").size(); i++) {
             int port = spec.path("ports").get(i).path(NODE_PORT).asInt(0);
             if (port != 0) {
                 allocation.requireInRange(portPath(i), port);
+                int number = spec.path("ports").get(i).path("port").asInt();
+                if (numbers.computeIfAbsent(port, _ -> number) != number) {
+                    throw allocation.taken(portPath(i), port);
+                }
+            }
+        }
+        if (ServiceTypes.needsHealthPort(spec) && spec.path(HEALTH_PORT).asInt(0) != 0) {
+            allocation.requireHealthPortInRange(spec.path(HEALTH_PORT).asInt());
+        }
+    }
+
+    /// kube-apiserver finds a duplicate in an update while it allocates, and has no reason for that
+    /// error.
+    static void requireDistinctPorts(JsonNode spec) {
+        Set<String> seen = new HashSet<>();
+        for (JsonNode port : spec.path("ports")) {
+            int number = port.path(NODE_PORT).asInt(0);
+            String pair = port.path("protocol").asText() + " " + number;
+            if (number != 0 && ServiceTypes.mayUseNodePorts(spec) && !seen.add(pair)) {
+                throw ApiErrors.unknown("duplicate nodePort: {" + pair + "}");
             }
         }
     }
@@ -114,7 +138,7 @@ public record ServiceAllocator(
         }
         boolean health = ServiceTypes.needsHealthPort(spec);
         if (health && spec.has(HEALTH_PORT)) {
-            allocation.healthPort("spec." + HEALTH_PORT, spec.path(HEALTH_PORT).asInt());
+            allocation.healthPort(spec.path(HEALTH_PORT).asInt());
         }
         for (JsonNode port : ports) {
             if (ServiceTypes.needsNodePorts(spec) && !port.has(NODE_PORT)) {
@@ -129,7 +153,7 @@ public record ServiceAllocator(
             }
         }
         if (health && !spec.has(HEALTH_PORT)) {
-            spec.put(HEALTH_PORT, allocation.anyPort());
+            spec.put(HEALTH_PORT, allocation.anyHealthPort());
         }
     }
 

@@ -140,6 +140,7 @@ public record ServiceRules(ServiceAllocator allocation) implements KindRules {
     @Override
     public void validateUpdate(ValidatedField service, ObjectNode current) {
         ValidatedField spec = service.at("spec");
+        ServiceAllocator.requireDistinctPorts(service.tree().path("spec"));
         ServiceTypes.checkChange(spec, current.path("spec"));
         ServiceClusterIps.checkChange(spec, specOnRead(current));
     }
@@ -165,7 +166,7 @@ public record ServiceRules(ServiceAllocator allocation) implements KindRules {
 
     @Override
     public void requireReservable(ObjectNode service, boolean dryRun) {
-        allocation.requireInRange(service, dryRun);
+        allocation.requireReservable(service, dryRun);
     }
 
     @Override
