@@ -84,6 +84,26 @@ abstract class ConsoleAccessContract {
         assertThat(code("POST", "/console/sessions", ROOT)).isEqualTo(401);
     }
 
+    @Test
+    void signingInAndOutIsAuditedWithoutTokens() throws Exception {
+        String link = token("/console/links", ROOT);
+        String path = "/console/sessions?audited";
+        String session = token(path, link);
+        code("POST", path, link);
+        code("DELETE", path, session);
+
+        assertThat(gateway.auditLog().lines().filter(line -> line.contains(path)))
+                .map(line -> new ObjectMapper().readTree(line))
+                .map(event ->
+                        event.path("verb").asText()
+                                + " "
+                                + event.at("/user/username").asText("-")
+                                + " "
+                                + event.at("/responseStatus/code"))
+                .containsExactly("post root 201", "post - 401", "delete root 200");
+        assertThat(gateway.auditLog()).doesNotContain(link, session);
+    }
+
     private static String token(String path, String bearer) throws Exception {
         HttpResponse<String> response = send("POST", path, bearer);
         assertThat(response.statusCode()).as(response.body()).isEqualTo(201);

@@ -65,6 +65,12 @@ public final class ConsoleTokens {
         return issue(links, new Grant(user, clock.instant().plus(LINK_LIFETIME)));
     }
 
+    /// The user of a valid link or session. It does not use a link up.
+    public synchronized Optional<User> holder(String token) {
+        String digest = TokenDigest.of(token);
+        return valid(links.get(digest)).or(() -> valid(sessions.get(digest)));
+    }
+
     /// Uses a link up; empty if it is unknown, used or expired.
     public synchronized Optional<Session> signIn(String linkToken) {
         Instant expires = clock.instant().plus(SESSION_LIFETIME);

@@ -288,25 +288,30 @@ public final class GatewayServer implements AutoCloseable {
                                 settings.kubelets(),
                                 extension.containers()));
         Authenticator users = api.access().authenticator();
+        var parts =
+                new HandlerChain.Parts(
+                        console.map(each -> each.authenticator(users)).orElse(users),
+                        api.access().authorizer(),
+                        api.controllers().freshness(),
+                        limits.priorityAndFairness()
+                                ? flows
+                                : new InFlightLimits(limits.maxReading(), limits.maxMutating()),
+                        api.audit(),
+                        deadlines,
+                        WALL_CLOCK);
         Handler chain =
                 HandlerChain.around(
                         console.map(each -> each.beside(routes)).orElse(routes),
-                        new HandlerChain.Parts(
-                                console.map(each -> each.authenticator(users)).orElse(users),
-                                api.access().authorizer(),
-                                api.controllers().freshness(),
-                                limits.priorityAndFairness()
-                                        ? flows
-                                        : new InFlightLimits(
-                                                limits.maxReading(), limits.maxMutating()),
-                                api.audit(),
-                                deadlines,
-                                WALL_CLOCK),
+                        parts,
                         metrics,
                         writer,
                         schemas.features(),
                         extension.interceptor());
-        return console.map(each -> each.before(chain)).orElse(chain);
+        return console.map(each ->
+                        each.before(
+                                chain,
+                                HandlerChain.audited(each::session, each::identify, parts, writer)))
+                .orElse(chain);
     }
 
     /// A link that signs in to the console once, without scheme and host; empty if there is no

@@ -8,7 +8,6 @@ import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.Request;
-import io.leme.gateway.http.StatusReply;
 import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.status.ApiErrors;
@@ -17,12 +16,13 @@ import io.leme.machinery.meta.status.StatusReason;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The paths below `/console/`. Files and sessions are served in front of the handler chain,
-/// because a browser has no credentials before it has signed in. Links are served behind it,
-/// because making one needs a permission.
+/// because a browser has no credentials before it has signed in; sessions are audited all the same.
+/// Links are served behind it, because making one needs a permission.
 ///
 /// Threads: any.
 public final class WebConsole {
@@ -39,7 +39,6 @@ public final class WebConsole {
     private final Handler files = new ConsoleFiles();
 
     public WebConsole(InstantSource clock) {
-
         this.tokens = new ConsoleTokens(clock, new SecureRandom());
     }
 
@@ -55,12 +54,14 @@ public final class WebConsole {
     }
 
     /// Adds the files and the sessions in front of the handler chain.
-    public Handler before(Handler chain) {
+    ///
+    /// @param sessions calls [#identify] and [#session], and audits them
+    public Handler before(Handler chain, Handler sessions) {
         return exchange -> {
             String path = exchange.request().path();
             return switch (path) {
                 case "/console" -> Reply.text(FOUND, "").with("location", ROOT);
-                case SESSIONS -> session(exchange.request());
+                case SESSIONS -> sessions.handle(exchange);
                 case LINKS -> chain.handle(exchange);
                 default -> (path.startsWith(ROOT) ? files : chain).handle(exchange);
             };
@@ -90,18 +91,30 @@ public final class WebConsole {
                 JsonNodeFactory.instance.objectNode().put("token", tokens.link(exchange.user())));
     }
 
-    private Reply session(Request request) {
+    /// Names the user who signs in or out. Signing out of a session that has ended is no error.
+    public void identify(Exchange exchange) {
+        Request request = exchange.request();
+        Optional<User> holder = request.credentials().bearerToken().flatMap(tokens::holder);
+        if (holder.isEmpty() && request.method().equals("POST")) {
+            throw ApiErrors.unauthorized();
+        }
+        holder.ifPresent(exchange::setUser);
+    }
+
+    /// Signs in or out.
+    public Reply session(Exchange exchange) {
+        Request request = exchange.request();
         String token = request.credentials().bearerToken().orElse("");
         return switch (request.method()) {
             case "POST" ->
                     tokens.signIn(token)
                             .map(session -> signedIn(session, request))
-                            .orElseGet(() -> StatusReply.json(ApiErrors.unauthorized().status()));
+                            .orElseThrow(ApiErrors::unauthorized);
             case "DELETE" -> {
                 tokens.signOut(token);
                 yield Reply.json(OK, JsonText.compact(JsonNodeFactory.instance.objectNode()));
             }
-            default -> StatusReply.json(RouteErrors.methodNotAllowed().status());
+            default -> throw RouteErrors.methodNotAllowed();
         };
     }
 

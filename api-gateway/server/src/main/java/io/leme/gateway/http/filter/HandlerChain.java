@@ -84,6 +84,28 @@ public final class HandlerChain {
         return Filter.chain(filters, handler);
     }
 
+    /// The chain around a handler that has credentials of its own and needs no permission. Its
+    /// requests are audited like all others.
+    ///
+    /// @param authentication sets the user of a request, or refuses it
+    public static Handler audited(
+            Handler handler,
+            RequestInterceptor authentication,
+            Parts parts,
+            ProtobufWriter writer) {
+        List<Filter> filters = new ArrayList<>();
+        filters.add(new AuditIdFilter(parts.clock())::handle);
+        filters.add(new ErrorFilter(writer));
+        filters.add(new RequestInfoFilter());
+        if (parts.trail().isEnabled()) {
+            filters.add(new AuditFilter(parts.trail())::handle);
+        }
+        filters.add(parts.deadlines());
+        filters.add(intercepting(authentication));
+        filters.add(AuditFilter::receive);
+        return Filter.chain(filters, handler);
+    }
+
     private static Filter intercepting(RequestInterceptor interceptor) {
         return (exchange, next) -> {
             interceptor.intercept(exchange);
