@@ -28,6 +28,10 @@ import io.leme.wire.top.TopRanking;
 import io.leme.wire.top.TopRequest;
 import io.leme.wire.top.TopResponse;
 import io.leme.wire.top.TopRow;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -169,11 +173,67 @@ class TopPortTest {
     }
 
     @Test
-    void aRefusedCallIsNotCounted() {
-        top("root", "/r/");
-        assertThat(caller(as("guest")).call("Put", "{key:</r/1>}")).contains("denied");
+    void aRefusedCallCountsUnderItsMethodAndNamesNoKey() {
+        assertEventually(() -> {
+            top("root", "/r/");
+            top("root", "");
+            assertThat(caller(as("guest")).call("Put", "{key:</r/1>}")).contains("denied");
+            assertThat(caller(as("guest")).call("Compact", "{revision:1}")).contains("denied");
 
-        assertThat(top("root", "/r/").getWrites().getPrefixesList()).isEmpty();
+            assertThat(top("root", "/r/").getWrites().getPrefixesList()).isEmpty();
+            assertThat(writesOf(client("guest", "probe/1", ""))).containsOnly("(Put)", "(Compact)");
+        });
+    }
+
+    @Test
+    void failedCallsAndComparisonsCountUnderTheirKeys() {
+        assertEventually(() -> {
+            top("root", "/f/");
+            assertThat(caller(as("root")).call("Put", "{key:</f/put/1>,lease:7}"))
+                    .contains("not found");
+            assertThat(caller(as("root")).call("Range", "{key:</f/get/1>,revision:999999}"))
+                    .contains("future");
+            call(
+                    as("root"),
+                    "Txn",
+                    "{compare:[{key:</f/1>,version:9}],success:[{request_put:{key:</f/txn/1>}}]}");
+            call(as("root"), "Txn", "{compare:[{key:</f/compare/1>,version:9}]}");
+
+            TopResponse top = top("root", "/f/");
+            assertThat(sizes(top.getWrites())).containsOnlyKeys("/f/put/", "/f/txn/");
+            assertThat(sizes(top.getReads())).containsOnlyKeys("/f/get/", "/f/compare/");
+        });
+    }
+
+    @Test
+    void aClientOfTheJsonGatewayIsNamedAlsoBehindALock() {
+        var login = AuthenticateRequest.newBuilder().setName("root").setPassword("p").build();
+        String token = AuthGrpc.newBlockingStub(nobody).authenticate(login).getToken();
+        assertEventually(() -> {
+            top("root", "");
+            post(token, "kv/put", "{'key':'L2ov'}");
+            post(token, "lock/unlock", "{'key':'L2wv'}");
+            post(token, "lease/grant", "{'TTL':600}");
+            post(token, "lease/keepalive", "{'ID':7}");
+            post(token, "kv/txn", "malformed");
+
+            assertThat(writesOf(client("root", "Patroni/4.0", "")))
+                    .containsOnly("/j/", "/l/", "(LeaseGrant)", "(LeaseKeepAlive)", "(Txn)");
+        });
+    }
+
+    @Test
+    void aClientOfThePortCannotClaimAnotherOrigin() {
+        var headers = new Metadata();
+        headers.put(
+                Metadata.Key.of("leme-origin-bin", Metadata.BINARY_BYTE_MARSHALLER),
+                client("bob", "other/1", "ann").toByteArray());
+        assertEventually(() -> {
+            top("root", "");
+            call(with(as("root"), headers), "Put", "{key:</o/1>}");
+
+            assertThat(writesOf(client("root", "probe/1", ""))).contains("/o/");
+        });
     }
 
     @Test
@@ -194,6 +254,27 @@ class TopPortTest {
     private static TopResponse top(String user, String prefix) {
         return TopGrpc.newBlockingStub(as(user))
                 .top(TopRequest.newBuilder().setPrefix(utf8(prefix)).setPairs(true).build());
+    }
+
+    private static List<String> writesOf(TopClient client) {
+        var all = TopRequest.newBuilder().setPairs(true).setLimit(256).build();
+        return TopGrpc.newBlockingStub(as("root")).top(all).getWrites().getPairsList().stream()
+                .filter(row -> row.getClient().equals(client))
+                .map(row -> row.getPrefix().toStringUtf8())
+                .toList();
+    }
+
+    /// @param body JSON with single quotes
+    private static void post(String token, String rpc, String body) throws Exception {
+        var request =
+                HttpRequest.newBuilder(
+                                URI.create("http://127.0.0.1:" + store.clientPort + "/v3/" + rpc))
+                        .version(HttpClient.Version.HTTP_1_1)
+                        .headers("Authorization", token, "User-Agent", "Patroni/4.0 Python/3.12")
+                        .POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')));
+        try (var http = HttpClient.newHttpClient()) {
+            http.send(request.build(), HttpResponse.BodyHandlers.discarding());
+        }
     }
 
     /// The mean bytes of an operation, by prefix.

@@ -103,7 +103,7 @@ public final class ClientPort implements AutoCloseable {
         grpc = new GrpcServices(settings, services, environment, streams);
         List<ServerServiceDefinition> basic = grpc.basic(buffers::isFull);
         loopbacks.add(grpc.recipeLoopback(basic));
-        definitions = GrpcServices.withRecipes(basic, loopbacks.getFirst());
+        definitions = grpc.withRecipes(basic, loopbacks.getFirst());
         CallMetrics metrics = grpc.metrics(definitions);
         traffic = metrics.traffic(environment.metrics());
         commonInterceptors = grpc.interceptors(definitions, metrics);

@@ -5,6 +5,7 @@ import io.grpc.ClientInterceptors;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerInterceptor;
+import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
 import io.grpc.protobuf.services.HealthStatusManager;
@@ -40,6 +41,7 @@ import io.leme.store.rpc.telemetry.CallMetrics;
 import io.leme.store.rpc.telemetry.CurrentStages;
 import io.leme.store.rpc.telemetry.SlowCallLog;
 import io.leme.store.rpc.telemetry.TracingInterceptor;
+import io.leme.store.rpc.top.OriginForwarder;
 import io.leme.store.rpc.watch.WatchService;
 import io.leme.store.telemetry.Metrics;
 import io.netty.channel.EventLoopGroup;
@@ -151,7 +153,7 @@ final class GrpcServices {
                         current,
                         ranges.heapRanges(),
                         responseMemoryFull);
-        return List.of(top.counted(keyValues.bind(ranges)), history.bindService());
+        return List.of(keyValues.bind(ranges), history.bindService());
     }
 
     private List<BindableService> otherServices(ResponseHeaderFactory headers) {
@@ -194,21 +196,23 @@ final class GrpcServices {
         return LoopbackServer.open(
                 basic,
                 List.of(
+                        top.interceptor(),
                         new AuthInterceptor(services.callers(), CredentialsForwarder::commonName),
                         AuthorInterceptor.forForwardedCalls()),
                 maxMessageBytes(settings));
     }
 
     /// The services `basic`, and locks and elections, which call them through `loopback`.
-    static List<ServerServiceDefinition> withRecipes(
+    List<ServerServiceDefinition> withRecipes(
             List<ServerServiceDefinition> basic, LoopbackServer loopback) {
+        var origins = new OriginForwarder(services.callers());
         LoopbackClient client =
                 new LoopbackClient(
                         ClientInterceptors.intercept(
-                                loopback.channel(), new CredentialsForwarder()));
+                                loopback.channel(), new CredentialsForwarder(), origins));
         List<ServerServiceDefinition> all = new ArrayList<>(basic);
-        all.add(new LockService(client).bindService());
-        all.add(new ElectionService(client).bindService());
+        all.add(ServerInterceptors.intercept(new LockService(client), origins));
+        all.add(ServerInterceptors.intercept(new ElectionService(client), origins));
         return all;
     }
 
@@ -216,6 +220,7 @@ final class GrpcServices {
     /// identify users there, because the gateway is the client of these calls.
     LoopbackServer gatewayLoopback(List<ServerServiceDefinition> definitions) {
         List<ServerInterceptor> interceptors = new ArrayList<>();
+        interceptors.add(top.interceptor());
         interceptors.add(new LearnerInterceptor(services.members()));
         interceptors.add(
                 new AuthInterceptor(services.callers(), (call, metadata) -> Optional.empty()));
@@ -241,7 +246,8 @@ final class GrpcServices {
             String commonName) {
         List<ServerInterceptor> all = authorization(_ -> Optional.of(commonName));
         all.addAll(interceptors);
-        return LoopbackServer.open(definitions, all.reversed(), maxMessageBytes(settings));
+        return LoopbackServer.open(
+                definitions, all.reversed(), maxMessageBytes(settings), commonName);
     }
 
     /// The interceptors that find out who a caller is and what it may do, in gRPC's order: the last
@@ -278,6 +284,7 @@ final class GrpcServices {
         List<ServerInterceptor> all = new ArrayList<>();
         all.add(new LearnerInterceptor(services.members()));
         all.add(new RequireLeaderInterceptor(environment.leadership()));
+        all.add(top.interceptor());
         all.add(metrics);
         if (settings.member().telemetry().measuresCalls()) {
             all.add(

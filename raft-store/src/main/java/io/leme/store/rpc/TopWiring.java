@@ -1,14 +1,13 @@
 package io.leme.store.rpc;
 
 import io.grpc.BindableService;
-import io.grpc.ServerInterceptors;
-import io.grpc.ServerServiceDefinition;
+import io.grpc.ServerInterceptor;
 import io.leme.common.top.TrafficMeter;
 import io.leme.store.error.StoreError;
 import io.leme.store.rpc.convert.ResponseHeaderFactory;
-import io.leme.store.rpc.kv.KvTrafficInterceptor;
 import io.leme.store.rpc.top.ClusterTraffic;
 import io.leme.store.rpc.top.TopService;
+import io.leme.store.rpc.top.TrafficInterceptor;
 import io.leme.store.service.space.SpaceScans;
 import java.time.Duration;
 import java.util.List;
@@ -33,10 +32,9 @@ final class TopWiring {
         return meter;
     }
 
-    /// Counts in the service itself, so that calls count on whichever way they arrive.
-    ServerServiceDefinition counted(ServerServiceDefinition keyValues) {
-        return ServerInterceptors.intercept(
-                keyValues, new KvTrafficInterceptor(meter, services.callers()));
+    /// Has to be on each way to the services, before all that refuse calls.
+    ServerInterceptor interceptor() {
+        return new TrafficInterceptor(meter, services.callers());
     }
 
     BindableService service(ResponseHeaderFactory headers) {

@@ -160,6 +160,15 @@ class TopCommandTest {
     }
 
     @Test
+    void aReadThatFailsCountsToo() {
+        assertEventually(() -> {
+            assertThat(gateway.get(maps("void") + "/none").statusCode()).isEqualTo(404);
+            assertThat(prefixes(json(gateway.get(STORES + "/main/top")).at("/gateway/reads")))
+                    .contains("/registry/configmaps/void/");
+        });
+    }
+
+    @Test
     void theEventsOfAWatchFromTheCacheCountForItsClient() throws Exception {
         var watch =
                 HttpRequest.newBuilder(URI.create(gateway.url() + maps("bank") + "?watch"))

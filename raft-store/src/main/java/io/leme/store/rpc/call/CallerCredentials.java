@@ -23,7 +23,7 @@ public record CallerCredentials(Optional<String> token, Optional<String> commonN
     private static final String BEARER = "Bearer ";
 
     /// The first of several, as in etcd.
-    static Optional<String> token(Metadata metadata) {
+    public static Optional<String> token(Metadata metadata) {
         Iterable<String> tokens = metadata.getAll(TOKEN);
         if (tokens == null) {
             tokens = metadata.getAll(AUTHORIZATION);

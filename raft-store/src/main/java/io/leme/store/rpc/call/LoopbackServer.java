@@ -1,5 +1,6 @@
 package io.leme.store.rpc.call;
 
+import io.grpc.Attributes;
 import io.grpc.Channel;
 import io.grpc.Context;
 import io.grpc.Contexts;
@@ -10,11 +11,13 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerServiceDefinition;
+import io.grpc.ServerTransportFilter;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 /// An in-process server with this member's own services, and a channel to it. Services that are
@@ -23,6 +26,7 @@ import java.util.UUID;
 public final class LoopbackServer implements AutoCloseable {
     private static final Context.Key<Boolean> IN_PROCESS =
             Context.keyWithDefault("in process", false);
+    private static final Attributes.Key<String> IDENTITY = Attributes.Key.create("identity");
 
     private final String name;
     private final Server server;
@@ -39,6 +43,15 @@ public final class LoopbackServer implements AutoCloseable {
             List<ServerServiceDefinition> services,
             List<ServerInterceptor> interceptors,
             int maxMessageBytes) {
+        return open(services, interceptors, maxMessageBytes, "");
+    }
+
+    /// @param identity of all clients of this server; empty if they have none
+    public static LoopbackServer open(
+            List<ServerServiceDefinition> services,
+            List<ServerInterceptor> interceptors,
+            int maxMessageBytes,
+            String identity) {
         String name = "leme-" + UUID.randomUUID();
         InProcessServerBuilder builder =
                 InProcessServerBuilder.forName(name)
@@ -47,6 +60,13 @@ public final class LoopbackServer implements AutoCloseable {
         services.forEach(builder::addService);
         interceptors.reversed().forEach(builder::intercept);
         builder.intercept(new InProcessMarker());
+        builder.addTransportFilter(
+                new ServerTransportFilter() {
+                    @Override
+                    public Attributes transportReady(Attributes transport) {
+                        return transport.toBuilder().set(IDENTITY, identity).build();
+                    }
+                });
         try {
             return new LoopbackServer(
                     name,
@@ -64,6 +84,12 @@ public final class LoopbackServer implements AutoCloseable {
     /// whenever its client does, and not while it is sent.
     public static boolean isCurrentCallInProcess() {
         return IN_PROCESS.get();
+    }
+
+    /// Empty for a call from the port.
+    public static Optional<String> identity(ServerCall<?, ?> call) {
+        return Optional.ofNullable(call.getAttributes().get(IDENTITY))
+                .filter(name -> !name.isEmpty());
     }
 
     /// The unique name by which gRPC finds this server in the JVM.

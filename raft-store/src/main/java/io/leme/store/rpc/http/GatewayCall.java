@@ -67,6 +67,13 @@ record GatewayCall<ReqT, RespT>(
         return metadata;
     }
 
+    /// Starts the call and cancels it without a request, so that it counts as a failed one.
+    void abandon() {
+        ClientCall<ReqT, RespT> call = newCall();
+        call.start(new ClientCall.Listener<>() {}, metadata());
+        call.cancel("the request is malformed", null);
+    }
+
     /// Parses the requests in a body. An empty body is an empty request.
     ///
     /// @throws IOException when it has anything else, or too many

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.Channel;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.leme.store.rpc.top.CallOrigin;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.QueryStringDecoder;
@@ -45,15 +46,16 @@ public final class JsonGateway {
         if (method.isEmpty()) {
             return failed(Status.NOT_FOUND.withDescription("Not Found"));
         }
+        Channel services = CallOrigin.onBehalfOf(request.client(), channel);
         if (WebSocketUpgrade.isRequested(request)) {
             return CompletableFuture.completedFuture(
-                    WebSocketUpgrade.reply(request, channel, method.get()));
+                    WebSocketUpgrade.reply(request, services, method.get()));
         }
         if (!request.method().equals("POST")) {
             return failed(Status.UNIMPLEMENTED.withDescription("Method Not Allowed"));
         }
         Optional<String> authorization = request.header(HttpHeaderNames.AUTHORIZATION);
-        return post(new GatewayCall<>(channel, method.get(), authorization), request.body());
+        return post(new GatewayCall<>(services, method.get(), authorization), request.body());
     }
 
     private static <ReqT> CompletableFuture<HttpReply> post(
@@ -62,6 +64,7 @@ public final class JsonGateway {
         try {
             messages = call.parse(body);
         } catch (IOException wrong) {
+            call.abandon();
             return failed(Status.INVALID_ARGUMENT.withDescription(wrong.getMessage()));
         }
         return call.isUnary()

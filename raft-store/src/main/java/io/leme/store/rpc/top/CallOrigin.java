@@ -1,72 +1,123 @@
 package io.leme.store.rpc.top;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.grpc.Context;
+import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
+import io.grpc.stub.MetadataUtils;
 import io.leme.common.top.ClientName;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.rpc.call.AuthorInterceptor;
 import io.leme.store.rpc.call.CallerCredentials;
 import io.leme.store.rpc.call.CommonName;
+import io.leme.store.rpc.call.LoopbackServer;
+import io.leme.store.service.Caller;
 import io.leme.store.service.CallerAuthenticator;
 import io.leme.wire.history.Author;
+import io.leme.wire.top.TopClient;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Names the client of a call. That takes microseconds, so it is left until the call is counted.
+///
+/// Threads: any; two may work out the same name.
 public final class CallOrigin {
     private static final Metadata.Key<String> USER_AGENT =
             Metadata.Key.of("user-agent", Metadata.ASCII_STRING_MARSHALLER);
 
+    /// The client for which an in-process call is made. It is ignored on the client port.
+    private static final Metadata.Key<byte[]> FORWARDED =
+            Metadata.Key.of("leme-origin-bin", Metadata.BINARY_BYTE_MARSHALLER);
+
     private final ServerCall<?, ?> call;
-    private final Context context;
     private final CallerAuthenticator callers;
+    private final Optional<String> token;
     private final String userAgent;
     private final byte @Nullable [] author;
+    private final byte @Nullable [] forwarded;
     private @Nullable ClientName name;
 
-    /// @param context of the call, with its credentials
-    public CallOrigin(
-            ServerCall<?, ?> call,
-            Metadata metadata,
-            Context context,
-            CallerAuthenticator callers) {
+    public CallOrigin(ServerCall<?, ?> call, Metadata metadata, CallerAuthenticator callers) {
         this.call = call;
-        this.context = context;
         this.callers = callers;
+        this.token = CallerCredentials.token(metadata);
         this.userAgent = Objects.requireNonNullElse(metadata.get(USER_AGENT), "");
         this.author = metadata.get(AuthorInterceptor.HEADER);
+        this.forwarded = LoopbackServer.isCurrentCallInProcess() ? metadata.get(FORWARDED) : null;
     }
 
-    /// Threads: one at a time.
+    /// Makes the calls of an in-process channel count for a client.
+    public static Channel onBehalfOf(ClientName client, Channel loopback) {
+        var headers = new Metadata();
+        headers.put(FORWARDED, TopMessages.message(client).build().toByteArray());
+        return ClientInterceptors.intercept(
+                loopback, MetadataUtils.newAttachHeadersInterceptor(headers));
+    }
+
+    /// Without the port, which differs between the connections of one client.
+    public static String host(@Nullable SocketAddress address) {
+        return address instanceof InetSocketAddress remote && remote.getAddress() != null
+                ? remote.getAddress().getHostAddress()
+                : "";
+    }
+
     public ClientName name() {
-        if (name == null) {
-            String user = storeUser();
-            Author passed = passedOn();
-            name =
-                    passed.getUser().isEmpty() && passed.getClient().isEmpty()
-                            ? new ClientName(user, ClientName.program(userAgent), host(), "")
-                            : new ClientName(
-                                    passed.getUser(),
-                                    ClientName.program(passed.getClient()),
-                                    host(),
-                                    user);
+        ClientName known = name;
+        if (known == null) {
+            known = forwarded == null ? ownName() : forwardedName(forwarded);
+            name = known;
         }
-        return name;
+        return known;
     }
 
-    private String storeUser() {
-        Context outer = context.attach();
+    /// Whether the caller may read all keys that begin with a prefix.
+    boolean mayRead(String prefix) {
         try {
-            String user = CallerCredentials.caller(callers).identity().user();
-            return user.isEmpty() ? CommonName.of(call).orElse("") : user;
-        } catch (StoreErrorException expiredSince) {
-            return "";
-        } finally {
-            context.detach(outer);
+            return TopService.mayRead(caller(), prefix);
+        } catch (StoreErrorException unauthenticated) {
+            return false;
+        }
+    }
+
+    private ClientName ownName() {
+        String user = storeUser().or(() -> CommonName.of(call)).orElse("");
+        String host = host(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
+        Author passed = passedOn();
+        return passed.getUser().isEmpty() && passed.getClient().isEmpty()
+                ? new ClientName(user, ClientName.program(userAgent), host, "")
+                : new ClientName(
+                        passed.getUser(), ClientName.program(passed.getClient()), host, user);
+    }
+
+    /// The JSON gateway passes a token on without knowing its user.
+    private ClientName forwardedName(byte[] encoded) {
+        try {
+            ClientName told = TopMessages.name(TopClient.parseFrom(encoded));
+            return storeUser()
+                    .filter(_ -> told.via().isEmpty())
+                    .map(user -> new ClientName(user, told.client(), told.address(), ""))
+                    .orElse(told);
+        } catch (InvalidProtocolBufferException malformed) {
+            return ownName();
+        }
+    }
+
+    private Caller caller() {
+        return callers.isAuthOn()
+                ? callers.find(token, CommonName.of(call).or(() -> LoopbackServer.identity(call)))
+                : callers.nobody();
+    }
+
+    private Optional<String> storeUser() {
+        try {
+            return Optional.of(caller().identity().user()).filter(user -> !user.isEmpty());
+        } catch (StoreErrorException invalidToken) {
+            return Optional.empty();
         }
     }
 
@@ -76,14 +127,5 @@ public final class CallOrigin {
         } catch (InvalidProtocolBufferException malformed) {
             return Author.getDefaultInstance();
         }
-    }
-
-    /// Without the port, which differs between the connections of one client.
-    private String host() {
-        return call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)
-                                instanceof InetSocketAddress remote
-                        && remote.getAddress() != null
-                ? remote.getAddress().getHostAddress()
-                : "";
     }
 }

@@ -68,7 +68,7 @@ final class TopMessages {
         return TopRate.newBuilder().setPerSecond(rate.count()).setBytesPerSecond(rate.bytes());
     }
 
-    private static TopClient.Builder message(ClientName name) {
+    static TopClient.Builder message(ClientName name) {
         return TopClient.newBuilder()
                 .setUser(name.user())
                 .setClient(name.client())
@@ -137,7 +137,7 @@ final class TopMessages {
         return new Amount(rate.getPerSecond(), rate.getBytesPerSecond());
     }
 
-    private static ClientName name(TopClient client) {
+    static ClientName name(TopClient client) {
         return new ClientName(
                 client.getUser(), client.getClient(), client.getAddress(), client.getVia());
     }

@@ -91,8 +91,11 @@ public final class TopService extends TopGrpc.TopImplBase {
         return response.setHeader(headers.current()).addAllMissingMembers(sum.missing()).build();
     }
 
+    /// The row of a method needs the right to read all keys.
+    ///
     /// @throws StoreErrorException when the caller's token is outdated, so that it is renewed
-    private static boolean mayRead(Caller caller, String prefix) {
+    static boolean mayRead(Caller caller, String row) {
+        String prefix = row.startsWith(CallLoad.KEYLESS) ? "" : row;
         try {
             caller.requireRead(Range.of(Prefixes.interval(Bytes.wrap(KeyGrouping.bytes(prefix)))));
             return true;

@@ -1,7 +1,6 @@
 package io.leme.store.rpc.watch;
 
 import io.grpc.BindableService;
-import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
@@ -79,8 +78,7 @@ public final class WatchService implements BindableService {
                 MessageStreamInterceptor.current()
                         .<WatchWriter>map(stream -> new Http2WatchWriter(call, stream, frames))
                         .orElseGet(() -> new GrpcWatchWriter(call));
-        var traffic =
-                new WatchTraffic(meter, new CallOrigin(call, metadata, Context.current(), callers));
+        var traffic = new WatchTraffic(meter, new CallOrigin(call, metadata, callers));
         ServerWatchStream opened =
                 new ServerWatchStream(call, writer, hub, callers, timer, traffic);
         streams.add(opened);

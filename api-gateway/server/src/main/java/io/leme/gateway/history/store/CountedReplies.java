@@ -29,6 +29,10 @@ record CountedReplies(TrafficMeter meter, String key, ClientName client) {
         };
     }
 
+    void countFailure() {
+        count(TrafficKind.READS, 0);
+    }
+
     private void count(TrafficKind kind, long bytes) {
         int weight = meter.sample(kind, bytes);
         if (weight > 0) {
@@ -49,11 +53,14 @@ record CountedReplies(TrafficMeter meter, String key, ClientName client) {
         @Override
         public void writeTo(Reply.Sink sink) throws InterruptedException {
             var bytes = new AtomicLong();
-            source.writeTo(messages -> {
-                bytes.addAndGet(Message.size(messages));
-                return sink.write(messages);
-            });
-            counts.count(TrafficKind.READS, bytes.get());
+            try {
+                source.writeTo(messages -> {
+                    bytes.addAndGet(Message.size(messages));
+                    return sink.write(messages);
+                });
+            } finally {
+                counts.count(TrafficKind.READS, bytes.get());
+            }
         }
 
         @Override

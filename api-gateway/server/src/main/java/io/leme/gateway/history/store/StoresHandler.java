@@ -15,16 +15,20 @@ import io.leme.gateway.registry.ObjectForm;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.User;
-import java.net.HttpURLConnection;
+import io.leme.machinery.meta.status.ApiException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.Set;
 
-/// Counts the gets, lists and watches of stored objects that succeed, and gives `stores/NAME/top`
-/// its request.
+/// Counts the gets, lists and watches of stored objects, and gives `stores/NAME/top` its request.
+/// Any request that fails counts as a read, because the store sees at most the gateway's own read
+/// of the object then.
 ///
 /// A read costs nothing more while nobody looks. A watch is always prepared, because somebody may
 /// look while it lasts.
 public final class StoresHandler implements Handler {
+    private static final Set<String> STORED_SUBRESOURCES = Set.of("", "status", "scale");
+
     private final StoreSources sources;
     private final StoreResource resource;
     private final Handler routes;
@@ -46,14 +50,18 @@ public final class StoresHandler implements Handler {
             exchange.audit().ifPresent(RequestAudit::omitResponse);
             exchange.setResourceDecorator(_ -> resource.boundTo(exchange));
         }
-        Reply reply = routes.handle(exchange);
-        if (!isCounted(info) || reply.code() != HttpURLConnection.HTTP_OK) {
-            return reply;
+        Reply reply;
+        try {
+            reply = routes.handle(exchange);
+        } catch (ApiException failure) {
+            if (isAnybodyLooking()) {
+                counter(exchange, info).ifPresent(CountedReplies::countFailure);
+            }
+            throw failure;
         }
-        return ResourceRoutes.find(sources.catalog().get(), info)
-                .flatMap(found -> counter(exchange, info, found))
-                .map(counter -> counter.of(reply))
-                .orElse(reply);
+        return isCounted(info)
+                ? counter(exchange, info).map(counter -> counter.of(reply)).orElse(reply)
+                : reply;
     }
 
     private static boolean asksForTop(RequestInfo.OfResource info) {
@@ -66,7 +74,8 @@ public final class StoresHandler implements Handler {
     private boolean isCounted(RequestInfo.OfResource info) {
         return switch (info.verb()) {
             case "watch" -> true;
-            case "get", "list" -> info.subresource().isEmpty() && isAnybodyLooking();
+            case "get", "list" ->
+                    isAnybodyLooking() && STORED_SUBRESOURCES.contains(info.subresource());
             default -> false;
         };
     }
@@ -78,6 +87,11 @@ public final class StoresHandler implements Handler {
             }
         }
         return false;
+    }
+
+    private Optional<CountedReplies> counter(Exchange exchange, RequestInfo.OfResource info) {
+        return ResourceRoutes.find(sources.catalog().get(), info)
+                .flatMap(found -> counter(exchange, info, found));
     }
 
     private Optional<CountedReplies> counter(
