@@ -137,6 +137,7 @@
   <subpackage name="history">
     <allow pkg="io.leme.client"/>
     <allow pkg="io.leme.gateway.history"/>
+    <allow class="io.leme.gateway.admission.node.PodReferences"/>
     <allow class="io.leme.gateway.audit.RequestAudit"/>
     <allow pkg="io.leme.gateway.authz" exact-match="true"/>
     <allow pkg="io.leme.gateway.http" exact-match="true"/>

@@ -160,6 +160,32 @@ test("markup in a name and an annotation is text everywhere", async () => {
   await row("Deleted").waitFor();
 });
 
+test("an undo is tried first, and a risk has to be accepted", async () => {
+  const dialog = page.getByRole("dialog");
+  const maps = "/api/v1/namespaces/shop/configmaps";
+  await leme.call("POST", maps, { metadata: { name: "frozen" } });
+  await leme.call("PUT", `${maps}/frozen`, { metadata: { name: "frozen" }, immutable: true });
+  await open("timeline?kind=configmaps");
+  await row("frozen").and(row("Modified")).click();
+  await panel.getByRole("button", { name: "Undo…" }).click();
+  await dialog.getByText(/refuses the undo.*immutable/).waitFor();
+  assert.deepEqual(await dialog.getByRole("button").allTextContents(), ["Cancel"]);
+  await dialog.getByRole("button").click();
+  expectFailures(/422/);
+
+  const secrets = "/api/v1/namespaces/shop/secrets";
+  const type = "bootstrap.kubernetes.io/token";
+  await leme.call("POST", secrets, { metadata: { name: "joining" }, type, data: { a: "YQ==" } });
+  await leme.call("DELETE", `${secrets}/joining`);
+  await open("timeline?kind=secrets");
+  await row("joining").and(row("Deleted")).click();
+  await panel.getByRole("button", { name: "Undo…" }).click();
+  await dialog.getByRole("button", { name: "Create the object", disabled: true }).waitFor();
+  await dialog.getByRole("checkbox").check();
+  await dialog.getByRole("button", { name: "Create the object" }).click();
+  await panel.getByText("The change has been undone.").waitFor();
+});
+
 test("an undo does not round large integers", async () => {
   const pods = "/api/v1/namespaces/shop/podtemplates";
   const field = '"terminationGracePeriodSeconds":9007199254740993';

@@ -2,7 +2,7 @@ import { Fragment, h } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { ApiError } from "../api/client";
 import type { Change } from "../api/history";
-import { planUndo, sendUndo, type Undo } from "../api/undo";
+import { sendUndo, type TriedUndo, tryUndo } from "../api/undo";
 import { useLoaded } from "../ui/hooks";
 import { Pending } from "../ui/notices";
 import { Differences, ObjectName } from "./change-parts";
@@ -21,16 +21,19 @@ export function UndoDialog(props: { change: Change; onClose: (done: boolean) => 
   const [attempt, setAttempt] = useState(0);
   const [sending, setSending] = useState(false);
   const [failure, setFailure] = useState("");
-  const plan = useLoaded(`${name} ${attempt}`, (signal) => planUndo(name, signal));
-  const request = plan.value?.request;
-  const risky = request?.method === "DELETE" || Boolean(plan.value?.conflicts?.length);
+  const tried = useLoaded(`${name} ${attempt}`, (signal) => tryUndo(name, signal));
+  const plan = tried.value?.plan;
+  const request = tried.value?.refusal === undefined ? plan?.request : undefined;
+  const risky = request?.method === "DELETE" || Boolean(plan?.conflicts?.length) || plan?.risky;
+  const [acceptedPlan, setAcceptedPlan] = useState<typeof plan>();
+  const blocked = sending || (plan?.risky === true && acceptedPlan !== plan);
   useLayoutEffect(() => dialog.current?.showModal(), []);
 
   async function confirm() {
-    if (!request || sending) return;
+    if (!plan || blocked) return;
     setSending(true);
     try {
-      await sendUndo(request);
+      await sendUndo(name, plan);
       dialog.current?.close("done");
     } catch (thrown) {
       setFailure(failureText(ApiError.of(thrown)));
@@ -53,7 +56,17 @@ export function UndoDialog(props: { change: Change; onClose: (done: boolean) => 
             {failure}
           </p>
         )}
-        {plan.value ? <Preview plan={plan.value} {...props} /> : <Pending error={plan.error} />}
+        {tried.value ? <Preview {...tried.value} {...props} /> : <Pending error={tried.error} />}
+        {request && plan?.risky && (
+          <label>
+            <input
+              type="checkbox"
+              checked={acceptedPlan === plan}
+              onChange={(event) => setAcceptedPlan(event.currentTarget.checked ? plan : undefined)}
+            />{" "}
+            Go ahead, although this may do harm that can't be undone
+          </label>
+        )}
       </div>
       <div class="actions">
         <button autofocus disabled={sending} onClick={() => dialog.current?.close()}>
@@ -62,7 +75,7 @@ export function UndoDialog(props: { change: Change; onClose: (done: boolean) => 
         {request && (
           <button
             class={risky ? "danger" : "primary"}
-            aria-disabled={sending}
+            aria-disabled={blocked}
             onClick={() => void confirm()}
           >
             {EFFECTS[request.method]?.button ?? "Undo"}
@@ -74,21 +87,27 @@ export function UndoDialog(props: { change: Change; onClose: (done: boolean) => 
 }
 
 function failureText({ status, message }: ApiError): string {
-  if (status === 409) return "The object has changed meanwhile. Check the new preview.";
+  if (status === 409) return "Something has changed meanwhile. Check the new preview.";
   if (status === 0) return "No answer came, so the undo may have happened. Check the new preview.";
   return message;
 }
 
-function Preview({ plan, change }: { plan: Undo; change: Change }) {
+function Preview({ plan, refusal, warnings, change }: TriedUndo & { change: Change }) {
   return (
     <>
       {plan.request && (
         <p>
-          {EFFECTS[plan.request.method]?.sentence} <ObjectName object={change.object} />.
+          {EFFECTS[plan.request.method]?.sentence} <ObjectName object={change.object} />
+          {plan.request.method === "DELETE" && ", and with it the objects that it owns"}.
         </p>
       )}
       <Differences {...plan} />
-      {plan.warnings?.map((warning) => (
+      {refusal !== undefined && (
+        <p class="callout bad" role="alert">
+          The server refuses the undo: {refusal}
+        </p>
+      )}
+      {[...(plan.warnings ?? []), ...warnings].map((warning) => (
         <p class="callout warn">{warning}</p>
       ))}
       {plan.conflicts?.length ? (

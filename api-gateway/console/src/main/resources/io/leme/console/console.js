@@ -1644,6 +1644,43 @@ import { Fragment as Fragment8, h as h15 } from "preact";
 import { useLayoutEffect as useLayoutEffect6, useRef as useRef6, useState as useState7 } from "preact/hooks";
 
 // src/main/typescript/api/undo.ts
+var MAX_ATTEMPTS = 10;
+async function tryUndo(change, signal) {
+  for (let attempt = 1; ; attempt++) {
+    const plan = await planUndo(change, signal);
+    try {
+      return { plan, warnings: plan.request ? await dryRun(plan.request) : [] };
+    } catch (thrown) {
+      const { status, message } = ApiError.of(thrown);
+      if (status === 0 || status === 429) throw thrown;
+      if (status !== 409 || attempt === MAX_ATTEMPTS)
+        return { plan, refusal: message, warnings: [] };
+    }
+  }
+}
+async function dryRun(request) {
+  const deletes = request.method === "DELETE";
+  const body = deletes ? { ...request.body, dryRun: ["All"] } : request.body;
+  const response = await write({
+    ...request,
+    body,
+    path: withQuery(request.path, { dryRun: "All" })
+  });
+  const quoted = response.headers.get("Warning")?.match(/"(\\.|[^"\\])*"/g) ?? [];
+  const warnings = quoted.map((text) => text.slice(1, -1).replace(/\\(.)/g, "$1"));
+  const fields = deletes ? [] : altered("", JSON.parse(JSON.stringify(body)), await response.json());
+  if (fields.length === 0) return warnings;
+  return [...warnings, `the server does not store these fields as planned: ${fields.join(", ")}`];
+}
+function altered(path, sent, stored) {
+  if (Array.isArray(sent)) {
+    const kept = (each) => Array.isArray(stored) && stored.some((other) => altered(path, each, other).length === 0);
+    return sent.every(kept) ? [] : [path];
+  }
+  if (typeof sent !== "object" || sent === null) return sent === (stored ?? null) ? [] : [path];
+  const fields = stored ?? {};
+  return Object.entries(sent).filter(([name]) => name !== "managedFields" && name !== "generation").flatMap(([name, value]) => altered(path ? `${path}.${name}` : name, value, fields[name]));
+}
 async function planUndo(change, signal) {
   const text = await (await send(`${changePath(change)}/undo`, { signal })).text();
   return JSON.parse(text, keepLargeIntegers);
@@ -1654,10 +1691,17 @@ function keepLargeIntegers(_key, value, context) {
   if (rawJSON && context) return rawJSON(context.source);
   throw new ApiError(400, "This browser would round a number of the object. Use leme undo.");
 }
-async function sendUndo(request) {
+async function sendUndo(change, approved) {
+  const plan = await planUndo(change);
+  if (!plan.request || JSON.stringify(plan) !== JSON.stringify(approved)) {
+    throw new ApiError(409, "The plan has changed.");
+  }
+  await write(plan.request);
+}
+function write(request) {
   const { method, path, contentType, body } = request;
   const fieldManager = method === "DELETE" ? void 0 : "leme-console";
-  await send(withQuery(path, { fieldManager }), {
+  return send(withQuery(path, { fieldManager }), {
     method,
     contentType,
     body: JSON.stringify(body)
@@ -1677,15 +1721,18 @@ function UndoDialog(props) {
   const [attempt, setAttempt] = useState7(0);
   const [sending, setSending] = useState7(false);
   const [failure, setFailure] = useState7("");
-  const plan = useLoaded(`${name} ${attempt}`, (signal) => planUndo(name, signal));
-  const request = plan.value?.request;
-  const risky = request?.method === "DELETE" || Boolean(plan.value?.conflicts?.length);
+  const tried = useLoaded(`${name} ${attempt}`, (signal) => tryUndo(name, signal));
+  const plan = tried.value?.plan;
+  const request = tried.value?.refusal === void 0 ? plan?.request : void 0;
+  const risky = request?.method === "DELETE" || Boolean(plan?.conflicts?.length) || plan?.risky;
+  const [acceptedPlan, setAcceptedPlan] = useState7();
+  const blocked = sending || plan?.risky === true && acceptedPlan !== plan;
   useLayoutEffect6(() => dialog.current?.showModal(), []);
   async function confirm() {
-    if (!request || sending) return;
+    if (!plan || blocked) return;
     setSending(true);
     try {
-      await sendUndo(request);
+      await sendUndo(name, plan);
       dialog.current?.close("done");
     } catch (thrown) {
       setFailure(failureText(ApiError.of(thrown)));
@@ -1702,12 +1749,19 @@ function UndoDialog(props) {
       onClose: (event) => props.onClose(event.currentTarget.returnValue === "done")
     },
     /* @__PURE__ */ h15("h2", { id: "undo-title" }, "Undo the change at revision ", props.change.revision, "?"),
-    /* @__PURE__ */ h15("div", { class: "dialog-body" }, failure && /* @__PURE__ */ h15("p", { class: "callout bad", role: "alert" }, failure), plan.value ? /* @__PURE__ */ h15(Preview, { plan: plan.value, ...props }) : /* @__PURE__ */ h15(Pending, { error: plan.error })),
+    /* @__PURE__ */ h15("div", { class: "dialog-body" }, failure && /* @__PURE__ */ h15("p", { class: "callout bad", role: "alert" }, failure), tried.value ? /* @__PURE__ */ h15(Preview, { ...tried.value, ...props }) : /* @__PURE__ */ h15(Pending, { error: tried.error }), request && plan?.risky && /* @__PURE__ */ h15("label", null, /* @__PURE__ */ h15(
+      "input",
+      {
+        type: "checkbox",
+        checked: acceptedPlan === plan,
+        onChange: (event) => setAcceptedPlan(event.currentTarget.checked ? plan : void 0)
+      }
+    ), " ", "Go ahead, although this may do harm that can't be undone")),
     /* @__PURE__ */ h15("div", { class: "actions" }, /* @__PURE__ */ h15("button", { autofocus: true, disabled: sending, onClick: () => dialog.current?.close() }, "Cancel"), request && /* @__PURE__ */ h15(
       "button",
       {
         class: risky ? "danger" : "primary",
-        "aria-disabled": sending,
+        "aria-disabled": blocked,
         onClick: () => void confirm()
       },
       EFFECTS[request.method]?.button ?? "Undo"
@@ -1715,12 +1769,12 @@ function UndoDialog(props) {
   );
 }
 function failureText({ status, message }) {
-  if (status === 409) return "The object has changed meanwhile. Check the new preview.";
+  if (status === 409) return "Something has changed meanwhile. Check the new preview.";
   if (status === 0) return "No answer came, so the undo may have happened. Check the new preview.";
   return message;
 }
-function Preview({ plan, change }) {
-  return /* @__PURE__ */ h15(Fragment8, null, plan.request && /* @__PURE__ */ h15("p", null, EFFECTS[plan.request.method]?.sentence, " ", /* @__PURE__ */ h15(ObjectName, { object: change.object }), "."), /* @__PURE__ */ h15(Differences, { ...plan }), plan.warnings?.map((warning) => /* @__PURE__ */ h15("p", { class: "callout warn" }, warning)), plan.conflicts?.length ? /* @__PURE__ */ h15(Fragment8, null, /* @__PURE__ */ h15("p", { class: "callout warn" }, "These later changes are lost as well."), /* @__PURE__ */ h15(Differences, { differences: plan.conflicts })) : null);
+function Preview({ plan, refusal, warnings, change }) {
+  return /* @__PURE__ */ h15(Fragment8, null, plan.request && /* @__PURE__ */ h15("p", null, EFFECTS[plan.request.method]?.sentence, " ", /* @__PURE__ */ h15(ObjectName, { object: change.object }), plan.request.method === "DELETE" && ", and with it the objects that it owns", "."), /* @__PURE__ */ h15(Differences, { ...plan }), refusal !== void 0 && /* @__PURE__ */ h15("p", { class: "callout bad", role: "alert" }, "The server refuses the undo: ", refusal), [...plan.warnings ?? [], ...warnings].map((warning) => /* @__PURE__ */ h15("p", { class: "callout warn" }, warning)), plan.conflicts?.length ? /* @__PURE__ */ h15(Fragment8, null, /* @__PURE__ */ h15("p", { class: "callout warn" }, "These later changes are lost as well."), /* @__PURE__ */ h15(Differences, { differences: plan.conflicts })) : null);
 }
 
 // src/main/typescript/timeline/change-panel.tsx

@@ -11,11 +11,13 @@ import io.leme.launcher.terminal.text.Output;
 import io.leme.launcher.terminal.text.Printable;
 import io.leme.launcher.terminal.text.Style;
 import io.leme.launcher.terminal.text.Terminal;
+import io.leme.machinery.codec.JsonEquality;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -59,7 +61,11 @@ final class UndoCommand extends ApiCommand {
             description = "Don't ask; needed without a terminal.")
     private boolean yes;
 
-    @Option(names = "--force", description = "Also overwrite fields that have changed again since.")
+    @Option(
+            names = "--force",
+            description =
+                    "Also overwrite fields that have changed again since, and accept the risks"
+                            + " that the plan warns of.")
     private boolean force;
 
     @Override
@@ -78,23 +84,75 @@ final class UndoCommand extends ApiCommand {
             }
             try {
                 if (!effect.equals(approved)) {
-                    send(plan.path("request"), true, api);
+                    tryOut(plan.path("request"), api, terminal);
                     if (dryRun) {
                         terminal.out().line(outcome(subject, plan) + " (server dry run)");
                         return;
                     }
                     confirm(terminal);
                     approved = effect;
+                    if (!yes) {
+                        // No precondition covers the other objects that the plan has checked.
+                        continue;
+                    }
                 }
-                send(plan.path("request"), false, api);
+                var _ = send(plan.path("request"), false, api);
                 terminal.out().line(outcome(subject, plan));
                 return;
             } catch (RefusedRequest refused) {
-                if (refused.code() != HttpURLConnection.HTTP_CONFLICT || attempt == MAX_ATTEMPTS) {
+                if (refused.code() != HttpURLConnection.HTTP_CONFLICT || attempt >= MAX_ATTEMPTS) {
                     throw failure(refused);
                 }
             }
         }
+    }
+
+    /// Has the server try the request, and warns of the fields that it would store otherwise.
+    private static void tryOut(JsonNode request, ClusterConnection api, Terminal terminal) {
+        JsonNode result;
+        try {
+            result = send(request, true, api);
+        } catch (RefusedRequest refused) {
+            throw refused.code() == HttpURLConnection.HTTP_CONFLICT ? refused : refusal(refused);
+        }
+        List<String> altered = altered("", request.path("body"), result).toList();
+        if (!altered.isEmpty() && !request.path("method").asText().equals("DELETE")) {
+            terminal.note(
+                    "Warning: the server does not store these fields as planned: "
+                            + String.join(", ", altered));
+        }
+    }
+
+    /// A list counts as one field, and the server may add to it.
+    private static Stream<String> altered(String path, JsonNode sent, JsonNode stored) {
+        if (sent.isObject()) {
+            return sent.propertyStream()
+                    .filter(each ->
+                            !each.getKey().equals("managedFields")
+                                    && !each.getKey().equals("generation"))
+                    .flatMap(each ->
+                            altered(
+                                    (path.isEmpty() ? "" : path + ".") + each.getKey(),
+                                    each.getValue(),
+                                    stored.path(each.getKey())));
+        }
+        boolean kept =
+                sent.isArray()
+                        ? sent.valueStream()
+                                .allMatch(each ->
+                                        stored.valueStream()
+                                                .anyMatch(other ->
+                                                        altered(path, each, other)
+                                                                .findAny()
+                                                                .isEmpty()))
+                        : JsonEquality.same(sent, stored)
+                                || (sent.isNull() && stored.isMissingNode());
+        return kept ? Stream.empty() : Stream.of(path);
+    }
+
+    private static TerminalFailure refusal(RefusedRequest refused) {
+        return new TerminalFailure(
+                "the server refuses the undo: " + refused.getMessage(), refused.advice());
     }
 
     private static TerminalFailure failure(RefusedRequest refused) {
@@ -102,8 +160,7 @@ final class UndoCommand extends ApiCommand {
                 ? new TerminalFailure(
                         "the server has failed: " + refused.getMessage(),
                         "See with 'leme log' whether the undo took effect, before you repeat it.")
-                : new TerminalFailure(
-                        "the server refuses the undo: " + refused.getMessage(), refused.advice());
+                : refusal(refused);
     }
 
     private UndoSubject subject(Terminal terminal, ClusterConnection api) {
@@ -139,7 +196,11 @@ final class UndoCommand extends ApiCommand {
             }
         }
         return List.of(
-                request.path("method"), body, plan.path("differences"), plan.path("conflicts"));
+                request.path("method"),
+                body,
+                plan.path("differences"),
+                plan.path("conflicts"),
+                plan.path("warnings"));
     }
 
     /// @throws TerminalFailure if the plan is not to be carried out
@@ -154,7 +215,8 @@ final class UndoCommand extends ApiCommand {
         out.line(
                 switch (plan.path("request").path("method").asText()) {
                     case "POST" -> "The undo creates " + name + " again.";
-                    case "DELETE" -> "The undo deletes " + name + ".";
+                    case "DELETE" ->
+                            "The undo deletes " + name + ", and with it the objects that it owns.";
                     default -> "The undo changes " + name + ":";
                 });
         printer.differences(plan);
@@ -168,6 +230,11 @@ final class UndoCommand extends ApiCommand {
             throw new TerminalFailure(
                     "nothing was written, because later changes would be lost",
                     "Use --force to overwrite them.");
+        }
+        if (plan.path("risky").asBoolean() && !force) {
+            throw new TerminalFailure(
+                    "nothing was written, because the undo may do harm that can't be undone",
+                    "Read the warnings, and use --force to go ahead.");
         }
     }
 
@@ -194,7 +261,7 @@ final class UndoCommand extends ApiCommand {
         }
     }
 
-    private static void send(JsonNode request, boolean trial, ClusterConnection api) {
+    private static JsonNode send(JsonNode request, boolean trial, ClusterConnection api) {
         String method = request.path("method").asText();
         JsonNode body = request.path("body").deepCopy();
         // A delete that has a body takes its options from there, and ignores the query.
@@ -203,7 +270,7 @@ final class UndoCommand extends ApiCommand {
         }
         ApiPath path =
                 new ApiPath(request.path("path").asText()).with("dryRun", trial ? "All" : "");
-        var _ = api.send(method, path, request.path("contentType").asText(), body);
+        return api.send(method, path, request.path("contentType").asText(), body);
     }
 
     private static String outcome(UndoSubject subject, ObjectNode plan) {

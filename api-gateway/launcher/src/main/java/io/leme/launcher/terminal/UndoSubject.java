@@ -8,6 +8,7 @@ import io.leme.launcher.terminal.api.ApiPath;
 import io.leme.launcher.terminal.api.ClusterConnection;
 import io.leme.launcher.terminal.api.HistoryClient;
 import io.leme.launcher.terminal.api.RefusedRequest;
+import io.leme.launcher.terminal.api.ResourceTypes;
 import io.leme.launcher.terminal.api.TerminalFailure;
 import io.leme.launcher.terminal.text.Printable;
 import io.leme.launcher.terminal.text.Terminal;
@@ -77,7 +78,8 @@ record UndoSubject(String name, Optional<JsonNode> change, Supplier<ObjectNode> 
             ClusterConnection api,
             Terminal terminal) {
         ObjectNode located = history.moment(moment);
-        ApiPath past = HistoryClient.at(located.path("revision").asText(), target.path());
+        String revision = located.path("revision").asText();
+        ApiPath past = HistoryClient.at(revision, target.path());
         terminal.out().line(Printable.of("Back to " + history.describe(located) + "."));
         ObjectNode before = unlessAbsent(() -> history.get(past));
         GroupVersionResource resource = target.type().resource();
@@ -85,7 +87,8 @@ record UndoSubject(String name, Optional<JsonNode> change, Supplier<ObjectNode> 
                 new UndoPlanner(
                         _ -> Optional.empty(),
                         resource,
-                        resource.groupVersion().kind(target.type().kind()));
+                        resource.groupVersion().kind(target.type().kind()),
+                        new RemoteReferents(api, ResourceTypes.discover(api), revision));
         return new UndoSubject(
                 target.type().qualifiedName(target.name()),
                 Optional.empty(),

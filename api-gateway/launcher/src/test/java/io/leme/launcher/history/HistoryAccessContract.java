@@ -63,6 +63,26 @@ abstract class HistoryAccessContract extends ConsoleAccessContract {
     }
 
     @Test
+    void anUndoTellsNothingAboutObjectsThatItsCallerMayNotRead() throws Exception {
+        String namespace = gateway.createNamespace("probed");
+        String accounts = namespace + "/serviceaccounts";
+        gateway.write("POST", namespace + "/secrets", object("s", PASSWORD));
+        gateway.write("POST", accounts, "{'metadata': {'name': 'a'}, 'secrets': [{'name': 's'}]}");
+        long change = gateway.write("PATCH", accounts + "/a", "{'secrets': null}");
+        String undo = GROUP + "/changes/" + change + ".0/undo";
+        gateway.grantHistory("prober");
+        gateway.grant("prober", "probed", "get", "serviceaccounts", "");
+        var whileItExists = gateway.get("prober", undo);
+        assertThat(whileItExists.path("warnings").toString()).contains("not checked", "Secret s");
+        assertThat(gateway.get("", undo).path("warnings")).isEmpty();
+
+        gateway.write("DELETE", namespace + "/secrets/s", "");
+
+        assertThat(gateway.get("prober", undo)).isEqualTo(whileItExists);
+        assertThat(gateway.get("", undo).toString()).contains("Secret s does not exist");
+    }
+
+    @Test
     void aRightForOneNameShowsThatObjectWhileItLasts() throws Exception {
         String maps = gateway.createNamespace("named") + "/configmaps";
         long own = gateway.write("POST", maps, object("own", "1"));

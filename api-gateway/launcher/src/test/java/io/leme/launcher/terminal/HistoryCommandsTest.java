@@ -3,6 +3,7 @@ package io.leme.launcher.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.fixtures.Eventually;
 import io.leme.launcher.cli.InProcessCluster;
 import io.leme.machinery.codec.JsonText;
 import java.io.IOException;
@@ -223,6 +224,75 @@ class HistoryCommandsTest {
         terminal.answering(() -> yesAfterSetting("a", "mine"));
         assertThat(terminal.failure("undo cm/" + name)).contains("later changes would be lost");
         assertThat(data()).isEqualTo("mine b1");
+    }
+
+    @Test
+    void anOwnerThatGoesDuringTheQuestionIsNotWritten() {
+        String uid =
+                send("POST", MAPS, "{'metadata':{'name':'owner'}}").at("/metadata/uid").asText();
+        String reference =
+                "{'apiVersion':'v1','kind':'ConfigMap','name':'owner','uid':'" + uid + "'}";
+        String owned =
+                write(
+                        "PATCH",
+                        MAPS + "/" + name,
+                        "{'metadata':{'ownerReferences':[" + reference + "]}}");
+        write("PATCH", MAPS + "/" + name, "{'metadata':{'ownerReferences':null},'data':{'a':'2'}}");
+        var questions = new AtomicInteger();
+        terminal.answering(() -> {
+            if (questions.incrementAndGet() == 1) {
+                write("DELETE", MAPS + "/owner", "");
+            }
+            return "y";
+        });
+
+        assertThat(terminal.run("undo cm/" + name + " --to " + owned).err())
+                .contains("the owner ConfigMap owner does not exist");
+        assertThat(questions).hasValue(2);
+        assertThat(data()).isEqualTo("1 1");
+        assertThat(send("GET", MAPS + "/" + name, "").toString()).doesNotContain(uid);
+    }
+
+    @Test
+    void aSecretGoesIntoANewNamespaceOfItsNameOnlyByForce() {
+        String namespaces = "/api/v1/namespaces";
+        String metadata = "{'metadata':{'name':'let'}}";
+        write("POST", namespaces, metadata);
+        String moment = write("POST", namespaces + "/let/secrets", metadata);
+        write("DELETE", namespaces + "/let", "");
+        Eventually.assertEventually(() -> write("POST", namespaces, metadata));
+        String undo = "undo -y -n let secret/let";
+
+        for (String command : List.of(undo, undo + " --to " + moment)) {
+            assertThat(terminal.failure(command))
+                    .contains("Warning: Namespace let has been created anew", "--force");
+        }
+        Eventually.assertEventually(
+                () -> assertThat(terminal.run(undo + " --force").out()).endsWith("created\n"));
+    }
+
+    @Test
+    void aFailureOfTheDryRunIsARefusal() {
+        String services = "/api/v1/namespaces/default/services";
+        String service =
+                "{'metadata':{'name':'%s'},'spec':{'type':'LoadBalancer','ports':[{'port':80}],"
+                        + "'externalTrafficPolicy':'Local','healthCheckNodePort':30010}}";
+        write("POST", services, service.formatted("first"));
+        write("DELETE", services + "/first", "");
+        write("POST", services, service.formatted("second"));
+
+        assertThat(terminal.failure("undo -y svc/first"))
+                .contains("refuses the undo", "HealthCheck NodePort 30010");
+    }
+
+    @Test
+    void aFieldThatTheServerWouldNotStoreIsNamed() {
+        String namespace = "{'metadata':{'name':'kept'},'spec':{'finalizers':[%s'kubernetes']}}";
+        String moment = write("POST", "/api/v1/namespaces", namespace.formatted("'a.io/f',"));
+        write("PUT", "/api/v1/namespaces/kept/finalize", namespace.formatted(""));
+
+        assertThat(terminal.run("undo --dry-run ns/kept --to " + moment).err())
+                .contains("as planned: spec.finalizers\n");
     }
 
     @Test

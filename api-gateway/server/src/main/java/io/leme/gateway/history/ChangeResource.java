@@ -8,7 +8,6 @@ import io.leme.client.history.Position;
 import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.KeyRange;
 import io.leme.gateway.history.diff.DiffLimits;
-import io.leme.gateway.history.diff.Differences;
 import io.leme.gateway.history.diff.UndoPlan;
 import io.leme.gateway.history.diff.UndoPlanner;
 import io.leme.gateway.registry.Resource;
@@ -156,20 +155,24 @@ final class ChangeResource implements Resource {
                     resource == null
                             ? "the kind is not served; bring its definition back first"
                             : "a value of the change can't be decrypted or decoded";
-            return new UndoPlan(Optional.empty(), Differences.NONE, List.of(), List.of(why));
+            return UndoPlan.nothing(why);
         }
         NamespacedName name = versions.key().name();
         return new UndoPlanner(
                         sources.schemas(),
                         resource.definition().resource(),
-                        resource.definition().kind())
+                        resource.definition().kind(),
+                        new VisibleReferents(
+                                sources,
+                                new ReadRights(Caller.current(), sources),
+                                found.revision() - 1))
                 .plan(
                         objectIn(resource.at(found.revision() - 1, () -> {}), name),
                         objectIn(resource.at(found.revision(), () -> {}), name),
                         objectIn(resource, name));
     }
 
-    private static @Nullable ObjectNode objectIn(Resource resource, NamespacedName name) {
+    static @Nullable ObjectNode objectIn(Resource resource, NamespacedName name) {
         try {
             ApiObject object = resource.get(name, "");
             RequestMemory.charge(

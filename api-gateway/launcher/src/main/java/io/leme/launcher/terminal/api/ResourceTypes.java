@@ -1,6 +1,7 @@
 package io.leme.launcher.terminal.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.machinery.meta.GroupKind;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.status.GoText;
@@ -36,6 +37,13 @@ public final class ResourceTypes {
             }
         }
         return new ResourceTypes(types);
+    }
+
+    /// In its preferred version.
+    public Optional<ResourceType> ofKind(GroupKind kind) {
+        return types.stream()
+                .filter(each -> new GroupKind(each.resource().group(), each.kind()).equals(kind))
+                .findFirst();
     }
 
     /// @return one resource, or those of a category

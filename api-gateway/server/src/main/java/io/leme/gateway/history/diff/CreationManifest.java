@@ -5,15 +5,26 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.meta.GroupKind;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Turns a stored object back into one that a client could create.
 final class CreationManifest {
     private static final List<String> JOB_LABELS =
             List.of("controller-uid", "batch.kubernetes.io/controller-uid");
 
+    /// What a pod gets from its node and its classes.
+    private static final List<String> POD_FIELDS =
+            List.of("nodeName", "priority", "preemptionPolicy", "overhead");
+
+    private static final List<String> POD_LABELS =
+            List.of("topology.kubernetes.io/region", "topology.kubernetes.io/zone");
+
     private CreationManifest() {}
 
-    /// A copy without the status, and without what the server or a controller had assigned.
+    /// A copy without the status, and without what the server or a controller had assigned. The
+    /// volume of a claim is left to [VolumeChecks].
     static ObjectNode of(GroupKind kind, ObjectNode stored) {
         ObjectNode object = stored.deepCopy();
         object.remove("status");
@@ -28,19 +39,28 @@ final class CreationManifest {
             case "/Service" -> removeAddresses(stored, spec);
             case "/Pod" -> {
                 remove(spec, List.of("ephemeralContainers"));
-                removeUnlessChosen(stored, spec, "nodeName");
+                POD_FIELDS.forEach(name -> removeUnlessChosen(stored, spec, name));
+                POD_LABELS.forEach(
+                        name -> removeUnlessChosen(stored, metadata.path("labels"), name));
             }
-            case "/PersistentVolumeClaim" -> {
-                if (stored.path("metadata")
-                        .path("annotations")
-                        .has("pv.kubernetes.io/bound-by-controller")) {
-                    remove(spec, List.of("volumeName"));
-                }
-            }
+            case "/Node" -> remove(spec, List.of("podCIDR", "podCIDRs"));
             case "batch/Job" -> removeSelector(object);
             default -> {}
         }
         return object;
+    }
+
+    /// The addresses, networks and node ports that a manifest has left out.
+    static List<String> lostAddresses(ObjectNode stored, ObjectNode manifest) {
+        Set<String> kept = addresses(manifest).collect(Collectors.toSet());
+        return addresses(stored).filter(each -> !kept.contains(each)).distinct().toList();
+    }
+
+    private static Stream<String> addresses(ObjectNode object) {
+        return Stream.of("clusterIPs", "nodePort", "healthCheckNodePort", "podCIDRs")
+                .flatMap(name -> object.path("spec").findValues(name).stream())
+                .flatMap(each -> each.isArray() ? each.valueStream() : Stream.of(each))
+                .map(JsonNode::asText);
     }
 
     private static void removeAddresses(ObjectNode stored, JsonNode spec) {

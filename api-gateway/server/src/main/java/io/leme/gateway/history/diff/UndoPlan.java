@@ -11,18 +11,28 @@ import java.util.Optional;
 /// @param differences what the request would do to the present object
 /// @param conflicts the fields that have changed again, each from the value that the change wrote
 ///   to the present one; the request overwrites them
+/// @param risky whether a warning tells of harm that a second undo would not take back
 public record UndoPlan(
         Optional<UndoRequest> request,
         Differences differences,
         List<DifferingField> conflicts,
-        List<String> warnings) {
+        List<String> warnings,
+        boolean risky) {
     public UndoPlan {
         conflicts = List.copyOf(conflicts);
         warnings = List.copyOf(warnings);
     }
 
-    static UndoPlan nothing(String reason) {
-        return new UndoPlan(Optional.empty(), Differences.NONE, List.of(), List.of(reason));
+    UndoPlan(
+            UndoRequest request,
+            Differences differences,
+            List<DifferingField> conflicts,
+            List<String> warnings) {
+        this(Optional.of(request), differences, conflicts, warnings, false);
+    }
+
+    public static UndoPlan nothing(String reason) {
+        return new UndoPlan(Optional.empty(), Differences.NONE, List.of(), List.of(reason), false);
     }
 
     /// Sets the fields of the kind `Undo`, except for its type and metadata.
@@ -32,5 +42,6 @@ public record UndoPlan(
         ArrayNode conflictList = undo.putArray("conflicts");
         conflicts.forEach(each -> conflictList.add(each.toJson()));
         warnings.forEach(undo.putArray("warnings")::add);
+        undo.put("risky", risky);
     }
 }

@@ -1,7 +1,10 @@
 package io.leme.gateway.history.diff;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.history.diff.Referents.Lookup;
+import io.leme.gateway.history.diff.UndoFindings.Fate;
 import io.leme.machinery.codec.schema.SchemaCatalog;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.GroupVersionResource;
@@ -12,19 +15,24 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Plans the request that undoes a change of an object. It reverts only the fields that the change
-/// made, and none of those in [Bookkeeping].
+/// made, and none of those in [Bookkeeping]. What comes back passes the [ReferenceChecks].
 ///
-/// Threads: any.
+/// Threads: those of its [Referents].
 public final class UndoPlanner {
     private final SchemaCatalog schemas;
     private final GroupVersionResource resource;
     private final GroupVersionKind kind;
+    private final Referents referents;
 
     public UndoPlanner(
-            SchemaCatalog schemas, GroupVersionResource resource, GroupVersionKind kind) {
+            SchemaCatalog schemas,
+            GroupVersionResource resource,
+            GroupVersionKind kind,
+            Referents referents) {
         this.schemas = schemas;
         this.resource = resource;
         this.kind = kind;
+        this.referents = referents;
     }
 
     /// All three objects are in the version of the resource.
@@ -55,22 +63,71 @@ public final class UndoPlanner {
 
     private UndoPlan create(ObjectNode deleted) {
         List<String> warnings = new ArrayList<>();
-        for (JsonNode owner : owners(deleted)) {
+        ObjectNode manifest = CreationManifest.of(kind.groupKind(), deleted);
+        UndoFindings findings = check(deleted, MissingNode.getInstance(), manifest);
+        owners(deleted)
+                .valueStream()
+                .filter(UndoPlanner::isController)
+                .forEach(owner ->
+                        warnings.add(
+                                describe(owner)
+                                        + " controlled this object and may have replaced it; a"
+                                        + " controller deletes what it has too many of"));
+        List<String> addresses = CreationManifest.lostAddresses(deleted, manifest);
+        if (!addresses.isEmpty()) {
             warnings.add(
-                    describe(owner)
-                            + (isController(owner)
-                                    ? " controlled this object and may have replaced it"
-                                    : " owned this object")
-                            + "; without an owner it will be deleted again");
+                    "these addresses and ports do not come back, because others may have been"
+                            + " given them: "
+                            + UndoFindings.listed(addresses));
         }
         contents().ifPresent(each -> warnings.add(each + " do not come back with it"));
-        if (kind.group().equals("batch") && kind.kind().equals("Job")) {
-            warnings.add("the Job runs again, also if it had finished");
-        }
+        effectOfCreation().ifPresent(warnings::add);
         warnings.addAll(applierWarnings(deleted));
-        UndoRequest request =
-                UndoRequest.create(resource, CreationManifest.of(kind.groupKind(), deleted));
-        return new UndoPlan(Optional.of(request), Differences.NONE, List.of(), warnings);
+        return findings.addTo(
+                new UndoPlan(
+                        UndoRequest.create(resource, manifest),
+                        Differences.NONE,
+                        List.of(),
+                        warnings));
+    }
+
+    private Optional<String> effectOfCreation() {
+        return switch (kind.groupKind().toString()) {
+            case "Job.batch", "Pod" ->
+                    Optional.of("the " + kind.kind() + " runs again, also if it had finished");
+            case "ServiceAccount" ->
+                    Optional.of(
+                            "the account gets a new uid, so its old tokens stay invalid; the"
+                                    + " bindings that name it hold again");
+            case "Role.rbac.authorization.k8s.io", "ClusterRole.rbac.authorization.k8s.io" ->
+                    Optional.of(
+                            "all bindings that name the role give its rights, also those made"
+                                    + " since");
+            default -> Optional.empty();
+        };
+    }
+
+    private UndoFindings check(ObjectNode old, JsonNode present, ObjectNode desired) {
+        var findings = new UndoFindings(referents);
+        new ReferenceChecks(findings, old, present, desired)
+                .run(resource.groupResource(), kind.groupKind());
+        return findings;
+    }
+
+    private UndoFindings checkDeletion(ObjectNode present) {
+        var findings = new UndoFindings(referents);
+        Referent namespace =
+                Referent.core("Namespace", "", present.at("/metadata/namespace").asText(""));
+        if (findings.now(namespace) instanceof Lookup.Found(JsonNode now)
+                && findings.then(namespace) instanceof Lookup.Found(JsonNode then)
+                && !uid(now).equals(uid(then))) {
+            findings.risk(
+                    Fate.REPLACED.of(namespace) + "; this object may belong to another tenant");
+        }
+        if (kind.groupKind().toString().equals("PersistentVolumeClaim")) {
+            new VolumeChecks(findings, present).checkDeletionOfClaim();
+        }
+        return findings;
     }
 
     private UndoPlan delete(ObjectNode created, ObjectNode present) {
@@ -84,22 +141,26 @@ public final class UndoPlanner {
                         .toList();
         List<String> warnings = controllerWarnings(present, "create it again");
         contents().ifPresent(each -> warnings.add(each + " are deleted with it"));
-        return new UndoPlan(
-                Optional.of(UndoRequest.delete(resource, present)),
-                Differences.NONE,
-                shown(conflicts),
-                warnings);
+        return checkDeletion(present)
+                .addTo(
+                        new UndoPlan(
+                                UndoRequest.delete(resource, present),
+                                Differences.NONE,
+                                shown(conflicts),
+                                warnings));
     }
 
     private UndoPlan patch(ObjectNode before, ObjectNode after, ObjectNode present) {
         var reversal = new Reversal(kind.groupKind());
-        var desired = (ObjectNode) reversal.revert(root(), before, after, present);
+        ObjectNode desired = reversal.revert(root(), before, after, present).deepCopy();
+        UndoFindings findings = check(before, present, desired);
         Differences differences =
                 new ObjectDiff(schemas).between(kind, present, desired, DiffLimits.LONG);
         if (differences.isEmpty()) {
-            return UndoPlan.nothing(
-                    "the object is as it was before, except for its status and what the"
-                            + " server and controllers keep");
+            return findings.addTo(
+                    UndoPlan.nothing(
+                            "the object is as it was before, except for its status and what the"
+                                    + " server and controllers keep"));
         }
         List<DifferingField> conflicts = new ArrayList<>();
         if (!uid(after).equals(uid(present))) {
@@ -108,11 +169,20 @@ public final class UndoPlanner {
         conflicts.addAll(reversal.conflicts());
         List<String> warnings = controllerWarnings(present, "write it back");
         warnings.addAll(applierWarnings(present));
-        return new UndoPlan(
-                Optional.of(UndoRequest.patch(resource, present, desired)),
-                differences,
-                shown(conflicts),
-                warnings);
+        if (!uid(before).equals(uid(after))) {
+            warnings.add(
+                    "the object has been created anew since, and gets the fields of the earlier"
+                            + " one");
+        }
+        if (isTerminating(present)) {
+            warnings.add("the object is being deleted, and the undo does not stop that");
+        }
+        return findings.addTo(
+                new UndoPlan(
+                        UndoRequest.patch(resource, present, desired),
+                        differences,
+                        shown(conflicts),
+                        warnings));
     }
 
     private ObjectField root() {
@@ -172,11 +242,11 @@ public final class UndoPlanner {
         return owner.path("kind").asText() + " " + owner.path("name").asText();
     }
 
-    private static JsonNode uid(ObjectNode object) {
+    static JsonNode uid(JsonNode object) {
         return object.path("metadata").path("uid");
     }
 
-    private static boolean isTerminating(ObjectNode object) {
+    static boolean isTerminating(JsonNode object) {
         return object.path("metadata").hasNonNull("deletionTimestamp");
     }
 }

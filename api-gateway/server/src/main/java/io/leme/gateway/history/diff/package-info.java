@@ -1,5 +1,5 @@
-/// Compares versions of an object, and plans how to undo a change. All of it is pure: nothing here
-/// reads a store or decides access, and no argument is changed.
+/// Compares versions of an object, and plans how to undo a change. Nothing here reads a store or
+/// decides access: a plan sees other objects only through the `Referents` of its caller.
 ///
 /// A *path* names a field as people read it, such as `spec.containers[web].image`. The elements of
 /// a list are matched by their keys, and a field that is null counts as absent. Whatever is meant

@@ -213,6 +213,7 @@ class UndoPlannerTest {
                     '' | Service | clusterIP: None | clusterIP: None
                     '' | Service | healthCheckNodePort: 1 | healthCheckNodePort: 1
                     '' | Pod | nodeName: a, hostname: b | hostname: b
+                    '' | Pod | priority: 1, overhead: {}, hostname: b | hostname: b
                     batch | Job | selector: {}, parallelism: 1 | parallelism: 1
                     batch|Job|selector: 1, manualSelector: true|selector: 1, manualSelector: true
                     """)
@@ -249,7 +250,12 @@ class UndoPlannerTest {
         var resource =
                 new GroupVersionResource(
                         kind.group(), "v1", kind.kind().toLowerCase(Locale.ROOT) + "s");
-        return new UndoPlanner(DiffSamples.SCHEMAS, resource, kind).plan(before, after, present);
+        return new UndoPlanner(
+                        DiffSamples.SCHEMAS,
+                        resource,
+                        kind,
+                        new ListedReferents(object(""), object("")))
+                .plan(before, after, present);
     }
 
     private static ObjectNode patched(UndoPlan plan, ObjectNode present) {
