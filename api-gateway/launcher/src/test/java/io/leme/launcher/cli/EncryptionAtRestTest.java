@@ -169,7 +169,7 @@ class EncryptionAtRestTest {
         var settings = new EncryptionSettings(Optional.of(file), false);
         try (Encryption encryption =
                 EncryptionFile.open(
-                        settings, new RequestMetrics(() -> 0), InstantSource.system())) {
+                        settings, new RequestMetrics(() -> 0), () -> "a", InstantSource.system())) {
             byte[] value =
                     encryption
                             .transformer(new GroupResource("", "secrets"))

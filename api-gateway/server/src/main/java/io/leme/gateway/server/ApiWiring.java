@@ -66,7 +66,7 @@ record ApiWiring(
         var network = ServiceUpkeep.network(api.services());
 
         AuditTrail audit = AuditWiring.open(settings.audit(), context);
-        var storage = StorageStage.open(settings, context);
+        var storage = StorageStage.open(settings, port, context);
         var access = AccessStage.open(storage, trust, api, listen, context);
         var registry = RegistryStage.open(storage, access, network, api.release(), audit, context);
         var controllers =

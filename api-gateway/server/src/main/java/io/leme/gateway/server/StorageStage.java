@@ -8,9 +8,11 @@ import io.leme.gateway.config.Activity;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.StorageSettings;
 import io.leme.gateway.config.StoreAccess;
+import io.leme.gateway.controller.apiserver.IdentityLease;
 import io.leme.gateway.encryption.Encryption;
 import io.leme.gateway.http.probe.HealthCheck;
 import io.leme.gateway.server.access.EncryptionFile;
+import io.leme.gateway.server.service.ServiceUpkeep;
 import io.leme.gateway.server.store.ResourceStores;
 import io.leme.gateway.server.store.StoreCompaction;
 import io.leme.gateway.storage.etcd.ReadWindow;
@@ -38,13 +40,13 @@ record StorageStage(
         CachedObjectStores caches,
         long openedNanos) {
     /// Waits for the stores, without a time limit.
-    static StorageStage open(ServerSettings settings, WiringContext context)
+    static StorageStage open(ServerSettings settings, int port, WiringContext context)
             throws InterruptedException {
         Closer closer = context.closer();
         StoreAccess main = settings.store();
         StorageSettings storage = settings.storage();
         Activity activity = settings.api().activity();
-        Encryption encryption = openEncryption(storage, context);
+        Encryption encryption = openEncryption(storage, port, context);
         var format =
                 new StorageFormat(
                         context.schemas(),
@@ -100,13 +102,15 @@ record StorageStage(
                 context.nanoTime().getAsLong());
     }
 
-    private static Encryption openEncryption(StorageSettings storage, WiringContext context) {
+    private static Encryption openEncryption(
+            StorageSettings storage, int port, WiringContext context) {
         Encryption encryption =
                 context.closer()
                         .add(
                                 EncryptionFile.open(
                                         storage.encryption(),
                                         context.metrics(),
+                                        () -> IdentityLease.name(ServiceUpkeep.hostName(), port),
                                         context.wallClock()));
         if (encryption.hasHealthCheck()) {
             context.lifecycle()

@@ -7,7 +7,11 @@ import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.core.metrics.Info;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.InstantSource;
+import java.util.HexFormat;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,12 +32,16 @@ public final class EncryptionMetrics {
     private final Counter reloads;
     private final Gauge reloadTimes;
     private final Info config;
+    private final KeyIdMetrics keyIds;
 
     /// At most one for each gateway.
-    public EncryptionMetrics(RequestMetrics metrics, InstantSource clock) {
+    ///
+    /// @param serverId the name of its identity lease
+    public EncryptionMetrics(RequestMetrics metrics, String serverId, InstantSource clock) {
         this.clock = clock;
         this.nanoTime = metrics.nanoClock();
         MetricFamilies families = metrics.families();
+        keyIds = new KeyIdMetrics(families, serverId, clock);
         operations =
                 families.counter(
                         STORAGE + "transformation_operations_total",
@@ -88,6 +96,22 @@ public final class EncryptionMetrics {
         return new OfPrefix(
                 new Direction(resource, "from_storage", prefix),
                 new Direction(resource, "to_storage", prefix));
+    }
+
+    /// A text as the labels show it.
+    public static String hash(String text) {
+        try {
+            byte[] digest =
+                    MessageDigest.getInstance("SHA-256")
+                            .digest(text.getBytes(StandardCharsets.UTF_8));
+            return "sha256:" + HexFormat.of().formatHex(digest);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JVM has SHA-256", e);
+        }
+    }
+
+    public KeyIdMetrics keyIds() {
+        return keyIds;
     }
 
     public void recordCacheMiss() {

@@ -39,7 +39,7 @@ class ConfiguredEncryptionTest {
     private final Closer closer = new Closer();
     private final RequestMetrics scraped = new RequestMetrics(() -> 0);
     private final EncryptionMetrics metrics =
-            new EncryptionMetrics(scraped, InstantSource.system());
+            new EncryptionMetrics(scraped, "abc", InstantSource.system());
     private Path file;
 
     @BeforeEach

@@ -102,7 +102,7 @@ class RecordedValuesTest {
         return new ActiveProviders(
                 config,
                 random,
-                new EncryptionMetrics(new RequestMetrics(() -> 0), InstantSource.system()),
+                new EncryptionMetrics(new RequestMetrics(() -> 0), "a", InstantSource.system()),
                 () -> {});
     }
 

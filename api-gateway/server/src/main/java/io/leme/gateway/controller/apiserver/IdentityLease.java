@@ -30,14 +30,19 @@ public final class IdentityLease {
     /// @param host name of this machine
     /// @param port of this gateway
     public IdentityLease(ResourceCatalog catalog, String host, int port, InstantSource clock) {
-        UUID hash = UUID.nameUUIDFromBytes((host + ":" + port).getBytes(StandardCharsets.UTF_8));
-        var name = new NamespacedName(NAMESPACE, "apiserver-" + hash.toString().replace("-", ""));
+        var name = new NamespacedName(NAMESPACE, name(host, port));
         this.object = SystemObject.of(catalog, "coordination.k8s.io", "leases", name);
         this.host =
                 host.substring(0, Math.min(host.length(), MAX_LABEL_LENGTH))
                         .replaceAll("[^A-Za-z0-9]+$", "");
         this.holder = name.name() + "_" + UUID.randomUUID();
         this.clock = clock;
+    }
+
+    /// The name of the lease, which is the id of the gateway.
+    public static String name(String host, int port) {
+        UUID hash = UUID.nameUUIDFromBytes((host + ":" + port).getBytes(StandardCharsets.UTF_8));
+        return "apiserver-" + hash.toString().replace("-", "");
     }
 
     public void renew() {

@@ -2,6 +2,7 @@ package io.leme.gateway.encryption.kms;
 
 import io.leme.gateway.encryption.cipher.AesGcm;
 import io.leme.gateway.encryption.cipher.ValueCipher;
+import io.leme.gateway.telemetry.KeyIdMetrics;
 import io.leme.machinery.meta.status.ApiErrors;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -31,6 +32,7 @@ final class KmsProbe {
     private final KmsPlugin plugin;
     private final SecureRandom random;
     private final LongSupplier nanoTime;
+    private final KeyIdMetrics metrics;
     private volatile @Nullable Seed seed;
     private @Nullable Result last;
     private String version = "";
@@ -44,11 +46,17 @@ final class KmsProbe {
 
     private record Result(Optional<String> fault, long nanos) {}
 
-    KmsProbe(String name, KmsPlugin plugin, SecureRandom random, LongSupplier nanoTime) {
+    KmsProbe(
+            String name,
+            KmsPlugin plugin,
+            SecureRandom random,
+            LongSupplier nanoTime,
+            KeyIdMetrics metrics) {
         this.name = name;
         this.plugin = plugin;
         this.random = random;
         this.nanoTime = nanoTime;
+        this.metrics = metrics;
     }
 
     /// The newest seed, even if it has expired; null before the plugin has answered.
@@ -106,7 +114,7 @@ final class KmsProbe {
         }
         List<String> problems = problems(state);
         try {
-            SealedKey.requireKeyId(state.keyId());
+            requireKeyId(state.keyId());
             follow(state.keyId());
         } catch (IOException e) {
             problems.add("failed to rotate DEK: " + e.getMessage());
@@ -116,6 +124,16 @@ final class KmsProbe {
                 : Optional.of(
                         "kmsv2 Provider %s is not healthy, error: %s"
                                 .formatted(name, String.join(", ", problems)));
+    }
+
+    private void requireKeyId(String keyId) throws IOException {
+        try {
+            SealedKey.requireKeyId(keyId);
+        } catch (IOException invalid) {
+            metrics.recordInvalidStatus(name, keyId);
+            throw invalid;
+        }
+        metrics.recordStatus(name, keyId);
     }
 
     private List<String> problems(KmsPlugin.State state) {

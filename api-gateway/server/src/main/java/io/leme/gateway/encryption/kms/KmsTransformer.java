@@ -78,11 +78,12 @@ public final class KmsTransformer implements ValueTransformer, AutoCloseable {
             throws IOException {
         this.name = endpoint.name();
         this.plugin = new KmsPlugin(new KmsChannel(endpoint, metrics));
-        this.probe = new KmsProbe(name, plugin, random, nanoTime);
+        this.probe = new KmsProbe(name, plugin, random, nanoTime, metrics.keyIds());
         this.random = random;
         this.metrics = metrics;
         this.onNewKeys = onNewKeys;
         var _ = fault();
+        showCacheSize();
         this.polling = PeriodicTask.start("kms-status", POLL_INTERVAL, this::poll);
     }
 
@@ -95,6 +96,7 @@ public final class KmsTransformer implements ValueTransformer, AutoCloseable {
     public byte[] toStorage(String key, byte[] plain) {
         KmsProbe.Seed seed = probe.seedForWrites();
         byte[] data = seed.cipher().encrypt(key, plain);
+        metrics.keyIds().recordWrite(name, seed.sealed().keyId());
         var object = new WireBuffer(data.length + seed.fields().length + 32);
         object.bytes(SealedKey.DATA_FIELD, data);
         object.raw(seed.fields(), 0, seed.fields().length);
@@ -110,14 +112,14 @@ public final class KmsTransformer implements ValueTransformer, AutoCloseable {
             throw new IOException("encrypted data is empty");
         }
         KmsProbe.Seed own = probe.seed();
-        if (own != null && own.sealed().equals(sealed)) {
-            return new Plain(own.cipher().decrypt(key, data), false);
-        }
+        ValueCipher cipher =
+                own != null && own.sealed().equals(sealed) ? own.cipher() : cipher(sealed);
+        metrics.keyIds().recordRead(name, sealed.keyId());
         boolean stale =
                 sealed.type() != SealedKey.SEED
                         || own == null
                         || !own.sealed().keyId().equals(sealed.keyId());
-        return new Plain(cipher(sealed).decrypt(key, data), stale);
+        return new Plain(cipher.decrypt(key, data), stale);
     }
 
     private ValueCipher cipher(SealedKey sealed) throws IOException {
@@ -131,7 +133,9 @@ public final class KmsTransformer implements ValueTransformer, AutoCloseable {
     /// Concurrent reads of one seed share a call of the plugin.
     private ValueCipher load(SealedKey sealed) throws IOException {
         try {
-            return ciphers.get(sealed, () -> open(sealed));
+            ValueCipher cipher = ciphers.get(sealed, () -> open(sealed));
+            showCacheSize();
+            return cipher;
         } catch (ExecutionException | UncheckedExecutionException failed) {
             switch (failed.getCause()) {
                 case KmsFailure call -> throw refusal(sealed, call);
@@ -162,6 +166,7 @@ public final class KmsTransformer implements ValueTransformer, AutoCloseable {
     /// Checks the plugin, and offers it the refused seeds again: it may have been throttled, or
     /// have got a key back.
     void poll() {
+        showCacheSize();
         if (probe.fault(STATUS_LIFETIME).isPresent()) {
             return;
         }
@@ -178,6 +183,10 @@ public final class KmsTransformer implements ValueTransformer, AutoCloseable {
         if (healed) {
             onNewKeys.run();
         }
+    }
+
+    private void showCacheSize() {
+        metrics.keyIds().showCacheSize(name, ciphers.size() + (probe.seed() == null ? 0 : 1));
     }
 
     private ValueCipher open(SealedKey sealed) throws IOException {

@@ -9,18 +9,15 @@ import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.status.FieldError;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Reads an EncryptionConfiguration, by the rules and with the error texts of kube-apiserver.
@@ -39,16 +36,22 @@ public final class EncryptionFile {
 
     /// Starts the encryption that is configured. The caller closes it.
     ///
+    /// @param serverId names this gateway in metrics
     /// @throws AccessFileException if the file is wrong
     public static Encryption open(
-            EncryptionSettings settings, RequestMetrics metrics, InstantSource clock) {
+            EncryptionSettings settings,
+            RequestMetrics metrics,
+            Supplier<String> serverId,
+            InstantSource clock) {
         if (settings.file().isEmpty()) {
             return Encryption.NONE;
         }
         Path file = settings.file().get();
         try {
             return new ConfiguredEncryption(
-                    () -> read(file), settings.reloads(), new EncryptionMetrics(metrics, clock));
+                    () -> read(file),
+                    settings.reloads(),
+                    new EncryptionMetrics(metrics, serverId.get(), clock));
         } catch (IOException e) {
             throw new AccessFileException(file, e);
         }
@@ -72,7 +75,7 @@ public final class EncryptionFile {
         List<EncryptionConfig.Rule> rules =
                 atLeastOne(top.at("resources")).stream().map(new EncryptionFile()::rule).toList();
         top.requireValid();
-        return new EncryptionConfig(rules, hash(text));
+        return new EncryptionConfig(rules, EncryptionMetrics.hash(text));
     }
 
     /// Some errors of YAML quote the text, so all that looks like a key is taken out of them.
@@ -83,17 +86,6 @@ public final class EncryptionFile {
             String problem = String.valueOf(wrong.getMessage()).replace(file + ": ", "");
             throw new AccessFileException(
                     file, problem.replaceAll("[A-Za-z0-9+/]{16,}=*", "REDACTED"));
-        }
-    }
-
-    private static String hash(String text) {
-        try {
-            byte[] digest =
-                    MessageDigest.getInstance("SHA-256")
-                            .digest(text.getBytes(StandardCharsets.UTF_8));
-            return "sha256:" + HexFormat.of().formatHex(digest);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM has SHA-256", e);
         }
     }
 

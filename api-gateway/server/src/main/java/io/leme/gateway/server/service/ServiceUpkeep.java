@@ -181,7 +181,7 @@ public final class ServiceUpkeep implements AutoCloseable {
     }
 
     /// The JDK would resolve the name, which can take seconds.
-    private static String hostName() {
+    public static String hostName() {
         try {
             return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
         } catch (IOException notLinux) {

@@ -46,7 +46,7 @@ class KmsTransformerTest {
     private final AtomicInteger announcements = new AtomicInteger();
     private final RequestMetrics scraped = new RequestMetrics(() -> 0);
     private final EncryptionMetrics metrics =
-            new EncryptionMetrics(scraped, InstantSource.system());
+            new EncryptionMetrics(scraped, "abc", InstantSource.system());
     private String socket = "";
     private FakeKmsPlugin plugin;
 
@@ -90,6 +90,56 @@ class KmsTransformerTest {
         assertThat(kms.fromStorage(KEY, old).value()).isEqualTo(PLAIN);
         assertThat(kms.fromStorage(KEY, old).stale()).isTrue();
         assertThat(kms.fromStorage(KEY, kms.toStorage(KEY, PLAIN)).stale()).isFalse();
+    }
+
+    @Test
+    void metricsTellWhichKeysAreInUse() throws IOException {
+        KmsTransformer kms = open(PATIENT);
+        byte[] old = kms.toStorage(KEY, PLAIN);
+        for (String next : List.of("abc", "", "x".repeat(2000))) {
+            plugin.keyId = next;
+            var _ = checkAfter(kms, Duration.ofSeconds(21));
+            var _ = kms.toStorage(KEY, kms.fromStorage(KEY, old).value());
+        }
+
+        var samples = new Samples(scraped.scrape());
+        String prefix = "apiserver_envelope_encryption_";
+        String abc = "=sha256:ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad";
+        String key = "key_id_hash" + abc;
+        assertThat(
+                        samples.sum(
+                                prefix + "key_id_hash_total",
+                                "transformation_type=to_storage",
+                                key,
+                                "apiserver_id_hash" + abc))
+                .isEqualTo(3);
+        assertThat(
+                        samples.sum(
+                                prefix + "key_id_hash_total",
+                                "transformation_type=from_storage",
+                                "key_id_hash=" + EncryptionMetrics.hash("key-1")))
+                .isEqualTo(3);
+        assertThat(samples.sum(prefix + "key_id_hash_last_timestamp_seconds", key)).isPositive();
+        assertThat(samples.sum(prefix + "key_id_hash_status_last_timestamp_seconds", key))
+                .isPositive();
+        assertThat(samples.sum(prefix + "invalid_key_id_from_status_total", "error=empty"))
+                .isEqualTo(1);
+        assertThat(samples.sum(prefix + "invalid_key_id_from_status_total", "error=too_long"))
+                .isEqualTo(1);
+        assertThat(samples.sum(prefix + "dek_source_cache_size")).isEqualTo(2);
+    }
+
+    @Test
+    void onlyTheRecentlyUsedKeysHaveSeries() {
+        for (int i = 0; i < 150; i++) {
+            metrics.keyIds().recordRead("fake", "key-" + i);
+            metrics.keyIds().recordRead("fake", "steady");
+        }
+
+        assertThat(
+                        new Samples(scraped.scrape())
+                                .sum("apiserver_envelope_encryption_key_id_hash_total"))
+                .isEqualTo(99 + 150);
     }
 
     @Test
