@@ -33,7 +33,7 @@ public final class ClientTls {
             throws GeneralSecurityException, IOException {
         ChainVerifier verifier =
                 authorities.isEmpty()
-                        ? ChainVerifier.ofPlatform()
+                        ? SystemAuthorities.verifier()
                         : new ChainVerifier(
                                 authorities.stream().map(X509Certificate.class::cast).toList());
         return context(identity, new ChainTrustManager(verifier));
@@ -50,12 +50,16 @@ public final class ClientTls {
             return new ChainTrustManager(
                     new CurrentAuthorities(() -> PemFiles.certificates(authorities.get())), clock);
         }
-        try {
-            ChainVerifier verifier = ChainVerifier.ofPlatform();
-            return new ChainTrustManager(() -> verifier, clock);
-        } catch (GeneralSecurityException e) {
-            throw new PkiException("the authorities of the platform can't be read", e);
-        }
+        return new ChainTrustManager(SystemAuthorities::verifier, clock);
+    }
+
+    /// [#trusting] if there are `authorities`, be it an empty list, and else [#trustingAll].
+    public static SSLContext of(
+            Optional<List<X509Certificate>> authorities, Optional<Identity> identity)
+            throws GeneralSecurityException, IOException {
+        return authorities.isPresent()
+                ? trusting(authorities.get(), identity)
+                : trustingAll(identity);
     }
 
     /// Reads the `caBundle` of an object. As in Kubernetes, what is no certificate is skipped.

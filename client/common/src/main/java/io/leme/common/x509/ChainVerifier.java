@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
@@ -54,6 +55,12 @@ public final class ChainVerifier {
         }
         this.authorities = List.copyOf(authorities);
         this.roots = new CertificatePool(parsed);
+    }
+
+    /// With more roots. Unreadable ones cause no warning, because they are those of the system.
+    public ChainVerifier with(List<X509Certificate> more) {
+        return new ChainVerifier(
+                Stream.concat(authorities.stream(), more.stream()).distinct().toList(), false);
     }
 
     /// With the roots of the Java runtime.

@@ -76,9 +76,7 @@ final class KubeletTls implements Backends.Tls {
 
     private static SSLContext create(Keys keys) throws IOException {
         try {
-            return keys.authorities().isPresent()
-                    ? ClientTls.trusting(keys.authorities().get(), keys.identity())
-                    : ClientTls.trustingAll(keys.identity());
+            return ClientTls.of(keys.authorities(), keys.identity());
         } catch (GeneralSecurityException e) {
             throw new IOException("the certificates for kubelets can't be used", e);
         }
