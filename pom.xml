@@ -659,6 +659,7 @@
             <environmentVariables>
               <MALLOC_ARENA_MAX>2</MALLOC_ARENA_MAX>
             </environmentVariables>
+            <excludedEnvironmentVariables>HTTP_PROXY,HTTPS_PROXY,ALL_PROXY,http_proxy,https_proxy,all_proxy</excludedEnvironmentVariables>
           </configuration>
           <executions>
             <execution>
