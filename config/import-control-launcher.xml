@@ -17,6 +17,7 @@
   <allow pkg="io.leme.machinery"/>
   <allow pkg="io.leme.gateway.config"/>
   <allow class="io.leme.gateway.kind.network.allocation.AddressRange"/>
+  <allow class="io.leme.gateway.outbound.HttpUrl"/>
   <allow pkg="io.leme.simulation.config"/>
   <allow pkg="io.leme.launcher.flag"/>
   <allow pkg="io.leme" local-only="true"/>

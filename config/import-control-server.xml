@@ -42,6 +42,16 @@
     </subpackage>
   </subpackage>
 
+  <!-- The client for calls of other servers, which knows nothing of the gateway. -->
+  <subpackage name="outbound">
+    <allow pkg="io.netty"/>
+    <allow pkg="jdk.net"/>
+  </subpackage>
+
+  <subpackage name="webhook">
+    <allow pkg="io.leme.gateway.outbound"/>
+  </subpackage>
+
   <subpackage name="audit">
     <allow pkg="io.leme.gateway.audit"/>
     <allow pkg="io.leme.gateway.config"/>
@@ -62,6 +72,7 @@
 
   <!-- The only place that names the HTTP engine. -->
   <subpackage name="http">
+    <allow pkg="io.leme.gateway.outbound"/>
     <allow pkg="com.linecorp.armeria"/>
     <allow pkg="io.netty"/>
     <allow pkg="org.reactivestreams"/>
@@ -101,6 +112,7 @@
   </subpackage>
 
   <subpackage name="authn">
+    <allow pkg="io.leme.gateway.outbound"/>
     <allow pkg="io.leme.gateway.webhook"/>
     <allow pkg="io.leme.gateway.authn"/>
   </subpackage>
@@ -166,6 +178,7 @@
 
   <!-- Aggregated API servers, which `http.forward` asks on behalf of callers. -->
   <subpackage name="aggregation">
+    <allow pkg="io.leme.gateway.outbound"/>
     <allow pkg="io.leme.gateway.telemetry"/>
     <allow pkg="io.leme.gateway.aggregation"/>
     <allow pkg="io.leme.gateway.admission"/>
@@ -191,6 +204,7 @@
 
   <!-- What each kind adds to the engine. -->
   <subpackage name="kind">
+    <allow class="io.leme.gateway.outbound.HttpUrl"/>
     <disallow pkg="io.leme.gateway.storage.etcd"/>
     <allow pkg="io.leme.gateway.storage"/>
     <allow pkg="io.leme.gateway.admission"/>

@@ -3,7 +3,6 @@ package io.leme.launcher;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import io.leme.common.time.LocalZone;
-import io.leme.gateway.webhook.WebhookClient;
 import io.leme.launcher.cli.CommandRunner;
 import io.leme.launcher.cli.StandaloneGateway;
 import io.leme.launcher.flag.GatewaySettings;
@@ -20,7 +19,6 @@ public final class GatewayMain {
     public static void main(String[] arguments) {
         LocalZone.install();
         StopSignals.exitWithZero();
-        WebhookClient.allowHostField();
         exitOnFailure(GatewayMain::run, List.of(arguments));
     }
 

@@ -1,7 +1,6 @@
 package io.leme.launcher;
 
 import io.leme.common.time.LocalZone;
-import io.leme.gateway.webhook.WebhookClient;
 import io.leme.launcher.cli.CommandRunner;
 import io.leme.launcher.cli.EnvCommand;
 import io.leme.launcher.cli.UpCommand;
@@ -17,7 +16,6 @@ public final class LemeMain {
     public static void main(String[] arguments) {
         LocalZone.install();
         StopSignals.exitWithZero();
-        WebhookClient.allowHostField();
         System.setProperty(StoreBudget.SHARED_HEAP, "true");
         MemoryWatchdog.start();
         List<String> words = List.of(arguments);

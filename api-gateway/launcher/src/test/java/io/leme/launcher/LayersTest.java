@@ -22,6 +22,9 @@ final class LayersTest {
     /// Calls the plugins of key services, by gRPC on Netty.
     private static final String KMS = "io.leme.gateway.encryption.kms";
 
+    /// Calls webhooks and other servers, on Netty.
+    private static final String OUTBOUND = "io.leme.gateway.outbound";
+
     private static final Pattern SYSTEM_CLOCK =
             Pattern.compile(
                     "java.lang.System.(nanoTime|currentTimeMillis)"
@@ -54,7 +57,8 @@ final class LayersTest {
     void onlyHttpAndTheServerUseTheHttpEngine() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages("io.leme.gateway.server", "io.leme.gateway.http..", KMS)
+                .resideOutsideOfPackages(
+                        "io.leme.gateway.server", "io.leme.gateway.http..", KMS, OUTBOUND)
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("com.linecorp.armeria..", "io.netty..")

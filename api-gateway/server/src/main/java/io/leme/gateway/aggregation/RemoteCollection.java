@@ -3,6 +3,8 @@ package io.leme.gateway.aggregation;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.outbound.HttpUrl;
+import io.leme.gateway.outbound.OutboundResponse;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.ResourceList;
 import io.leme.machinery.codec.ApiObject;
@@ -10,10 +12,6 @@ import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.StatusReason;
 import java.io.IOException;
-import java.net.URLEncoder;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -64,13 +62,12 @@ record RemoteCollection(RemoteClient client, ResourceDefinition definition, Stri
                         + segment(definition.resource().resource())
                         + suffix;
         try {
-            HttpResponse<byte[]> answer =
+            OutboundResponse<byte[]> answer =
                     client.send(
-                            client.request(target)
-                                    .method(method, HttpRequest.BodyPublishers.noBody()),
+                            client.request(target).withMethod(method, List.of()),
                             RemoteClient.MAX_DOCUMENT_BYTES);
             boolean empty =
-                    answer.statusCode() == StatusReason.NOT_FOUND.code()
+                    answer.status() == StatusReason.NOT_FOUND.code()
                             || RemoteClient.body(answer).length == 0;
             return empty
                     ? JsonNodeFactory.instance.objectNode()
@@ -84,6 +81,6 @@ record RemoteCollection(RemoteClient client, ResourceDefinition definition, Stri
     }
 
     private static String segment(String name) {
-        return "/" + URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
+        return "/" + HttpUrl.escaped(name, "-._*");
     }
 }

@@ -1,24 +1,22 @@
 package io.leme.gateway.aggregation;
 
-import io.leme.gateway.webhook.ServiceReference;
+import io.leme.gateway.outbound.DialOptions;
+import io.leme.gateway.outbound.HttpUrl;
+import io.leme.gateway.outbound.OutboundClient;
+import io.leme.gateway.outbound.OutboundRequest;
 import io.leme.gateway.webhook.ServiceResolver;
 import io.leme.machinery.backend.ServiceBackend;
 import io.leme.machinery.pki.ClientTls;
 import io.leme.machinery.pki.Identity;
 import io.leme.machinery.pki.PkiException;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.security.GeneralSecurityException;
-import java.time.Duration;
-import java.time.Instant;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.util.Base64;
-import java.util.Objects;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,24 +26,14 @@ import org.slf4j.LoggerFactory;
 /// Threads: the one that checks the server calls [#renew], before any other uses the connections.
 public final class RemoteConnections {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteConnections.class);
-    private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
-    private static final Duration SHORTEST_CLIENT = Duration.ofMinutes(1);
 
+    private final OutboundClient client = new OutboundClient();
     private final RemoteApi api;
     private final ServiceResolver services;
     private final Supplier<Optional<Identity>> identity;
-    private volatile @Nullable Prepared prepared;
-
-    /// Whether the service has last led to a program on this machine.
-    private volatile boolean local;
-
-    /// @param local whether they are for such a program, and so verify no certificate
-    private record Prepared(
-            Optional<Identity> identity,
-            boolean local,
-            SSLContext tls,
-            HttpClient client,
-            Instant made) {}
+    private volatile Optional<Identity> shown = Optional.empty();
+    private volatile boolean renewed;
+    private volatile @Nullable List<X509Certificate> authorities;
 
     /// @param identity reads the certificate of the front proxy
     RemoteConnections(
@@ -55,93 +43,64 @@ public final class RemoteConnections {
         this.identity = identity;
     }
 
-    /// Makes the client, and a new one if the certificate has changed. While its files can't be
-    /// read, the previous one stays.
+    /// Reads the certificate again. While its files can't be read, the previous one stays.
     ///
-    /// @param failing whether the server has not answered. The client is then replaced from time to
-    ///   time, because its connection may lead to a pod that is gone
-    /// @throws GeneralSecurityException if the `caBundle` can't be read
     /// @throws PkiException if there is no previous certificate
-    void renew(boolean failing, Instant now) throws GeneralSecurityException, IOException {
-        Prepared before = prepared;
-        Optional<Identity> present;
+    void renew() {
         try {
-            present = identity.get();
+            shown = identity.get();
+            renewed = true;
         } catch (PkiException unreadable) {
-            if (before == null) {
+            if (!renewed) {
                 throw unreadable;
             }
             LOG.warn("Keeping the certificate for {}: {}", api.name(), unreadable.getMessage());
-            return;
-        }
-        boolean toProgram = local;
-        if (before == null
-                || before.local() != toProgram
-                || !before.identity().equals(present)
-                || (failing && now.isAfter(before.made().plus(SHORTEST_CLIENT)))) {
-            SSLContext tls = toProgram ? ClientTls.trustingAll(present) : context(present);
-            prepared =
-                    new Prepared(
-                            present,
-                            toProgram,
-                            tls,
-                            api.service().client(tls).connectTimeout(CONNECT_LIMIT).build(),
-                            now);
         }
     }
 
-    private SSLContext context(Optional<Identity> own)
-            throws GeneralSecurityException, IOException {
-        return api.insecure()
-                ? ClientTls.trustingAll(own)
-                : ClientTls.trusting(
-                        ClientTls.bundle(Base64.getMimeDecoder().decode(api.caBundle())), own);
+    public OutboundClient client() {
+        return client;
     }
 
-    /// Where the next request goes. The host name is the one that the server's certificate needs.
-    public InetSocketAddress address() throws IOException {
-        ServiceBackend backend = services.backend(api.service());
-        local = backend instanceof ServiceBackend.LocalProgram;
-        InetSocketAddress found =
-                switch (backend) {
-                    case ServiceBackend.Network network -> network.address();
-                    case ServiceBackend.LocalProgram program -> program.address();
-                    case ServiceBackend.SimulatedPod _ ->
-                            throw new IOException(
-                                    "only simulated pods stand behind "
-                                            + api.service().authority());
-                };
-        return new InetSocketAddress(
-                InetAddress.getByAddress(api.service().host(), found.getAddress().getAddress()),
-                found.getPort());
-    }
-
+    /// A `GET` for where the service leads now. A program on this machine is not verified.
+    ///
     /// @param target path and query, encoded
-    public static URI uri(InetSocketAddress address, String target) {
-        return URI.create("https://" + ServiceReference.authority(address) + target);
-    }
-
-    /// Whether [#renew] has made a client.
-    boolean hasClient() {
-        return prepared != null;
-    }
-
-    /// @param target made by [#uri]
-    public HttpClient client(URI target) throws IOException {
-        return prepared(InetAddress.ofLiteral(target.getHost())).client();
-    }
-
-    /// For connections that the client can't make.
-    public SSLContext tls(InetSocketAddress address) throws IOException {
-        return prepared(address.getAddress()).tls();
-    }
-
-    /// Until the next [#renew], the service may lead elsewhere than the connections were made for.
-    private Prepared prepared(InetAddress target) throws IOException {
-        Prepared present = Objects.requireNonNull(prepared, "the server has never been asked");
-        if (present.local() && !(local && target.isLoopbackAddress())) {
-            throw new IOException("the service no longer leads to a program on this machine");
+    public OutboundRequest request(String target) throws IOException {
+        if (!renewed) {
+            throw new IOException("the server has not been reached yet");
         }
-        return present;
+        return switch (services.backend(api.service())) {
+            case ServiceBackend.Network network ->
+                    request(network.address(), !api.insecure(), target);
+            case ServiceBackend.LocalProgram program -> request(program.address(), false, target);
+            case ServiceBackend.SimulatedPod _ ->
+                    throw new IOException(
+                            "only simulated pods stand behind " + api.service().authority());
+        };
+    }
+
+    private OutboundRequest request(InetSocketAddress address, boolean verified, String target)
+            throws IOException {
+        String[] parts = target.split("\\?", 2);
+        return OutboundRequest.get(
+                HttpUrl.of("https", address).with(parts[0], parts.length == 1 ? "" : parts[1]),
+                new DialOptions(
+                        verified ? Optional.of(authorities()) : Optional.empty(),
+                        shown,
+                        api.service().host(),
+                        Optional.of(address),
+                        Optional.empty(),
+                        true));
+    }
+
+    private List<X509Certificate> authorities() throws IOException {
+        try {
+            if (authorities == null) {
+                authorities = ClientTls.bundle(Base64.getMimeDecoder().decode(api.caBundle()));
+            }
+            return authorities;
+        } catch (CertificateException | IllegalArgumentException unreadable) {
+            throw new IOException("its caBundle: " + unreadable.getMessage(), unreadable);
+        }
     }
 }

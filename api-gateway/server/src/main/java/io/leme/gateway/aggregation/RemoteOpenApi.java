@@ -3,10 +3,10 @@ package io.leme.gateway.aggregation;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.outbound.OutboundRequest;
+import io.leme.gateway.outbound.OutboundResponse;
 import io.leme.machinery.codec.JsonText;
 import java.io.IOException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
@@ -36,15 +36,17 @@ final class RemoteOpenApi {
     /// @return `paths` and `definitions`; not to be changed
     ObjectNode refresh() throws InterruptedException {
         try {
-            HttpRequest.Builder request = client.request("/openapi/v2");
-            tag.ifPresent(value -> request.header("if-none-match", value));
-            HttpResponse<byte[]> answer = client.send(request, RemoteClient.MAX_DOCUMENT_BYTES);
-            if (answer.statusCode() != NOT_MODIFIED) {
+            OutboundRequest request = client.request("/openapi/v2");
+            if (tag.isPresent()) {
+                request = request.with("if-none-match", tag.get());
+            }
+            OutboundResponse<byte[]> answer = client.send(request, RemoteClient.MAX_DOCUMENT_BYTES);
+            if (answer.status() != NOT_MODIFIED) {
                 known =
                         select(
                                 JsonText.parseStored(RemoteClient.body(answer)),
                                 client.api().path() + "/");
-                tag = answer.headers().firstValue("etag");
+                tag = answer.field("etag");
             }
         } catch (IOException failure) {
             LOG.debug("No OpenAPI document of {}: {}", client.api().name(), failure.getMessage());

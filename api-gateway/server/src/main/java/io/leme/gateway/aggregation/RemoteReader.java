@@ -1,14 +1,13 @@
 package io.leme.gateway.aggregation;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.outbound.OutboundResponse;
 import io.leme.machinery.apiclient.AggregatedApis;
 import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.meta.GroupVersion;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.status.ApiErrors;
 import java.io.IOException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.util.Optional;
 
 /// Sends reads from within the process to aggregated API servers. The server authorizes the user.
@@ -25,16 +24,9 @@ public record RemoteReader(RemoteServers servers) implements AggregatedApis {
 
     private static ObjectNode get(RemoteClient client, User user, String target) {
         try {
-            var request =
-                    HttpRequest.newBuilder(
-                                    RemoteConnections.uri(
-                                            client.connections().address(),
-                                            client.api().path() + target))
-                            .header("accept", "application/json")
-                            .header("x-remote-user", user.name());
-            user.groups().forEach(group -> request.header("x-remote-group", group));
-            HttpResponse<byte[]> answer = client.send(request, RemoteClient.MAX_DOCUMENT_BYTES);
-            if (answer.statusCode() != OK) {
+            var request = client.request(client.api().path() + target, user.name(), user.groups());
+            OutboundResponse<byte[]> answer = client.send(request, RemoteClient.MAX_DOCUMENT_BYTES);
+            if (answer.status() != OK) {
                 throw ApiErrors.unknown(refusal(answer));
             }
             return JsonText.parseStored(answer.body());
@@ -47,8 +39,8 @@ public record RemoteReader(RemoteServers servers) implements AggregatedApis {
     }
 
     /// The message of the Status in the response, if it has one.
-    private static String refusal(HttpResponse<byte[]> answer) {
-        String code = "the server responded with the status code " + answer.statusCode();
+    private static String refusal(OutboundResponse<byte[]> answer) {
+        String code = "the server responded with the status code " + answer.status();
         try {
             return JsonText.parseStored(answer.body()).path("message").asText(code);
         } catch (IOException _) {

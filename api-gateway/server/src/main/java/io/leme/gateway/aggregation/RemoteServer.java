@@ -1,6 +1,8 @@
 package io.leme.gateway.aggregation;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.outbound.OutboundRequest;
+import io.leme.gateway.outbound.OutboundResponse;
 import io.leme.gateway.telemetry.StateMetrics;
 import io.leme.machinery.backend.ServiceBackend;
 import io.leme.machinery.codec.JsonText;
@@ -8,11 +10,7 @@ import io.leme.machinery.workqueue.Backoff;
 import io.leme.machinery.workqueue.QueueThreads;
 import io.leme.machinery.workqueue.WorkQueue;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.http.HttpResponse;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +35,6 @@ public final class RemoteServer implements AutoCloseable {
     /// How often a check asks for an address, so that one broken endpoint does not fail it.
     private static final int ADDRESS_DRAWS = 5;
 
-    private final InstantSource clock;
     private final RemoteApi api;
     private final RemoteConnections connections;
     private final ServiceCheck service;
@@ -57,9 +54,7 @@ public final class RemoteServer implements AutoCloseable {
             RemoteApi api,
             RemoteConnections connections,
             ServiceCheck service,
-            Consumer<RemoteServer> checked,
-            InstantSource clock) {
-        this.clock = clock;
+            Consumer<RemoteServer> checked) {
         this.api = api;
         this.connections = connections;
 
@@ -147,27 +142,24 @@ public final class RemoteServer implements AutoCloseable {
         return isAvailable();
     }
 
-    /// The first call makes the client, which is slow and not needed while the service is missing.
     private Availability discover() throws InterruptedException {
-        Set<InetSocketAddress> addresses = new LinkedHashSet<>();
+        Set<OutboundRequest> probes = new LinkedHashSet<>();
         try {
             Optional<ServiceBackend.SimulatedPod> simulated = service.simulatedPod(api.service());
             if (simulated.isPresent()) {
                 return standInFor(simulated.get());
             }
+            connections.renew();
             for (int i = 0; i < ADDRESS_DRAWS; i++) {
-                addresses.add(connections.address());
+                probes.add(requests.request(api.path()));
             }
-            connections.renew(!isAvailable(), clock.instant());
         } catch (IOException unresolved) {
             return failed(String.valueOf(unresolved.getMessage()));
-        } catch (GeneralSecurityException | IllegalArgumentException e) {
-            return failed("its caBundle: " + e);
         }
 
         Availability last = availability;
-        for (InetSocketAddress address : addresses) {
-            last = discoverAt(address);
+        for (OutboundRequest probe : probes) {
+            last = discoverAt(probe);
             if (last.available()) {
                 break;
             }
@@ -186,19 +178,16 @@ public final class RemoteServer implements AutoCloseable {
         return Availability.SIMULATED;
     }
 
-    private Availability discoverAt(InetSocketAddress address) throws InterruptedException {
+    private Availability discoverAt(OutboundRequest probe) throws InterruptedException {
         try {
-            HttpResponse<byte[]> answer =
-                    requests.send(requests.request(address, api.path()), MAX_RESOURCE_LIST_BYTES);
+            OutboundResponse<byte[]> answer = requests.send(probe, MAX_RESOURCE_LIST_BYTES);
             ObjectNode list = JsonText.parseStored(RemoteClient.body(answer));
             resources = RemoteResource.read(list, requests, openApi.refresh());
             return Availability.PASSED;
         } catch (IOException failure) {
             return failed(
                     "failing or missing response from %s: %s"
-                            .formatted(
-                                    RemoteConnections.uri(address, api.path()),
-                                    failure.getMessage()));
+                            .formatted(probe.url(), failure.getMessage()));
         }
     }
 

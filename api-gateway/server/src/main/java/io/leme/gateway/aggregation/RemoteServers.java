@@ -112,8 +112,7 @@ public final class RemoteServers implements RuleSink, AutoCloseable {
                         api,
                         new RemoteConnections(api, resolver, identity),
                         services,
-                        this::checked,
-                        clock);
+                        this::checked);
         RemoteServer previous = servers.get(api.name());
         if (previous != null) {
             previous.close();

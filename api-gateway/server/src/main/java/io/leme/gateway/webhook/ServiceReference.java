@@ -1,13 +1,7 @@
 package io.leme.gateway.webhook;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.net.InetSocketAddress;
-import java.net.http.HttpClient;
-import java.util.List;
 import java.util.Optional;
-import javax.net.ssl.SNIHostName;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
 
 /// A port of a service, behind which a webhook or an aggregated API server answers. Connections go
 /// to the address that a [ServiceResolver] finds, and verify the name of the service.
@@ -37,20 +31,5 @@ public record ServiceReference(String namespace, String name, int port) {
     /// The host and the port, for messages.
     public String authority() {
         return host() + ":" + port;
-    }
-
-    /// Begins a client that asks for the name of the service, whichever address it connects to.
-    ///
-    /// @throws IllegalArgumentException if that is no host name
-    public HttpClient.Builder client(SSLContext tls) {
-        SSLParameters parameters = tls.getDefaultSSLParameters();
-        parameters.setServerNames(List.of(new SNIHostName(host())));
-        return HttpClient.newBuilder().sslContext(tls).sslParameters(parameters);
-    }
-
-    /// An address in the form of a URL's authority, so that no client looks up a name.
-    public static String authority(InetSocketAddress address) {
-        String ip = address.getAddress().getHostAddress();
-        return (ip.contains(":") ? "[" + ip + "]" : ip) + ":" + address.getPort();
     }
 }

@@ -3,7 +3,7 @@ package io.leme.gateway.aggregation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.leme.gateway.webhook.NoServices;
+import io.leme.gateway.outbound.DialOptions;
 import io.leme.gateway.webhook.ServiceReference;
 import io.leme.gateway.webhook.ServiceResolver;
 import io.leme.machinery.backend.ServiceBackend;
@@ -12,15 +12,12 @@ import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.PkiDirectory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,34 +37,20 @@ class RemoteConnectionsTest {
         var pki = PkiDirectory.open(folder, Clock.systemUTC(), new SecureRandom());
         var files = new AtomicReference<>(pki.identity("old", CertificateProfile.client("front")));
         var connections =
-                new RemoteConnections(API, new NoServices(), () -> Optional.of(files.get().read()));
-        connections.renew(false, Instant.EPOCH);
-        SSLContext first = connections.tls(POD);
+                new RemoteConnections(API, _ -> POD, () -> Optional.of(files.get().read()));
+        connections.renew();
+        DialOptions first = connections.request("/").options();
 
-        connections.renew(false, Instant.EPOCH);
-        assertThat(connections.tls(POD)).isSameAs(first);
+        connections.renew();
+        assertThat(connections.request("/").options()).isEqualTo(first);
 
         Files.delete(files.get().key());
-        connections.renew(false, Instant.EPOCH);
-        assertThat(connections.tls(POD)).isSameAs(first);
+        connections.renew();
+        assertThat(connections.request("/").options()).isEqualTo(first);
 
         files.set(pki.identity("new", CertificateProfile.client("front")));
-        connections.renew(false, Instant.EPOCH);
-        assertThat(connections.tls(POD)).isNotSameAs(first);
-    }
-
-    @Test
-    void theClientOfAServerThatDoesNotAnswerIsReplacedAfterAWhile() throws Exception {
-        var connections = new RemoteConnections(API, new NoServices(), Optional::empty);
-        connections.renew(true, Instant.EPOCH);
-        HttpClient first = connections.client(RemoteConnections.uri(POD, "/"));
-
-        connections.renew(true, Instant.ofEpochSecond(1));
-        connections.renew(false, Instant.ofEpochSecond(100));
-        assertThat(connections.client(RemoteConnections.uri(POD, "/"))).isSameAs(first);
-
-        connections.renew(true, Instant.ofEpochSecond(100));
-        assertThat(connections.client(RemoteConnections.uri(POD, "/"))).isNotSameAs(first);
+        connections.renew();
+        assertThat(connections.request("/").options()).isNotEqualTo(first);
     }
 
     @Test
@@ -92,15 +75,11 @@ class RemoteConnectionsTest {
                 new RemoteApi(API.name(), API.groupVersion(), API.service(), "Cg==", false);
         var connections = new RemoteConnections(placeholder, services, Optional::empty);
 
-        InetSocketAddress address = connections.address();
-        connections.renew(false, Instant.EPOCH);
-        assertThat(connections.tls(address)).isNotNull();
-        assertThatThrownBy(() -> connections.tls(POD)).hasMessageContaining("no longer leads");
+        connections.renew();
+        assertThat(connections.request("/").options().authorities()).isEmpty();
+        assertThat(connections.request("/").options().address()).contains(loopback);
 
         backend.set(new ServiceBackend.Network(loopback));
-        assertThatThrownBy(() -> connections.tls(connections.address()))
-                .hasMessageContaining("no longer leads");
-        assertThatThrownBy(() -> connections.renew(false, Instant.EPOCH))
-                .hasMessageContaining("no certificate");
+        assertThatThrownBy(() -> connections.request("/")).hasMessageContaining("no certificate");
     }
 }

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,9 +33,9 @@ class WebhookClientTest {
         server.start();
         ObjectNode config = JsonNodeFactory.instance.objectNode();
         config.put("url", "http://127.0.0.1:" + server.getAddress().getPort());
-        var client = new WebhookClient(new WebhookConnections(new NoServices()), config, 100);
         try {
-            assertThatThrownBy(() -> client.post(config.objectNode(), "", Duration.ofMillis(150)))
+            assertThatThrownBy(() ->
+                            WebhookCalls.post(new NoServices(), config, "", Duration.ofMillis(150)))
                     .hasMessageEndingWith("context deadline exceeded");
         } finally {
             server.stop(0);
@@ -42,14 +43,25 @@ class WebhookClientTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"502,0,true", "429,0,true", "503,0,false", "503,2,true", "403,0,false"})
-    void someFailuresAreWorthAnotherAttempt(int status, String retryAfter, boolean temporary)
+    @CsvSource({
+        "502,0,true,11",
+        "429,0,true,11",
+        "503,0,false,11",
+        "503,120,true,1",
+        "403,0,false,1",
+        "500,soon,true,1"
+    })
+    void someFailuresAreWorthAnotherAttempt(
+            int status, String retryAfter, boolean temporary, int expectedCalls)
             throws IOException {
+        var calls = new AtomicInteger();
         var server =
                 HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext(
                 "/",
                 exchange -> {
+                    calls.incrementAndGet();
+                    exchange.getRequestBody().readAllBytes();
                     exchange.getResponseHeaders().add("retry-after", retryAfter);
                     exchange.sendResponseHeaders(status, -1);
                     exchange.close();
@@ -57,13 +69,14 @@ class WebhookClientTest {
         server.start();
         ObjectNode config = JsonNodeFactory.instance.objectNode();
         config.put("url", "http://127.0.0.1:" + server.getAddress().getPort());
-        var client = new WebhookClient(new WebhookConnections(new NoServices()), config, 100);
 
         try {
-            assertThatThrownBy(() -> client.post(config.objectNode(), "", Duration.ofMinutes(1)))
+            assertThatThrownBy(() ->
+                            WebhookCalls.post(new NoServices(), config, "", Duration.ofMinutes(1)))
                     .isInstanceOfSatisfying(
                             WebhookCallException.class,
                             failure -> assertThat(failure.isTemporary()).isEqualTo(temporary));
+            assertThat(calls).hasValue(expectedCalls);
         } finally {
             server.stop(0);
         }

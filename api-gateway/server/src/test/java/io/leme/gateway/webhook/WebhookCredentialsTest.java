@@ -2,6 +2,7 @@ package io.leme.gateway.webhook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.gateway.outbound.HttpUrl;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -45,9 +46,10 @@ class WebhookCredentialsTest {
                 new WebhookConnections(
                         new NoServices(), new WebhookCredentials(Map.of(), user("all")));
 
-        assertThat(connections.user("https://a.example/x").authorization().value())
+        assertThat(connections.user(HttpUrl.parse("https://a.example/x")).authorization().value())
                 .isEqualTo("all");
-        assertThat(connections.user("http://a.example/x")).isSameAs(WebhookUser.ANONYMOUS);
+        assertThat(connections.user(HttpUrl.parse("http://a.example/x")))
+                .isSameAs(WebhookUser.ANONYMOUS);
     }
 
     private static WebhookUser user(String header) {

@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.outbound.HttpUrl;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.time.Duration;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,9 +23,9 @@ class WebhookTransportTest {
             var _ = Thread.ofVirtual().start(() -> resetAll(server));
             ObjectNode config = JsonNodeFactory.instance.objectNode();
             config.put("url", "http://127.0.0.1:" + server.getLocalPort());
-            var client = new WebhookClient(new WebhookConnections(new NoServices()), config, 100);
 
-            assertThatThrownBy(() -> client.post(config.objectNode(), "", Duration.ofMinutes(1)))
+            assertThatThrownBy(() ->
+                            WebhookCalls.post(new NoServices(), config, "", Duration.ofMinutes(1)))
                     .isInstanceOfSatisfying(
                             WebhookCallException.class,
                             failure -> assertThat(failure.isTemporary()).isTrue());
@@ -49,7 +47,7 @@ class WebhookTransportTest {
         }
     }
 
-    /// Only builds the requests.
+    /// Only parses the URLs.
     @ParameterizedTest
     @CsvSource({
         "LocalHost,false",
@@ -59,7 +57,7 @@ class WebhookTransportTest {
         "192.0.2.1,true"
     })
     void callsOfAnotherMachineShareNoConnection(String host, boolean http1) {
-        assertThat(WebhookClient.toUrl(URI.create("https://" + host)).build().version())
-                .isEqualTo(http1 ? Optional.of(HttpClient.Version.HTTP_1_1) : Optional.empty());
+        assertThat(ConfiguredWebhook.sharesConnections(HttpUrl.parse("https://" + host)))
+                .isEqualTo(!http1);
     }
 }

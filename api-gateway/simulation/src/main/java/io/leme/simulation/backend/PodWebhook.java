@@ -8,7 +8,6 @@ import io.leme.machinery.backend.SimulatedWebhook;
 import io.leme.machinery.codec.JsonText;
 import io.leme.simulation.config.SimulationSettings;
 import java.io.IOException;
-import java.net.http.HttpTimeoutException;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +45,7 @@ record PodWebhook(
             case WebhookAnswer.Fail(String message) -> throw new IOException(message);
             case WebhookAnswer.TimeOut _ -> {
                 Thread.sleep(call.timeout());
-                throw new HttpTimeoutException("the annotation lets the call time out");
+                throw new IOException("context deadline exceeded");
             }
         }
         return review;

@@ -13,7 +13,6 @@ import io.leme.machinery.meta.NamespacedName;
 import io.leme.simulation.ClusterFixture;
 import io.leme.simulation.informer.ControllerContext;
 import java.io.IOException;
-import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -97,7 +96,8 @@ class ServiceBackendsTest extends ClusterFixture {
                 .isEqualTo(yaml("{apiVersion: a/v2, spec: 1}"));
         assertThatThrownBy(() -> answer("m.fail.x", Phase.MUTATION)).hasMessageContaining("fails");
         assertThatThrownBy(() -> answer("m.slow.x", Phase.MUTATION))
-                .isInstanceOf(HttpTimeoutException.class);
+                .isInstanceOf(IOException.class)
+                .hasMessage("context deadline exceeded");
 
         annotate(ApiKind.POD, "a", WebhookAnswer.ANNOTATION, "allow");
         assertThat(answer("a.b.c", Phase.VALIDATION))

@@ -3,10 +3,10 @@ package io.leme.launcher.flag.access;
 import io.leme.common.jwt.SigningAlgorithm;
 import io.leme.gateway.config.access.OpenIdSettings;
 import io.leme.gateway.config.access.OpenIdSettings.ClaimMapping;
+import io.leme.gateway.outbound.HttpUrl;
 import io.leme.launcher.flag.option.FlagChecks;
 import io.leme.launcher.flag.option.Option;
 import io.leme.launcher.flag.option.OptionValues;
-import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -98,11 +98,7 @@ public final class OpenIdOptions {
 
     private static boolean isIssuer(String text) {
         try {
-            URI url = URI.create(text);
-            return "https".equals(url.getScheme())
-                    && url.getHost() != null
-                    && url.getRawQuery() == null
-                    && url.getRawFragment() == null;
+            return HttpUrl.parse(text).isSecure() && !text.contains("?") && !text.contains("#");
         } catch (IllegalArgumentException _) {
             return false;
         }

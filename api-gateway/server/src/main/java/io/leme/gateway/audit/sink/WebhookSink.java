@@ -3,8 +3,6 @@ package io.leme.gateway.audit.sink;
 import io.leme.gateway.webhook.WebhookCallException;
 import io.leme.gateway.webhook.WebhookClient;
 import java.io.IOException;
-import java.net.http.HttpRequest.BodyPublisher;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,12 +68,12 @@ public final class WebhookSink implements AuditSink {
         }
     }
 
-    private void post(BodyPublisher list) throws WebhookCallException, InterruptedException {
+    private void post(List<byte[]> list) throws WebhookCallException, InterruptedException {
         double pauseNanos = (double) initialBackoff.toNanos();
         for (int attempt = 1; ; attempt++) {
             boolean last = attempt == MAX_ATTEMPTS || stopping.getCount() == 0;
             try {
-                client.deliver(list, "timeout=" + TIMEOUT.toSeconds() + "s", TIMEOUT);
+                client.deliver(list, TIMEOUT);
                 return;
             } catch (WebhookCallException failure) {
                 if (last) {
@@ -89,7 +87,7 @@ public final class WebhookSink implements AuditSink {
     }
 
     /// The events are not joined, so that a batch is in memory only once.
-    private static BodyPublisher list(List<byte[]> events) {
+    private static List<byte[]> list(List<byte[]> events) {
         List<byte[]> parts = new ArrayList<>(List.of(HEAD));
         for (byte[] event : events) {
             if (parts.size() > 1) {
@@ -98,8 +96,7 @@ public final class WebhookSink implements AuditSink {
             parts.add(event);
         }
         parts.add(TAIL);
-        long length = parts.stream().mapToLong(part -> part.length).sum();
-        return BodyPublishers.fromPublisher(BodyPublishers.ofByteArrays(parts), length);
+        return parts;
     }
 
     @Override

@@ -5,8 +5,8 @@ import io.leme.common.jwt.JsonWebToken;
 import io.leme.gateway.authn.JsonWebKeys;
 import io.leme.gateway.authn.SignedPayloads;
 import io.leme.gateway.authn.TokenSignatures;
+import io.leme.gateway.outbound.HttpUrl;
 import java.io.IOException;
-import java.net.URI;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;
 import java.time.Duration;
@@ -29,7 +29,7 @@ final class IssuerKeys {
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
     private final String issuer;
-    private final URI discoveryUrl;
+    private final HttpUrl discoveryUrl;
     private final Documents documents;
     private final InstantSource clock;
     private final ReentrantLock fetching = new ReentrantLock();
@@ -40,7 +40,7 @@ final class IssuerKeys {
     @FunctionalInterface
     interface Documents {
         /// Blocks for a limited time.
-        JsonNode get(URI address) throws IOException;
+        JsonNode get(HttpUrl address) throws IOException;
     }
 
     /// @param id empty if the issuer gives it none
@@ -106,7 +106,10 @@ final class IssuerKeys {
                 current = new KeySet(keys, new SignedPayloads(clock));
             }
         } catch (IOException | IllegalArgumentException e) {
-            LOG.warn("The keys of the OpenID issuer {} can't be read: {}", issuer, e.toString());
+            LOG.warn(
+                    "The keys of the OpenID issuer {} can't be read: {}",
+                    HttpUrl.parse(issuer),
+                    e.toString());
         }
     }
 
@@ -116,18 +119,21 @@ final class IssuerKeys {
         if (!named.equals(issuer)) {
             throw new IOException("its discovery document is that of '" + named + "'");
         }
-        URI address = URI.create(discovery.path("jwks_uri").asText(""));
-        if (!"https".equals(address.getScheme())) {
-            throw new IOException("its jwks_uri '" + address + "' is not an https URL");
+        String keysUrl = discovery.path("jwks_uri").asText("");
+        if (!keysUrl.startsWith("https://")) {
+            throw new IOException("its jwks_uri is not an https URL");
         }
         List<IssuerKey> found = new ArrayList<>();
-        for (JsonNode each : documents.get(address).path("keys")) {
+        for (JsonNode each : documents.get(HttpUrl.parse(keysUrl)).path("keys")) {
             try {
                 JsonWebKeys.read(each)
                         .ifPresent(
                                 key -> found.add(new IssuerKey(each.path("kid").asText(""), key)));
             } catch (GeneralSecurityException | IllegalArgumentException e) {
-                LOG.warn("Skipping a key of the OpenID issuer {}: {}", issuer, e.toString());
+                LOG.warn(
+                        "Skipping a key of the OpenID issuer {}: {}",
+                        HttpUrl.parse(issuer),
+                        e.toString());
             }
         }
         return List.copyOf(found);

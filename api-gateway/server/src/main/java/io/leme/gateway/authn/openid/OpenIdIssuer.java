@@ -1,6 +1,6 @@
 package io.leme.gateway.authn.openid;
 
-import java.net.URI;
+import io.leme.gateway.outbound.HttpUrl;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Set;
@@ -26,8 +26,8 @@ public record OpenIdIssuer(
         return url.equals(claim.equals("accounts.google.com") ? "https://" + claim : claim);
     }
 
-    URI discovery() {
-        return URI.create(
+    HttpUrl discovery() {
+        return HttpUrl.parse(
                 discoveryUrl.isEmpty()
                         ? url.replaceFirst("/$", "") + "/.well-known/openid-configuration"
                         : discoveryUrl);

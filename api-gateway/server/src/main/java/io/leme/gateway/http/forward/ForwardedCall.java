@@ -9,19 +9,18 @@ import io.leme.gateway.http.wire.BackendRequest;
 import io.leme.gateway.http.wire.BackendResponse;
 import io.leme.gateway.http.wire.ByteRelay;
 import io.leme.gateway.http.wire.UpgradeRequest;
+import io.leme.gateway.outbound.DialOptions;
+import io.leme.gateway.outbound.OutboundRequest;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublisher;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -36,6 +35,9 @@ record ForwardedCall(Exchange exchange, RemoteConnections connections) {
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
     private static final Duration RESPONSE_LIMIT = Duration.ofMinutes(5);
 
+    /// The caller's deadline, or its leaving, ends the wait.
+    private static final Duration NO_LIMIT = Duration.ofDays(365);
+
     /// Clients ask for all lists of resources before they do anything else.
     private static final Duration DISCOVERY_LIMIT = Duration.ofSeconds(5);
 
@@ -48,46 +50,26 @@ record ForwardedCall(Exchange exchange, RemoteConnections connections) {
                     ":.*|access-control-allow-.*|audit-id|cache-control|connection|content-length"
                             + "|date|keep-alive|proxy-.*|trailer|transfer-encoding|upgrade");
 
-    /// The JDK's client writes `?` for every character of a header field that is not ASCII, which
-    /// would be the name of another user. Such requests have a connection of their own.
     Reply send() throws IOException, InterruptedException {
-        var request = new ForwardedRequest(exchange);
-        List<HttpField> fields = request.fields();
-        byte[] body = exchange.request().body().get();
-        if (fields.stream().allMatch(each -> each.value().chars().allMatch(c -> c < 0x80))) {
-            return sendPooled(request.target(), fields, body);
-        }
-
-        BackendResponse response = sendAlone(request.target(), fields, body);
-        if (response.isUpgrade()) {
-            response.connection().close();
-            throw new IOException("an upgrade that was not requested");
-        }
-        return reply(response.code(), response.fields(), response.body());
-    }
-
-    private Reply sendPooled(String target, List<HttpField> fields, byte[] body)
-            throws IOException, InterruptedException {
-        BodyPublisher content =
-                body.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body);
-        URI uri = RemoteConnections.uri(connections.address(), target);
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(uri).method(exchange.request().method(), content);
-        fields.forEach(each -> request.header(each.name(), each.value()));
-        if (DISCOVERY.matcher(exchange.info().path()).matches()) {
-            request.timeout(DISCOVERY_LIMIT);
-        }
-        HttpResponse<InputStream> response =
-                connections
-                        .client(uri)
-                        .send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
-
-        List<HttpField> answered = new ArrayList<>();
-        response.headers()
-                .map()
-                .forEach((name, values) ->
-                        values.forEach(value -> answered.add(new HttpField(name, value))));
-        return reply(response.statusCode(), answered, response.body());
+        var forwarded = new ForwardedRequest(exchange);
+        OutboundRequest server = connections.request(forwarded.target());
+        var request =
+                new OutboundRequest(
+                        exchange.request().method(),
+                        server.url(),
+                        forwarded.fields().stream()
+                                .map(each -> Map.entry(each.name(), each.value()))
+                                .toList(),
+                        List.of(exchange.request().body().get()),
+                        server.options());
+        boolean discovery = DISCOVERY.matcher(exchange.info().path()).matches();
+        var response = connections.client().stream(request, discovery ? DISCOVERY_LIMIT : NO_LIMIT);
+        return reply(
+                response.status(),
+                response.fields().stream()
+                        .map(each -> new HttpField(each.getKey(), each.getValue()))
+                        .toList(),
+                response.body());
     }
 
     /// Relays the bytes of both directions if the server agrees to the upgrade. Else the connection
@@ -96,8 +78,7 @@ record ForwardedCall(Exchange exchange, RemoteConnections connections) {
         var request = new ForwardedRequest(exchange);
         List<HttpField> fields = new ArrayList<>(request.fields());
         fields.addAll(upgrade.fields());
-        // Armeria takes all that follows the header of a WebSocket handshake for a body.
-        BackendResponse response = sendAlone(request.target(), fields, new byte[0]);
+        BackendResponse response = requestUpgrade(request.target(), fields);
         if (response.isUpgrade()) {
             List<HttpField> answered = kept(response.fields());
             answered.add(new HttpField("connection", "Upgrade"));
@@ -114,14 +95,21 @@ record ForwardedCall(Exchange exchange, RemoteConnections connections) {
                 response.errorText().getBytes(StandardCharsets.UTF_8));
     }
 
-    private BackendResponse sendAlone(String target, List<HttpField> fields, byte[] body)
+    /// As in kube-apiserver, an upgrade has a connection of its own, and passes no proxy.
+    private BackendResponse requestUpgrade(String target, List<HttpField> fields)
             throws IOException {
-        InetSocketAddress address = connections.address();
+        OutboundRequest server = connections.request(target);
+        DialOptions options = server.options();
+        byte[] ip = options.address().orElseThrow().getAddress().getAddress();
+        var named =
+                new InetSocketAddress(
+                        InetAddress.getByAddress(options.serverName(), ip), server.url().port());
         List<HttpField> all = new ArrayList<>(fields);
-        all.addFirst(new HttpField("host", RemoteConnections.uri(address, "").getRawAuthority()));
-        return BackendConnection.open(address, Optional.of(connections.tls(address)), CONNECT_LIMIT)
+        all.addFirst(new HttpField("host", server.url().authority()));
+        // Armeria takes all that follows the header of a WebSocket handshake for a body.
+        return BackendConnection.open(named, Optional.of(options.tls()), CONNECT_LIMIT)
                 .send(
-                        new BackendRequest(exchange.request().method(), target, all, body),
+                        new BackendRequest(exchange.request().method(), target, all, new byte[0]),
                         RESPONSE_LIMIT);
     }
 

@@ -4,10 +4,9 @@ import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.HttpField;
 import io.leme.gateway.http.Request;
 import io.leme.gateway.http.audit.AuditIdFilter;
+import io.leme.gateway.outbound.HttpUrl;
 import io.leme.machinery.meta.User;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -46,7 +45,7 @@ record ForwardedRequest(Exchange exchange) {
     }
 
     private String path() {
-        return escaped(exchange.request().path(), "/-._~$&+,:;=@");
+        return HttpUrl.escapedPath(exchange.request().path());
     }
 
     /// The header fields, but those of the connection.
@@ -91,26 +90,8 @@ record ForwardedRequest(Exchange exchange) {
         user.groups().forEach(group -> fields.add(new HttpField("x-remote-group", group)));
         user.extra()
                 .forEach((key, values) -> {
-                    String name = EXTRA + escaped(key, "!#$&'*+-.^_`|~");
+                    String name = EXTRA + HttpUrl.escaped(key, "!#$&'*+-.^_`|~");
                     values.forEach(value -> fields.add(new HttpField(name, value)));
                 });
-    }
-
-    /// Percent-encodes all but letters, digits and some other characters.
-    private static String escaped(String text, String others) {
-        var encoded = new StringBuilder();
-        for (byte each : text.getBytes(StandardCharsets.UTF_8)) {
-            boolean allowed =
-                    (each >= 'a' && each <= 'z')
-                            || (each >= 'A' && each <= 'Z')
-                            || (each >= '0' && each <= '9')
-                            || others.indexOf(each) >= 0;
-            if (allowed) {
-                encoded.append((char) each);
-            } else {
-                encoded.append('%').append(HexFormat.of().withUpperCase().toHexDigits(each));
-            }
-        }
-        return encoded.toString();
     }
 }

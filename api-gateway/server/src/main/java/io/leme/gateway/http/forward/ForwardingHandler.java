@@ -119,7 +119,8 @@ public final class ForwardingHandler implements Handler {
         try {
             return call.run();
         } catch (IOException | IllegalArgumentException failure) {
-            return Reply.text(UNAVAILABLE, "error trying to reach service: " + failure + "\n");
+            return Reply.text(
+                    UNAVAILABLE, "error trying to reach service: " + failure.getMessage() + "\n");
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw ApiErrors.timeout("the aggregated API server did not answer in time");

@@ -1,11 +1,15 @@
 package io.leme.gateway.kind.validation;
 
+import io.leme.gateway.outbound.HttpUrl;
 import io.leme.machinery.meta.format.NameRules;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// Validates where a webhook is called: a URL, or a service.
 public final class WebhookClientValidation {
+    private static final Pattern PATH = Pattern.compile("\\w+://[^/?#]*([^?#\\p{Cntrl}]*)");
     private static final String FORM = "; desired format: https://host[/path]";
 
     private WebhookClientValidation() {}
@@ -25,7 +29,7 @@ public final class WebhookClientValidation {
     private static void url(ValidatedField field) {
         URI url;
         try {
-            url = new URI(field.text());
+            url = new URI(withEscapedPath(field.text()));
         } catch (URISyntaxException broken) {
             field.required("url must be a valid URL: " + broken.getMessage() + FORM);
             return;
@@ -49,6 +53,16 @@ public final class WebhookClientValidation {
         if (url.getRawQuery() != null && !url.getRawQuery().isEmpty()) {
             field.invalid(url.getRawQuery(), "query parameters are not permitted in the URL");
         }
+    }
+
+    /// Go takes characters in a path that `URI` refuses.
+    private static String withEscapedPath(String url) {
+        Matcher path = PATH.matcher(url);
+        return path.lookingAt()
+                ? url.substring(0, path.start(1))
+                        + HttpUrl.escaped(path.group(1), "/%")
+                        + url.substring(path.end())
+                : url;
     }
 
     private static void service(ValidatedField service) {

@@ -8,11 +8,10 @@ import io.leme.gateway.authn.TokenScope;
 import io.leme.gateway.authn.openid.OpenIdAuthenticator;
 import io.leme.gateway.authn.openid.OpenIdClaims;
 import io.leme.gateway.authn.openid.OpenIdIssuer;
+import io.leme.gateway.outbound.HttpUrl;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.pki.PemFiles;
 import io.leme.machinery.pki.PkiException;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
@@ -152,19 +151,13 @@ public final class AuthenticationFile implements Authenticator {
 
     private static String url(ConfigField field, Set<String> seen) {
         String text = field.uniqueText(seen);
-        try {
-            var url = new URI(text);
-            if (field.hasText() && (!"https".equals(url.getScheme()) || url.getHost() == null)) {
-                field.invalidWithoutValue("URL scheme must be https");
-            }
-            if (url.getRawUserInfo() != null
-                    || url.getRawQuery() != null
-                    || url.getRawFragment() != null) {
-                field.invalidWithoutValue(
-                        "URL must not contain a username, password, query or fragment");
-            }
-        } catch (URISyntaxException wrong) {
-            field.invalidWithoutValue(wrong.getReason());
+        if (field.hasText() && !text.startsWith("https://")) {
+            field.invalidWithoutValue("URL scheme must be https");
+        } else if (KubeconfigCluster.url(field, HttpUrl::parse).flatMap(HttpUrl::user).isPresent()
+                || text.contains("?")
+                || text.contains("#")) {
+            field.invalidWithoutValue(
+                    "URL must not contain a username, password, query or fragment");
         }
         return text;
     }

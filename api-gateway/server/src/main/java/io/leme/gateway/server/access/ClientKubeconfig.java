@@ -174,8 +174,8 @@ public final class ClientKubeconfig {
         try {
             HttpClient.Builder client = server.client(credentials.identity().get());
             proxy.ifPresent(address -> client.proxy(ProxySelector.of(address)));
-            return new Connection(server.server(), client, credentials.authorization());
-        } catch (GeneralSecurityException | IOException e) {
+            return new Connection(server.server().toString(), client, credentials.authorization());
+        } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
             throw new AccessFileException(cluster.file(), e);
         }
     }

@@ -1,75 +1,72 @@
 package io.leme.gateway.server.access;
 
+import io.leme.gateway.outbound.HttpUrl;
 import io.leme.machinery.pki.ClientTls;
 import io.leme.machinery.pki.Identity;
 import io.leme.machinery.pki.PemFiles;
 import java.io.IOException;
-import java.net.URI;
-import java.net.URISyntaxException;
+import java.net.IDN;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import javax.net.ssl.SNIHostName;
-import javax.net.ssl.SNIServerName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 
 /// The cluster of a kubeconfig: a server, and how it is verified.
 ///
-/// @param server the URL without a name and a password, which are not sent and must not appear in
-///   errors
+/// @param address empty if it is wrong
 /// @param authorities empty if the server is not to be verified
-/// @param names that the server is asked for in place of its host
+/// @param serverName that the server is asked for in place of its host; may be empty
 record KubeconfigCluster(
-        String server, Optional<List<X509Certificate>> authorities, List<SNIServerName> names) {
+        Optional<HttpUrl> address, Optional<List<X509Certificate>> authorities, String serverName) {
     /// @param file the kubeconfig, to which paths are relative
     /// @param cluster receives the errors
     static KubeconfigCluster read(Path file, ConfigField cluster) {
-        String server = server(cluster.at("server"));
-        List<SNIServerName> names =
-                server.startsWith("https:")
-                        ? serverNames(cluster.at("tls-server-name"))
-                        : List.of();
-        return new KubeconfigCluster(server, authorities(file, cluster), names);
+        cluster.at("server").requiredText();
+        Optional<HttpUrl> address = url(cluster.at("server"), HttpUrl::parse);
+        String name =
+                address.filter(HttpUrl::isSecure)
+                        .map(_ -> serverName(cluster.at("tls-server-name")))
+                        .orElse("");
+        return new KubeconfigCluster(address, authorities(file, cluster), name);
+    }
+
+    /// Of a valid cluster.
+    HttpUrl server() {
+        return address.orElseThrow();
     }
 
     boolean isSecure() {
-        return server.startsWith("https:");
+        return address.filter(HttpUrl::isSecure).isPresent();
     }
 
+    /// For the commands of the terminal.
+    ///
     /// @param identity the client certificate
+    /// @throws IllegalArgumentException if the JDK refuses the name of the server
     HttpClient.Builder client(Optional<Identity> identity)
             throws GeneralSecurityException, IOException {
-        SSLContext tls =
-                authorities.isPresent()
-                        ? ClientTls.trusting(authorities.get(), identity)
-                        : ClientTls.trustingAll(identity);
+        SSLContext tls = ClientTls.of(authorities, identity);
         SSLParameters parameters = tls.getDefaultSSLParameters();
-        if (!names.isEmpty()) {
-            parameters.setServerNames(names);
+        if (!serverName.isEmpty()) {
+            parameters.setServerNames(List.of(new SNIHostName(serverName)));
         }
         return HttpClient.newBuilder().sslContext(tls).sslParameters(parameters);
     }
 
-    private static String server(ConfigField field) {
-        String server = field.requiredText();
+    /// An error does not quote the field, which may have a password.
+    static Optional<HttpUrl> url(ConfigField field, Function<String, HttpUrl> parser) {
         try {
-            var address = new URI(server);
-            if (address.getHost() != null && server.matches("https?:.*")) {
-                return address.getRawUserInfo() == null
-                        ? server
-                        : server.replace(address.getRawUserInfo() + "@", "");
-            }
-            if (field.hasText()) {
-                field.invalidWithoutValue("must be an http or https URL");
-            }
-        } catch (URISyntaxException wrong) {
-            field.invalidWithoutValue(wrong.getReason());
+            return field.hasText() ? Optional.of(parser.apply(field.text())) : Optional.empty();
+        } catch (IllegalArgumentException wrong) {
+            field.invalidWithoutValue(String.valueOf(wrong.getMessage()));
+            return Optional.empty();
         }
-        return "";
     }
 
     private static Optional<List<X509Certificate>> authorities(Path file, ConfigField cluster) {
@@ -85,12 +82,15 @@ record KubeconfigCluster(
         return Optional.empty();
     }
 
-    private static List<SNIServerName> serverNames(ConfigField name) {
+    private static String serverName(ConfigField field) {
+        String name = field.text().replaceFirst("\\.$", "");
         try {
-            return name.hasText() ? List.of(new SNIHostName(name.text())) : List.of();
+            // Go takes underscores and the colons of an address, which the JDK's rules refuse.
+            var _ = IDN.toASCII(name.replaceAll("[_:]", "x"), IDN.USE_STD3_ASCII_RULES);
+            return IDN.toASCII(name);
         } catch (IllegalArgumentException _) {
-            name.invalid("must be a host name");
-            return List.of();
+            field.invalid("must be a host name");
+            return "";
         }
     }
 }

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 record KubeconfigUser(Path file, ConfigField user) {
     private static final Logger LOG = LoggerFactory.getLogger(KubeconfigUser.class);
 
-    /// The HTTP client refuses other texts with an error that quotes them.
+    /// The JDK's HTTP client refuses other texts with an error that quotes them.
     private static final Pattern TOKEN = Pattern.compile("\\p{Print}+");
 
     private static final String NO_TOKEN = "must be one line of printable ASCII";

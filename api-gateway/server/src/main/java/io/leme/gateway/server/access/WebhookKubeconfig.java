@@ -2,26 +2,32 @@ package io.leme.gateway.server.access;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.leme.gateway.config.access.WebhookSettings;
+import io.leme.gateway.outbound.DialOptions;
+import io.leme.gateway.outbound.HttpUrl;
+import io.leme.gateway.outbound.OutboundClient;
 import io.leme.gateway.webhook.ReviewWebhook;
 import io.leme.gateway.webhook.WebhookClient;
 import io.leme.gateway.webhook.WebhookCredentials;
 import io.leme.gateway.webhook.WebhookUser;
-import io.leme.machinery.pki.Identity;
-import java.io.IOException;
-import java.net.http.HttpClient;
+import io.leme.machinery.pki.PemFiles;
+import io.leme.machinery.pki.PkiException;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Creates the client of a webhook from the current context of a kubeconfig. Its cluster is the
 /// webhook, its user is the gateway, and its paths are relative to itself.
 public final class WebhookKubeconfig {
+    private static final Logger LOG = LoggerFactory.getLogger(WebhookKubeconfig.class);
     private static final long MAX_ANSWER_BYTES = 1 << 20;
 
     private final Path file;
@@ -87,48 +93,58 @@ public final class WebhookKubeconfig {
     }
 
     private WebhookClient client() {
-        if (cluster.at("proxy-url").isPresent()) {
-            cluster.at("proxy-url").forbidden("not supported");
-        }
         KubeconfigCluster server = KubeconfigCluster.read(file, cluster);
+        Optional<HttpUrl> proxy =
+                KubeconfigCluster.url(cluster.at("proxy-url"), HttpUrl::parseProxy);
         WebhookUser credentials = new KubeconfigUser(file, user).read(server.isSecure());
-        var connector = new Connector(credentials, server);
         cluster.requireValid();
-        try {
-            var _ = connector.client();
-        } catch (GeneralSecurityException | IOException e) {
-            throw new AccessFileException(file, e);
-        }
+        ConfigField authority = cluster.at("certificate-authority");
+        Supplier<Optional<List<X509Certificate>>> authorities =
+                authority.hasText()
+                        ? new RotatedAuthorities(
+                                file.resolveSibling(authority.text()),
+                                server.authorities().orElseThrow())
+                        : server::authorities;
         return new WebhookClient(
-                connector,
+                new OutboundClient(),
                 server.server(),
-                !server.names().isEmpty(),
+                () ->
+                        new DialOptions(
+                                authorities.get(),
+                                credentials.identity().get(),
+                                server.serverName(),
+                                Optional.empty(),
+                                proxy,
+                                true),
                 credentials.authorization(),
+                _ -> true,
                 MAX_ANSWER_BYTES);
     }
 
-    /// The HTTP client for the present certificate of the gateway.
-    private static final class Connector implements WebhookClient.Connector {
-        private final WebhookUser user;
-        private final KubeconfigCluster server;
-        private Optional<Identity> shown = Optional.empty();
-        private @Nullable HttpClient client;
+    /// Authorities that follow their file, as in client-go. While it has none, the last are used.
+    private static final class RotatedAuthorities
+            implements Supplier<Optional<List<X509Certificate>>> {
+        private final Path file;
+        private List<X509Certificate> authorities;
+        private String text = "";
 
-        Connector(WebhookUser user, KubeconfigCluster server) {
-            this.user = user;
-            this.server = server;
+        RotatedAuthorities(Path file, List<X509Certificate> authorities) {
+            this.file = file;
+            this.authorities = authorities;
         }
 
         @Override
-        public synchronized HttpClient client() throws GeneralSecurityException, IOException {
-            Optional<Identity> identity = user.identity().get();
-            if (client == null || !identity.equals(shown)) {
-                var version =
-                        server.isSecure() ? HttpClient.Version.HTTP_2 : HttpClient.Version.HTTP_1_1;
-                client = server.client(identity).version(version).build();
-                shown = identity;
+        public synchronized Optional<List<X509Certificate>> get() {
+            try {
+                String now = ReloadedFile.read(file);
+                if (!now.equals(text)) {
+                    text = now;
+                    authorities = PemFiles.certificates(file.toString(), now);
+                }
+            } catch (PkiException | AccessFileException unusable) {
+                LOG.debug("The previous authorities stay in use: {}", unusable.getMessage());
             }
-            return client;
+            return Optional.of(authorities);
         }
     }
 }

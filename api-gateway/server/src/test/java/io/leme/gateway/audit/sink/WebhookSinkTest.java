@@ -2,6 +2,7 @@ package io.leme.gateway.audit.sink;
 
 import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.leme.gateway.config.AuditSettings;
@@ -50,14 +51,20 @@ class WebhookSinkTest {
                     exchange.close();
                 });
         receiver.start();
+        client = client(folder, "server: 'http://$HOST/'");
+    }
+
+    private WebhookClient client(Path folder, String cluster) throws IOException {
         String kubeconfig =
                 """
                 current-context: c
                 contexts: [{name: c, context: {cluster: c}}]
-                clusters: [{name: c, cluster: {server: "http://127.0.0.1:%d/"}}]
+                clusters: [{name: c, cluster: {%s}}]
                 """
-                        .formatted(receiver.getAddress().getPort());
-        client = WebhookKubeconfig.read(Files.writeString(folder.resolve("config"), kubeconfig));
+                        .formatted(
+                                cluster.replace(
+                                        "$HOST", "127.0.0.1:" + receiver.getAddress().getPort()));
+        return WebhookKubeconfig.read(Files.writeString(folder.resolve("config"), kubeconfig));
     }
 
     @AfterEach
@@ -79,6 +86,61 @@ class WebhookSinkTest {
                         {"kind":"EventList","apiVersion":"audit.k8s.io/v1","metadata":{},\
                         "items":[{"a":1},{"a":1}]}
                         """);
+    }
+
+    @Test
+    void aListFollowsARedirectWithThePasswordOfTheUrl(@TempDir Path folder) throws Exception {
+        List<String> calls = new CopyOnWriteArrayList<>();
+        receiver.createContext(
+                "/events",
+                exchange -> {
+                    calls.add(
+                            exchange.getRequestURI()
+                                    + " "
+                                    + exchange.getRequestHeaders().getFirst("authorization"));
+                    exchange.getRequestBody().readAllBytes();
+                    exchange.getResponseHeaders()
+                            .add("location", calls.size() == 1 ? "/events/" : "/");
+                    exchange.sendResponseHeaders(307, -1);
+                    exchange.close();
+                });
+        var sink =
+                new WebhookSink(
+                        client(folder, "server: 'http://a:b@$HOST//events/?c=d'"), Duration.ZERO);
+
+        sink.write(List.of(EVENT));
+
+        assertThat(calls).containsExactly("/events?timeout=30s Basic YTpi", "/events/ Basic YTpi");
+        assertThat(bodies).singleElement().asString().contains("EventList");
+    }
+
+    @Test
+    void theProxyOfAKubeconfigIsUsedAndNoErrorHasAPassword(@TempDir Path folder) throws Exception {
+        receiver.createContext(
+                "/loop",
+                exchange -> {
+                    bodies.add(
+                            exchange.getRequestURI()
+                                    + " "
+                                    + exchange.getRequestHeaders().getFirst("proxy-authorization"));
+                    exchange.getRequestBody().readAllBytes();
+                    exchange.getResponseHeaders().add("location", "/loop");
+                    exchange.sendResponseHeaders(308, -1);
+                    exchange.close();
+                });
+        WebhookClient proxied =
+                client(
+                        folder,
+                        "server: 'http://me:secret@$HOST/loop', proxy-url: 'http://a:b@$HOST'");
+        String url = "http://127.0.0.1:" + receiver.getAddress().getPort() + "/loop?timeout=30s";
+
+        assertThatThrownBy(() -> proxied.deliver(List.of(EVENT), Duration.ofMinutes(1)))
+                .hasMessage("Post \"" + url + "\": stopped after 10 redirects");
+        assertThat(bodies).hasSize(10).startsWith(url + " Basic YTpi");
+        assertThatThrownBy(() ->
+                        client(folder, "server: 'http://$HOST', proxy-url: 'ftp://a:secret@$HOST'"))
+                .hasMessageContaining("proxy-url")
+                .hasMessageNotContaining("secret");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import io.leme.gateway.outbound.HttpUrl;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.Identity;
 import io.leme.machinery.pki.PemFiles;
@@ -12,7 +13,6 @@ import io.leme.machinery.pki.PkiDirectory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -87,8 +87,8 @@ class IssuerDocumentsTest {
                 });
     }
 
-    private URI address(String path) {
-        return URI.create("https://127.0.0.1:" + issuer.getAddress().getPort() + path);
+    private HttpUrl address(String path) {
+        return HttpUrl.parse("https://127.0.0.1:" + issuer.getAddress().getPort() + path);
     }
 
     private PkiDirectory open(String name) {

@@ -10,9 +10,9 @@ import io.leme.gateway.authn.AuthenticationResult;
 import io.leme.gateway.authn.Credentials;
 import io.leme.gateway.authn.JsonWebKeys;
 import io.leme.gateway.authn.TokenScope;
+import io.leme.gateway.outbound.HttpUrl;
 import io.leme.machinery.meta.User;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -56,7 +56,7 @@ class OpenIdAuthenticatorTest {
     private static final KeyPair CURVE = newKeys("EC", 256);
 
     private final AtomicReference<Instant> now = new AtomicReference<>(NOW);
-    private final List<URI> asked = new ArrayList<>();
+    private final List<HttpUrl> asked = new ArrayList<>();
     private JsonNode published = JsonWebKeys.set(List.of(RSA.getPublic(), CURVE.getPublic()));
     private String namedIssuer = ISSUER;
     private int answerSeconds;
@@ -236,7 +236,7 @@ class OpenIdAuthenticatorTest {
         assertThat(asked).hasSize(1);
     }
 
-    private JsonNode document(URI address) throws IOException {
+    private JsonNode document(HttpUrl address) throws IOException {
         asked.add(address);
         now.set(now.get().plusSeconds(answerSeconds));
         return switch (address.toString()) {

@@ -7,8 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.http.HttpField;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.wire.ByteRelay;
-import io.leme.gateway.webhook.WebhookClient;
-import io.leme.gateway.webhook.WebhookConnections;
+import io.leme.gateway.webhook.WebhookCalls;
 import io.leme.machinery.meta.User;
 import java.time.Duration;
 import java.util.List;
@@ -114,14 +113,14 @@ class ForwardedCallTest extends AggregatedServerFixture {
             assertThat(backend.header())
                     .startsWith("GET " + BOATS + "/a%252F%3Fe%CC%81?a=b+c ")
                     .contains(
-                            "x-remote-user: " + name,
-                            "x-remote-uid: 7",
-                            "audit-id: id-7",
-                            "x-forwarded-proto: https",
-                            "x-remote-group: a",
-                            "x-remote-extra-a.b%2Fc: d",
-                            "x-forwarded-for: 192.0.2.1, 127.0.0.7",
-                            "accept: a/b")
+                            "X-Remote-User: " + name,
+                            "X-Remote-Uid: 7",
+                            "Audit-Id: id-7",
+                            "X-Forwarded-Proto: https",
+                            "X-Remote-Group: a",
+                            "X-Remote-Extra-A.b%2fc: d",
+                            "X-Forwarded-For: 192.0.2.1, 127.0.0.7",
+                            "Accept: a/b")
                     .doesNotContain("secret");
         }
     }
@@ -144,23 +143,21 @@ class ForwardedCallTest extends AggregatedServerFixture {
 
     @Test
     void aWebhookIsCalledAtTheAddressOfItsService() throws Exception {
-        var connections = new WebhookConnections(_ -> address);
+
         ObjectNode config = tree("{'service':{'namespace':'default','name':'s','path':'/hook'}}");
         config.put("caBundle", authority());
         try (var backend = new OneResponseServer(tls(), "200 OK\r\nContent-Length: 2\r\n\r\n{}")) {
             address = backend.address();
-            var _ =
-                    new WebhookClient(connections, config, 100)
-                            .post(tree("{}"), "t=1", Duration.ofMinutes(1));
-            assertThat(backend.header()).startsWith("POST /hook?t=1 HTTP/1.1");
+            var _ = WebhookCalls.post(_ -> address, config, "t=1", Duration.ofMinutes(1));
+            assertThat(backend.header())
+                    .startsWith("POST /hook?t=1 HTTP/1.1")
+                    .contains("Host: s.default.svc:443");
         }
 
         address = server.getAddress();
         config.withObject("/service").put("name", "other");
-        assertThatThrownBy(() ->
-                        new WebhookClient(connections, config, 100)
-                                .post(tree("{}"), "", Duration.ofMinutes(1)))
-                .hasMessageStartingWith("Post \"https://other.default.svc:443/hook\": ")
+        assertThatThrownBy(() -> WebhookCalls.post(_ -> address, config, "", Duration.ofMinutes(1)))
+                .hasMessageStartingWith("Post \"https://other.default.svc:443/hook?timeout=30s\": ")
                 .hasMessageContaining("s.default.svc");
     }
 }

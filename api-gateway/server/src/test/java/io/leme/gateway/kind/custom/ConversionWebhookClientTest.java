@@ -27,8 +27,9 @@ class ConversionWebhookClientTest {
             quoteCharacter = '"',
             value = {
                 "{'url':'https://127.0.0.1:1/','caBundle':'bm8='} | its caBundle can't be read",
-                "{'url':'https://127.0.0.1:1/','caBundle':'='} | Post \"https://127.0.0.1:1/\"",
-                "{'url':'https://127.0.0.1:1/'} | Post \"https://127.0.0.1:1/\"",
+                "{'url':'https://127.0.0.1:1/','caBundle':'='}"
+                        + " | Post \"https://127.0.0.1:1/?timeout=30s\"",
+                "{'url':'https://127.0.0.1:1/'} | Post \"https://127.0.0.1:1/?timeout=30s\"",
                 "{'url':'https://a b'} | Post \"https://a b\"",
                 "{} | Post \"\""
             })

@@ -189,6 +189,22 @@ class TokenWebhookTest {
     }
 
     @Test
+    void theAuthoritiesFollowTheirFileWhileItHasAny(@TempDir Path folder) throws IOException {
+        server.answer(_ -> JO);
+        var other = PkiDirectory.open(folder, Clock.systemUTC(), new SecureRandom());
+        Path file = server.write("rotated.crt", Files.readString(other.authorityCertificate()));
+        Authenticator webhook = open(server.kubeconfig("certificate-authority: rotated.crt", ""));
+        ask(webhook, "a");
+        assertThat(server.calls()).isEmpty();
+
+        Files.writeString(file, Files.readString(file.resolveSibling("provider/ca.crt")));
+        ask(webhook, "b");
+        Files.writeString(file, "");
+        ask(webhook, "c");
+        assertThat(server.calls()).hasSize(2);
+    }
+
+    @Test
     void anUnverifiedServerGetsTokensOnRequestOnly() throws IOException {
         server.answer(_ -> JO);
         ask(open(server.kubeconfig("", "")), "t");
