@@ -42,6 +42,9 @@ public final class ApiObject {
     private volatile @Nullable ObjectText text;
     private volatile @Nullable Completed completed;
 
+    /// The stub in a cache that this object stands for while one list is read.
+    private @Nullable ApiObject stub;
+
     /// Set before the object is shared, and not passed on to the objects that are made from it.
     private @Nullable ReadError readError;
 
@@ -61,12 +64,17 @@ public final class ApiObject {
     /// @param message contains the key, and nothing of the value
     public record ReadError(String key, String message) {}
 
-    /// Adds default values to an object.
+    /// Adds default values to an object, or removes fields from it.
     @FunctionalInterface
     public interface Completion {
         /// @param tree changed in place
         /// @return whether anything was changed
         boolean complete(ObjectNode tree);
+
+        /// Whether a text is known to need no change, which saves its tree.
+        default boolean isComplete(byte[] json) {
+            return false;
+        }
     }
 
     /// The cached result of a completion: null when it changed nothing. It is weak, because no
@@ -166,6 +174,8 @@ public final class ApiObject {
         object.name = name();
         object.text = new ObjectText(elsewhere);
         object.fields = fields;
+        object.completed = completed;
+        object.stub = hasText() ? null : this;
         object.hidesFields = hidesFields;
         object.protobufBytes = protobufBytes;
         return object;
@@ -177,7 +187,13 @@ public final class ApiObject {
         return known == null || known.isInMemory();
     }
 
-    /// This object with the defaults of `by`. The result is cached for the last `by`.
+    /// Whether [#completed] has found nothing to change. Needs no text.
+    public boolean isCompleteFor(Completion by) {
+        Completed known = completed;
+        return known != null && known.result == null && known.by.equals(by);
+    }
+
+    /// This object with the changes of `by`. The result is cached for the last `by`.
     public ApiObject completed(Completion by) {
         Completed known = completed;
         if (known != null && known.by.equals(by)) {
@@ -186,10 +202,15 @@ public final class ApiObject {
                 return result;
             }
         }
-        ObjectNode filled = withTextTree().copy();
-        boolean changed = by.complete(filled);
-        ApiObject result = changed ? withText(JsonText.compact(filled)) : this;
-        completed = new Completed(by, changed ? new WeakReference<>(result) : null);
+        ApiObject result = this;
+        if (!by.isComplete(json())) {
+            ObjectNode filled = withTextTree().copy();
+            result = by.complete(filled) ? withText(JsonText.compact(filled)) : this;
+        }
+        completed = new Completed(by, result.equals(this) ? null : new WeakReference<>(result));
+        if (stub != null) {
+            stub.completed = completed;
+        }
         return result;
     }
 

@@ -171,6 +171,14 @@ public final class ObjectDecoder {
         return withoutZeros(pruned(object, stored, expected, validation), expected);
     }
 
+    /// Like [#checkChanged], for the result of a server-side apply.
+    public ObjectNode checkApplied(ObjectNode object, JsonNode stored, GroupVersionKind expected) {
+        fillEnvelope(object, expected);
+        requireKind(GroupVersionKind.of(object), expected);
+        prune(object, expected, SchemaPruning.ofApplied(stored, schemas.settled()));
+        return withoutZeros(new DecodedObject(ordered(object), List.of()), expected).object();
+    }
+
     private DecodedObject withoutZeros(DecodedObject decoded, GroupVersionKind kind) {
         schemas.find(kind)
                 .ifPresent(schema -> schemas.zeroFields().removeFrom(decoded.object(), schema));
@@ -229,7 +237,11 @@ public final class ObjectDecoder {
         }
         schema.get()
                 .openApi()
-                .ifPresent(openApi -> CustomValues.normalize(object, openApi, schemas.settled()));
+                .ifPresent(openApi ->
+                        CustomValues.normalize(
+                                object,
+                                pruning.keepsCustomNulls() ? MissingNode.getInstance() : openApi,
+                                schemas.settled()));
         return pruning.unknown();
     }
 

@@ -97,27 +97,40 @@ final class SchemaPruning {
     }
 
     private final List<String> unknown = new ArrayList<>();
-    private final boolean keepsQuantities;
+    private final boolean configuration;
+    private final boolean applied;
     private final JsonNode stored;
     private final SettledParts settled;
 
     /// How many values were accepted only because they are stored.
     private int tolerated;
 
-    private SchemaPruning(boolean keepsQuantities, JsonNode stored, SettledParts settled) {
+    private SchemaPruning(
+            boolean configuration, boolean applied, JsonNode stored, SettledParts settled) {
+        this.applied = applied;
         this.settled = settled;
-        this.keepsQuantities = keepsQuantities;
+        this.configuration = configuration;
         this.stored = stored;
     }
 
     /// @param stored object whose scalar values are accepted at their places, whatever they are
     static SchemaPruning ofObject(JsonNode stored, SettledParts settled) {
-        return new SchemaPruning(false, stored, settled);
+        return new SchemaPruning(false, false, stored, settled);
+    }
+
+    /// Like [#ofObject], for the result of a server-side apply.
+    static SchemaPruning ofApplied(JsonNode stored, SettledParts settled) {
+        return new SchemaPruning(false, true, stored, settled);
     }
 
     /// Only checks quantities, and does not make them canonical.
     static SchemaPruning ofConfiguration(SettledParts settled) {
-        return new SchemaPruning(true, MissingNode.getInstance(), settled);
+        return new SchemaPruning(true, true, MissingNode.getInstance(), settled);
+    }
+
+    /// Whether the nulls of a custom kind are left to its validation, as server-side apply does.
+    boolean keepsCustomNulls() {
+        return applied;
     }
 
     /// Paths of the first dropped fields.
@@ -169,9 +182,10 @@ final class SchemaPruning {
         return null;
     }
 
-    /// A null in a custom kind is kept or dropped by its schema, see [CustomValues].
-    private static boolean keepsNull(ObjectSchema owner, String name) {
-        return owner.openApi().isPresent() && !name.equals("metadata");
+    /// A null in a custom kind is kept or dropped by its schema, see [CustomValues]. One in a
+    /// configuration is a value that its manager owns.
+    private boolean keepsNull(ObjectSchema owner, String name) {
+        return (configuration || owner.openApi().isPresent()) && !name.equals("metadata");
     }
 
     @SuppressWarnings("ReferenceEquality") // Most values are the same node.
@@ -192,7 +206,7 @@ final class SchemaPruning {
                 || !StructureVisitor.isWorthRemembering(value, type)) {
             return fitted(value, type, place);
         }
-        Step step = keepsQuantities ? Step.OF_CONFIGURATION : Step.OF_OBJECT;
+        Step step = configuration ? Step.OF_CONFIGURATION : Step.OF_OBJECT;
         if (!settled.contains(value, step, type)) {
             int before = tolerated;
             fitted(value, type, place);
@@ -225,7 +239,7 @@ final class SchemaPruning {
             JsonNode canonical = ScalarRules.checked(value, type, () -> at(place));
             boolean kept =
                     canonical.equals(value)
-                            || (keepsQuantities && type == FieldType.Scalar.QUANTITY)
+                            || (configuration && type == FieldType.Scalar.QUANTITY)
                             || isStored(value, place);
             return kept ? value : canonical;
         } catch (MistypedException mistyped) {
@@ -262,7 +276,7 @@ final class SchemaPruning {
         ObjectNode map = asObject(value, element, "map[string]", place);
         for (Map.Entry<String, JsonNode> entry : map.properties()) {
             JsonNode fitted = element(entry.getValue(), element, place.element(entry.getKey()));
-            boolean rounded = element == FieldType.Scalar.QUANTITY && !keepsQuantities;
+            boolean rounded = element == FieldType.Scalar.QUANTITY && !configuration;
             replace(entry, rounded ? ofResource(fitted) : fitted);
         }
         return map;

@@ -14,6 +14,7 @@ import io.leme.machinery.meta.NamespacedName;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class CachedObjects {
     private final StoredType type;
     private final MemoryBudget budget;
+    private final StoredTexts texts;
     private final UnreadableObjects unreadable;
     private final PageSnapshots pages;
 
@@ -36,7 +38,8 @@ final class CachedObjects {
     private volatile ObjectSet objects;
     private volatile @Nullable ObjectSet filling;
 
-    CachedObjects(StoredType type, MemoryBudget budget) {
+    CachedObjects(StoredType type, MemoryBudget budget, StoredTexts texts) {
+        this.texts = texts;
         this.type = type;
         this.budget = budget;
         this.unreadable = new UnreadableObjects(type.resource());
@@ -108,12 +111,15 @@ final class CachedObjects {
         }
     }
 
+    /// The stored fields of a custom object don't tell, because it is selected with its defaults.
     private boolean isSelectedAlike(ApiObject last, ApiObject next) {
         return next.readError() == null
                 && Arrays.equals(last.labelsJson(), next.labelsJson())
                 && type.fieldLabels().get().stream()
                         .allMatch(label ->
-                                next.field(label, type.fields()).equals(last.knownField(label)));
+                                type.definitionKey().isEmpty()
+                                        && next.field(label, type.fields())
+                                                .equals(last.knownField(label)));
     }
 
     /// @return null for the deletion of an object that is not there
@@ -151,10 +157,10 @@ final class CachedObjects {
 
     /// The objects that a selection matches now, which may be stubs. They are filtered when the
     /// supplier is called, which needs no lock.
-    Supplier<List<ApiObject>> select(SelectionPredicate selection) {
+    Supplier<List<ApiObject>> select(SelectionPredicate selection, long revision) {
         List<ApiObject> scope = scope(selection);
         if (!selection.isWholeScope() || !unreadable.isEmpty()) {
-            return () -> matching(scope, selection, 0);
+            return () -> matching(scope, revision, selection, 0);
         }
         // A view of one namespace would keep the objects of all.
         return selection.namespace().isEmpty() ? () -> scope : () -> List.copyOf(scope);
@@ -169,12 +175,15 @@ final class CachedObjects {
     }
 
     /// @param limit 0 for all
-    List<ApiObject> matching(List<ApiObject> scope, SelectionPredicate selection, long limit) {
+    List<ApiObject> matching(
+            List<ApiObject> scope, long revision, SelectionPredicate selection, long limit) {
         var slice = new TimeSlice();
         List<ApiObject> selected = new ArrayList<>();
+        Iterator<ApiObject> readable =
+                selection.hasReading() ? texts.onDemand(scope, revision) : null;
         for (ApiObject object : scope) {
             slice.check();
-            if (selection.matches(object, type.fields())) {
+            if (selection.matches(readable == null ? object : readable.next(), type.fields())) {
                 selected.add(object);
                 if (selected.size() == limit) {
                     break;

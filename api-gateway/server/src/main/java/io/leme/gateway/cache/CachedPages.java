@@ -8,7 +8,6 @@ import io.leme.gateway.storage.ObjectPage;
 import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.memory.RequestMemory;
-import io.leme.machinery.meta.NamespacedName;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -72,19 +71,21 @@ record CachedPages(WatchCache cache, StoredTexts store, RequestCharges charges) 
                 whole && scope.all != null
                         ? scope.objects
                         : cache.objects()
-                                .matching(scope.objects, selection, whole ? 0 : limit + 1L);
+                                .matching(
+                                        scope.objects,
+                                        scope.revision,
+                                        selection,
+                                        whole ? 0 : limit + 1L);
         List<ApiObject> items = List.copyOf(found.subList(0, Math.min(limit, found.size())));
         charges.list(items, scope.position);
         items = withTexts(items, scope.revision, whole);
         if (found.size() <= limit) {
             return new ObjectPage(scope.revision, items, "", OptionalLong.empty());
         }
-        NamespacedName last = items.getLast().name();
-        String key = selection.namespace().isEmpty() ? last.path() : last.name();
         return new ObjectPage(
                 scope.revision,
                 items,
-                ContinueToken.after(scope.revision, key).encode(),
+                selection.tokenAfter(items.getLast().name(), scope.revision),
                 whole ? OptionalLong.of(found.size() - limit) : OptionalLong.empty());
     }
 

@@ -47,7 +47,7 @@ final class WatchCache {
     WatchCache(StoredType type, CacheSettings settings, ObjectStore below, CacheMemory memory) {
         this.below = below;
         this.historyLimit = settings.historyLimit();
-        this.objects = new CachedObjects(type, memory.budget());
+        this.objects = new CachedObjects(type, memory.budget(), new StoredTexts(below));
         this.history = memory.newHistory();
         this.memory = memory;
         this.watches =
@@ -198,7 +198,7 @@ final class WatchCache {
         long position;
         lock.lock();
         try {
-            selected = objects.select(selection);
+            selected = objects.select(selection, revision());
             at = revision();
             position = history.position();
         } finally {

@@ -87,7 +87,7 @@ public final class CelValidator {
         var budget = new RuntimeCostBudget(nanoClock);
         List<FieldError> errors =
                 FieldErrors.collect(
-                        found -> new Run(budget, found, false).check("", root, object, old));
+                        found -> new Run(budget, found, true, false).check("", root, object, old));
         if (budget.isExceeded()) {
             errors.add(
                     FieldError.invalid(
@@ -99,17 +99,62 @@ public final class CelValidator {
         return errors;
     }
 
+    /// Returns the violations of the defaults in a schema, each as an unchanged value and as a new
+    /// one. As in Kubernetes, those of the values of maps are not checked.
+    ///
+    /// @param path of the schema in its definition
+    /// @param openApi has valid rules, and defaults of the right types
+    public static List<FieldError> checkDefaults(String path, JsonNode openApi) {
+        return FieldErrors.collect(errors ->
+                new Run(new RuntimeCostBudget(() -> 0), errors, false, false)
+                        .defaults(path, RuleSchema.ofObject(openApi), null));
+    }
+
     /// The validation of one object.
     ///
+    /// @param ratchets whether unchanged values are checked by transition rules only
     /// @param unchanged whether it is inside an unchanged value. That counts also for the items of
     ///   a list without keys, which have no previous values of their own.
-    private record Run(RuntimeCostBudget budget, List<FieldError> errors, boolean unchanged) {
+    private record Run(
+            RuntimeCostBudget budget,
+            List<FieldError> errors,
+            boolean ratchets,
+            boolean unchanged) {
+        /// @param compiled null unless an enclosing schema has a default
+        void defaults(String path, RuleSchema schema, @Nullable SchemaNode compiled) {
+            if (!schema.hasRules()) {
+                return;
+            }
+            SchemaNode node = compiled;
+            JsonNode value = schema.node().get("default");
+            if (value != null) {
+                node = node == null ? node(schema) : node;
+                int before = errors.size();
+                check(path + ".default", node, value, value);
+                if (errors.size() == before) {
+                    check(path + ".default", node, value, null);
+                }
+            }
+            for (Map.Entry<String, RuleSchema> each : schema.properties().entrySet()) {
+                defaults(
+                        ErrorLimits.path(path + ".properties[" + each.getKey() + "]"),
+                        each.getValue(),
+                        node == null ? null : node.properties().get(each.getKey()));
+            }
+            if (schema.shape() == RuleSchema.Shape.LIST) {
+                defaults(
+                        path + ".items",
+                        schema.item(),
+                        node == null ? null : node.items().orElse(null));
+            }
+        }
+
         void check(String path, SchemaNode node, JsonNode value, @Nullable JsonNode old) {
             if (value.isNull() || (unchanged && !node.checksUnchanged()) || budget.isExceeded()) {
                 return;
             }
-            if (!unchanged && value.equals(old)) {
-                new Run(budget, errors, true).check(path, node, value, old);
+            if (ratchets && !unchanged && value.equals(old)) {
+                new Run(budget, errors, true, true).check(path, node, value, old);
                 return;
             }
             for (String wrong : node.unusable()) {

@@ -101,7 +101,7 @@ public final class NamespaceController implements AutoCloseable {
     /// Reconciles the namespaces of objects that were deleted or damaged.
     private void restore(ObjectWatch open, Predicate<ObjectNode> damaged)
             throws InterruptedException {
-        while (open.next() instanceof WatchSignal.Changed(var type, var object)) {
+        while (open.next() instanceof WatchSignal.Changed(var type, var object, _)) {
             if (type == WatchSignal.ChangeType.DELETED || damaged.test(object.tree())) {
                 activeQueue.add(object.name().namespace());
             }
@@ -131,7 +131,7 @@ public final class NamespaceController implements AutoCloseable {
     }
 
     private void read(ObjectWatch open) throws InterruptedException {
-        while (open.next() instanceof WatchSignal.Changed(var type, var object)) {
+        while (open.next() instanceof WatchSignal.Changed(var type, var object, _)) {
             ObjectMeta meta = object.meta();
             // A retry that is left from an earlier namespace of this name must not cut the delay.
             terminatingQueue.remove(meta.name());

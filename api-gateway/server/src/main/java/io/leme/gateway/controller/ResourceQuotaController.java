@@ -158,7 +158,7 @@ public final class ResourceQuotaController implements AutoCloseable {
     }
 
     private void handleQuotas(ObjectWatch open) throws InterruptedException {
-        while (open.next() instanceof WatchSignal.Changed(var type, var quota)) {
+        while (open.next() instanceof WatchSignal.Changed(var type, var quota, _)) {
             if (type == WatchSignal.ChangeType.DELETED) {
                 continue;
             }
@@ -182,7 +182,7 @@ public final class ResourceQuotaController implements AutoCloseable {
     private void handleObjects(GroupResource resource, ObjectWatch open)
             throws InterruptedException {
         boolean pods = resource.equals(PODS);
-        while (open.next() instanceof WatchSignal.Changed(var type, var object)) {
+        while (open.next() instanceof WatchSignal.Changed(var type, var object, _)) {
             String namespace = object.name().namespace();
             if (!(pods && type == WatchSignal.ChangeType.MODIFIED && hasSteadyUsage(object))) {
                 recount(namespace);

@@ -234,7 +234,7 @@ final class InProcessTransport implements ApiTransport {
         try (watch) {
             while (!Thread.interrupted()) {
                 switch (watch.next()) {
-                    case WatchSignal.Changed(var type, var changed) -> {
+                    case WatchSignal.Changed(var type, var changed, _) -> {
                         var object = new KubeObject(kind, changed.tree());
                         if (type == WatchSignal.ChangeType.DELETED) {
                             listener.remove(object);

@@ -185,7 +185,7 @@ public final class ResourceInformer implements AutoCloseable {
         var slice = new TimeSlice();
         while (true) {
             switch (signal) {
-                case WatchSignal.Changed(var type, var object) -> {
+                case WatchSignal.Changed(var type, var object, _) -> {
                     unseen.remove(object.name());
                     change(type, object);
                 }

@@ -137,8 +137,19 @@ public interface ResourceStrategy {
         return List.of(List.of());
     }
 
-    /// Whether `generation` counts changes outside of metadata and status.
+    /// Whether `generation` counts changes of the object.
     default boolean countsGenerations() {
+        return false;
+    }
+
+    /// The top-level fields whose changes `generation` does not count.
+    default List<String> fieldsOutsideGeneration() {
+        return List.of("metadata", "status");
+    }
+
+    /// Whether the store gives objects their defaults, so that an update is compared with the
+    /// object just as it was read.
+    default boolean isDefaultedOnRead() {
         return false;
     }
 

@@ -107,7 +107,7 @@ public interface VersionConversion {
         }
 
         private WatchSignal served(WatchSignal signal) {
-            if (!(signal instanceof WatchSignal.Changed(var type, var object))) {
+            if (!(signal instanceof WatchSignal.Changed(var type, var object, _))) {
                 return signal;
             }
             try {

@@ -42,6 +42,13 @@ public interface ObjectStore {
     ///   fails
     ApiObject create(NamespacedName name, ObjectNode object, List<WriteGuard> guards);
 
+    /// What a read would return if an object were stored, for dry runs.
+    ///
+    /// @param object must not be changed by the caller any more
+    default ApiObject asIfStored(ObjectNode object, long revision) {
+        return ApiObject.own(object, revision);
+    }
+
     /// The key of an object, for a guard of another write.
     String key(NamespacedName name);
 

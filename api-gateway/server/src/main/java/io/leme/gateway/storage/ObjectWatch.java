@@ -1,5 +1,6 @@
 package io.leme.gateway.storage;
 
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /// An open watch. One reader takes its signals; any thread may close it.
@@ -32,6 +33,12 @@ public interface ObjectWatch extends AutoCloseable {
     /// Requests a bookmark even if nothing changes; the request may get lost. Only watches that
     /// were opened with bookmarks answer it.
     default void requestProgress() {}
+
+    /// Ends the watch after a delay, and not before its reader has the changes that came until
+    /// then.
+    default void drain(Duration delay) {
+        close();
+    }
 
     /// Ends the watch and wakes its reader. May be called repeatedly.
     @Override

@@ -8,6 +8,7 @@ import io.leme.machinery.meta.selector.FieldSelector;
 import io.leme.machinery.meta.selector.LabelSelector;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 
 /// The criteria of a list or a watch, like kube-apiserver's `SelectionPredicate`.
 ///
@@ -16,12 +17,17 @@ import java.util.function.BiFunction;
 /// @param labels label selector
 /// @param fields field selector
 /// @param onUnreadable treatment of values that can't be read
+/// @param reading gives the form of a stored object whose fields are selected. It waits for nothing
+///   but the text of the object.
 public record SelectionPredicate(
         String namespace,
         Optional<String> name,
         LabelSelector labels,
         FieldSelector fields,
-        OnUnreadable onUnreadable) {
+        OnUnreadable onUnreadable,
+        UnaryOperator<ApiObject> reading) {
+    private static final UnaryOperator<ApiObject> AS_STORED = UnaryOperator.identity();
+
     public static final SelectionPredicate EVERYTHING =
             new SelectionPredicate(
                     "", Optional.empty(), LabelSelector.EVERYTHING, FieldSelector.EVERYTHING);
@@ -29,11 +35,49 @@ public record SelectionPredicate(
     /// Selects for a client. An unreadable value fails its list, so that it misses no object.
     public SelectionPredicate(
             String namespace, Optional<String> name, LabelSelector labels, FieldSelector fields) {
-        this(namespace, name, labels, fields, OnUnreadable.FAIL);
+        this(namespace, name, labels, fields, OnUnreadable.FAIL, AS_STORED);
     }
 
     public SelectionPredicate with(OnUnreadable treatment) {
-        return new SelectionPredicate(namespace, name, labels, fields, treatment);
+        return new SelectionPredicate(namespace, name, labels, fields, treatment, reading);
+    }
+
+    /// Selects by the fields of another form of the objects, which has the same metadata.
+    public SelectionPredicate withReading(UnaryOperator<ApiObject> other) {
+        return fields.requirements().stream().allMatch(SelectionPredicate::isOfKey)
+                ? this
+                : new SelectionPredicate(namespace, name, labels, fields, onUnreadable, other);
+    }
+
+    public boolean hasReading() {
+        return !reading.equals(AS_STORED);
+    }
+
+    /// The part of this selection that is about names and namespaces.
+    public SelectionPredicate byKey() {
+        var ofKey =
+                new FieldSelector(
+                        fields.requirements().stream()
+                                .filter(SelectionPredicate::isOfKey)
+                                .toList());
+        return new SelectionPredicate(
+                namespace,
+                name,
+                labels.isEverything() ? labels : LabelSelector.EVERYTHING,
+                ofKey,
+                onUnreadable,
+                AS_STORED);
+    }
+
+    private static boolean isOfKey(FieldRequirement requirement) {
+        return requirement.field().equals("metadata.name")
+                || requirement.field().equals("metadata.namespace");
+    }
+
+    /// The token with which a list of this selection goes on after an object.
+    public String tokenAfter(NamespacedName last, long revision) {
+        return ContinueToken.after(revision, namespace.isEmpty() ? last.path() : last.name())
+                .encode();
     }
 
     /// Whether an object of which only the name is known may match.
@@ -72,6 +116,6 @@ public record SelectionPredicate(
             return false;
         }
         return labels.matches(object::label)
-                && fields.matches(field -> object.field(field, fieldText));
+                && fields.matches(field -> reading.apply(object).field(field, fieldText));
     }
 }

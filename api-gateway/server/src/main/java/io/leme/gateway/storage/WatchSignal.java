@@ -2,6 +2,7 @@ package io.leme.gateway.storage;
 
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.status.ApiStatus;
+import org.jspecify.annotations.Nullable;
 
 /// A message of a watch: a change, a bookmark or its end.
 public sealed interface WatchSignal {
@@ -15,7 +16,14 @@ public sealed interface WatchSignal {
     /// An object changed.
     ///
     /// @param object new state; for DELETED the last state, with the revision of the deletion
-    record Changed(ChangeType type, ApiObject object) implements WatchSignal {}
+    /// @param previous the state that a MODIFIED replaces, if it is known. Reading its text may
+    ///   block.
+    record Changed(ChangeType type, ApiObject object, @Nullable ApiObject previous)
+            implements WatchSignal {
+        public Changed(ChangeType type, ApiObject object) {
+            this(type, object, null);
+        }
+    }
 
     /// All events up to this revision have been delivered.
     ///

@@ -144,6 +144,9 @@ class CustomKindsTest extends EngineFixture {
             ((ObjectNode) definition.at("/spec/versions/0"))
                     .putObject("subresources")
                     .putObject("status");
+            definition
+                    .withObject("/spec/versions/0/schema/openAPIV3Schema")
+                    .put("x-kubernetes-preserve-unknown-fields", true);
             define(definition);
             ApiObject boat = create(boats("v1"), "{'metadata':{'name':'one','labels':{'a':'b'}}}");
             ObjectNode wanted = boat.copy();

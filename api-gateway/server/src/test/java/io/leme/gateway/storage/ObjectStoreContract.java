@@ -399,7 +399,7 @@ public abstract class ObjectStoreContract extends CreatePreconditionContract {
     }
 
     protected static String next(ObjectWatch watch) throws InterruptedException {
-        return watch.next() instanceof WatchSignal.Changed(ChangeType type, ApiObject object)
+        return watch.next() instanceof WatchSignal.Changed(ChangeType type, ApiObject object, _)
                 ? type + " " + object.name() + " " + object.meta().label("color")
                 : "no change";
     }

@@ -3,6 +3,8 @@ package io.leme.machinery.codec.fields;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.machinery.codec.schema.FieldType;
+import io.leme.machinery.codec.text.SettledParts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -175,6 +177,33 @@ final class FieldSet {
             }
         }
         return changed == null ? this : changed.build(member);
+    }
+
+    /// This set after a change of the schema: whoever owned a part of a value that has become
+    /// atomic owns that value.
+    FieldSet reconciled(TypeRef shape, SettledParts settled) {
+        if (shape.type() instanceof FieldType.Anything
+                || toJson().isEmpty()
+                || settled.contains(toJson(), FieldSet.class, shape.type())) {
+            return this;
+        }
+        Builder changed = null;
+        for (String element : elements()) {
+            FieldSet own = find(element);
+            TypeRef inner = shape.child(element);
+            FieldSet result =
+                    inner.isAtomicContainer() && own.hasChildren()
+                            ? MEMBER
+                            : own.reconciled(inner, settled);
+            if (!result.isSameAs(own)) {
+                changed = (changed == null ? toBuilder() : changed).put(element, result);
+            }
+        }
+        if (changed == null) {
+            settled.add(toJson(), FieldSet.class, shape.type());
+            return this;
+        }
+        return changed.build(isMember());
     }
 
     /// The members of both sets.

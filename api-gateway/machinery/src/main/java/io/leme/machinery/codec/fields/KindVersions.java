@@ -15,6 +15,18 @@ public interface KindVersions {
     /// @throws io.leme.machinery.meta.status.ApiException if a conversion webhook fails
     ObjectNode convert(ObjectNode object, String from, String to);
 
+    /// Whether an object or its entries may have been written by another schema than the present
+    /// one: those of a custom kind that has several versions, or whose definition has changed.
+    default boolean schemasVary() {
+        return false;
+    }
+
+    /// Whether a change of the fields that a write ignores leaves the managers in another version
+    /// than the writer's as they are.
+    default boolean ignoresFieldsIn(String apiVersion, String subresource) {
+        return true;
+    }
+
     /// A kind with one version.
     record Single(ObjectSchema only, String version) implements KindVersions {
         @Override

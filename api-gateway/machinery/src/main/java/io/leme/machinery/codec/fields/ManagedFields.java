@@ -51,6 +51,10 @@ public record ManagedFields(
             String time,
             List<String> ignored,
             List<List<String>> written) {
+        Writer ignoringNothing() {
+            return new Writer(manager, subresource, time, List.of(), List.of(List.of()));
+        }
+
         /// The changes that count as those of this write.
         FieldDifference changes(ObjectNode before, ObjectNode after, ObjectSchema schema) {
             FieldDifference difference =
@@ -64,11 +68,21 @@ public record ManagedFields(
     }
 
     /// Updates the entries after a create, an update or a patch. An existing object without entries
-    /// gets none until its first apply, as in Kubernetes.
+    /// gets none until its first apply, and one that does not fit the schemas of its managers keeps
+    /// its entries, both as in Kubernetes.
     ///
     /// @param live state before; null for a new object
     /// @param object state after; its `managedFields` are replaced
     public void track(@Nullable ObjectNode live, ObjectNode object, Writer writer) {
+        try {
+            trackTyped(live, object, writer);
+        } catch (TypedVersions.UntypedException _) {
+            ManagedFieldsEntries.write(
+                    object, live == null ? new ArrayList<>() : ManagedFieldsEntries.stored(live));
+        }
+    }
+
+    private void trackTyped(@Nullable ObjectNode live, ObjectNode object, Writer writer) {
         ObjectNode before = live == null ? ZeroValues.emptyObject(schema) : live;
         List<ManagedFieldsEntry> managers =
                 writer.subresource().isEmpty()
@@ -76,7 +90,18 @@ public record ManagedFields(
                         : ManagedFieldsEntries.stored(before);
         if (live == null || !managers.isEmpty()) {
             managers.removeIf(this::isObsolete);
-            VersionedChanges changes = new VersionedChanges(this, before, object, writer);
+            var typed = new TypedVersions(this, before);
+            boolean reconciled = reconcile(managers, before, typed);
+            // Validation refuses an object that does not fit, but not for a spec beside a status.
+            if (!writer.subresource().isEmpty()
+                    && schema.openApi().isPresent()
+                    && !before.path("spec").equals(object.path("spec"))) {
+                requireTyped("new", object, typed);
+            }
+            VersionedChanges changes = new VersionedChanges(this, typed, before, object, writer);
+            if (reconciled) {
+                changes.convertEvenIfSame();
+            }
             ManagedFieldsEntry self = entry(writer, false, changes.in(apiVersion).changed());
             Optional<ManagedFieldsEntry> last =
                     ManagedFieldsEntries.take(managers, self)
@@ -123,14 +148,29 @@ public record ManagedFields(
     /// @param configuration not changed
     /// @return the merged object with its new `managedFields`
     /// @throws io.leme.machinery.meta.status.ApiException Conflict when the configuration would
-    ///   change fields of other managers, code 500 when elements of a list have the same key
+    ///   change fields of other managers, code 500 when elements of a list have the same key or the
+    ///   object does not fit the schemas of its managers
     public ObjectNode apply(
+            @Nullable ObjectNode live, ObjectNode configuration, Writer writer, boolean force) {
+        try {
+            return applyTyped(live, configuration, writer, force);
+        } catch (TypedVersions.UntypedException untyped) {
+            throw ApiErrors.unknown(String.valueOf(untyped.getMessage()));
+        }
+    }
+
+    private ObjectNode applyTyped(
             @Nullable ObjectNode live, ObjectNode configuration, Writer writer, boolean force) {
         TypeRef shape = TypeRef.of(schema);
         requireNoDuplicates(configuration, shape);
         ObjectNode before = live == null ? ZeroValues.emptyObject(schema) : live;
         List<ManagedFieldsEntry> managers =
                 live == null ? new ArrayList<>() : beforeApply(live, writer);
+        var typed = new TypedVersions(this, before);
+        reconcile(managers, before, typed);
+        if (versions.schemasVary()) {
+            managers.forEach(each -> typed.live(each.apiVersion()));
+        }
         Optional<ManagedFieldsEntry> last =
                 ManagedFieldsEntries.take(managers, entry(writer, true, FieldSet.EMPTY));
         FieldSet owned =
@@ -144,12 +184,10 @@ public record ManagedFields(
                         TrackedFields.named(configuration, writer, shape, owned, settled));
         ObjectNode merged = (ObjectNode) new TreeMerge(settled).merge(live, configuration, shape);
         if (last.isPresent()) {
-            merged =
-                    new ApplyPruning(versions, apiVersion)
-                            .prune(merged, last.get(), self, managers);
+            merged = new ApplyPruning(typed, apiVersion).prune(merged, last.get(), self, managers);
         }
         // Before zeros are dropped, because an applied zero changes a value and does not remove it.
-        VersionedChanges changes = new VersionedChanges(this, before, merged, writer);
+        VersionedChanges changes = new VersionedChanges(this, typed, before, merged, writer);
         if (!force) {
             refuseConflicts(managers, changes, before, writer);
         }
@@ -163,6 +201,21 @@ public record ManagedFields(
         zeroFields.removeFrom(merged, schema);
         ManagedFieldsEntries.write(merged, managers);
         return merged;
+    }
+
+    /// Fits the entries to the present schemas, and tells whether any has changed.
+    private boolean reconcile(
+            List<ManagedFieldsEntry> managers, ObjectNode live, TypedVersions typed) {
+        if (!versions.schemasVary()) {
+            return false;
+        }
+        requireTyped("live", live, typed);
+        List<ManagedFieldsEntry> before = List.copyOf(managers);
+        managers.replaceAll(each ->
+                each.with(
+                        each.fields()
+                                .reconciled(TypeRef.of(typed.schema(each.apiVersion())), settled)));
+        return !managers.equals(before);
     }
 
     /// The entries of an object; if it has none, one that owns all its fields.
@@ -213,19 +266,35 @@ public record ManagedFields(
 
     /// Refuses a configuration with two list elements of the same key.
     private void requireNoDuplicates(ObjectNode configuration, TypeRef shape) {
-        ObjectMeta meta = ObjectMeta.of(configuration);
+
         List<String> problems = new TreeMerge(settled).duplicates(configuration, shape);
         if (!problems.isEmpty()) {
             throw ApiErrors.unknown(
-                    "failed to create typed patch object (%s/%s; %s, Kind=%s): %s"
-                            .formatted(
-                                    meta.namespace(),
-                                    meta.name(),
-                                    apiVersion.contains("/") ? apiVersion : "/" + apiVersion,
-                                    configuration.path("kind").asText(""),
-                                    (problems.size() > 1 ? "errors:\n  " : "")
-                                            + String.join("\n  ", problems)));
+                    notTyped(
+                            "patch",
+                            configuration,
+                            (problems.size() > 1 ? "errors:\n  " : "")
+                                    + String.join("\n  ", problems)));
         }
+    }
+
+    private void requireTyped(String role, ObjectNode object, TypedVersions typed) {
+        Optional<String> problem = typed.problem(object, apiVersion);
+        if (problem.isPresent()) {
+            throw new TypedVersions.UntypedException(notTyped(role, object, problem.get()));
+        }
+    }
+
+    private String notTyped(String role, ObjectNode object, String problem) {
+        ObjectMeta meta = ObjectMeta.of(object);
+        return "failed to create typed %s object (%s/%s; %s, Kind=%s): %s"
+                .formatted(
+                        role,
+                        meta.namespace(),
+                        meta.name(),
+                        apiVersion.contains("/") ? apiVersion : "/" + apiVersion,
+                        object.path("kind").asText(""),
+                        problem);
     }
 
     private ManagedFieldsEntry entry(Writer writer, boolean applies, FieldSet fields) {

@@ -3,7 +3,9 @@ package io.leme.machinery.codec.fields;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.codec.text.SettledParts;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /// The sets of the paths in a tree.
 final class TreeFields {
@@ -32,8 +34,10 @@ final class TreeFields {
             }
         } else {
             TypeRef item = shape.item();
+            Set<String> seen = new HashSet<>();
             for (JsonNode each : tree) {
-                set.put(shape.elementOf(each), all(each, item));
+                String element = shape.elementOf(each);
+                set.put(element, seen.add(element) ? all(each, item) : FieldSet.MEMBER);
             }
         }
         return set.build(true);

@@ -29,7 +29,7 @@ record TreeMerge(SettledParts settled) {
         MERGE
     }
 
-    /// Describes the list elements that repeat a key or a value although the schema forbids it.
+    /// Describes the list elements that are null or repeated although the schema forbids it.
     List<String> duplicates(JsonNode tree, TypeRef shape) {
         List<String> problems = new ArrayList<>();
         findDuplicates(tree, shape, new ArrayList<>(), problems);
@@ -45,6 +45,16 @@ record TreeMerge(SettledParts settled) {
         Set<String> seen = new HashSet<>();
         for (Map.Entry<String, JsonNode> each : shape.entries(tree)) {
             String element = each.getKey();
+            if (tree.isArray() && each.getValue().isNull() && problems.isEmpty()) {
+                problems.add(
+                        path.stream().reduce("", PathElement::below)
+                                + ": element "
+                                + seen.size()
+                                + ": associative list "
+                                + (element.startsWith("v:")
+                                        ? "without keys has an element that's an explicit null"
+                                        : "with keys may not have a null element"));
+            }
             if (tree.isArray()
                     && !seen.add(element)
                     && problems.size() < ErrorLimits.MAX_PROBLEMS) {
@@ -76,6 +86,10 @@ record TreeMerge(SettledParts settled) {
                 && (live.isValueNode()
                         ? live.equals(configuration)
                         : SourceText.same(live, configuration))) {
+            return live;
+        }
+        if (live != null && configuration.isNull() && shape.isGranular(live) && !live.isEmpty()) {
+            // It counts as an empty list or map, and leaves the parts to their owners.
             return live;
         }
         if (live == null || !shape.isGranular(live) || !shape.isGranular(configuration)) {

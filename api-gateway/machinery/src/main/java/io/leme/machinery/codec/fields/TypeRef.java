@@ -121,6 +121,13 @@ record TypeRef(FieldType type, OwnershipGranularity ownership) {
                 .orElse(LEAF);
     }
 
+    /// Whether this is a list, map or structure that has one owner. As in Kubernetes, a value
+    /// without a schema does not count.
+    boolean isAtomicContainer() {
+        return ownership instanceof OwnershipGranularity.Whole
+                && !(type instanceof FieldType.Anything || type instanceof FieldType.Scalar);
+    }
+
     boolean isDeduced() {
         return type instanceof FieldType.Anything
                 && ownership instanceof OwnershipGranularity.ByField;
@@ -148,10 +155,13 @@ record TypeRef(FieldType type, OwnershipGranularity ownership) {
 
     /// The value in the key of an item that lacks the field; null for none.
     private @Nullable JsonNode absentKey(String name) {
-        FieldSchema field =
-                type instanceof FieldType.ListOf(FieldType.Structure(ObjectSchema schema))
-                        ? schema.field(name)
-                        : null;
+        if (!(type instanceof FieldType.ListOf(FieldType.Structure(ObjectSchema schema)))) {
+            return null;
+        }
+        if (schema.openApi().isPresent()) {
+            return schema.openApi().get().path("properties").path(name).get("default");
+        }
+        FieldSchema field = schema.field(name);
         return field == null || field.absentText().isEmpty()
                 ? null
                 : TextNode.valueOf(field.absentText());

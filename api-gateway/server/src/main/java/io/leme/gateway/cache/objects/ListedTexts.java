@@ -2,8 +2,10 @@ package io.leme.gateway.cache.objects;
 
 import io.leme.machinery.codec.ApiObject;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /// The texts of the stubs of one list, of which one batch is in memory at a time.
 ///
@@ -22,18 +24,23 @@ final class ListedTexts {
 
     List<ApiObject> objects() {
         List<ApiObject> objects = new ArrayList<>(load.apply(listed));
-        for (ApiObject object : listed.subList(objects.size(), listed.size())) {
-            int index = objects.size();
-            objects.add(
-                    object.hasText()
-                            ? object
-                            : object.withText(
-                                    new AbsentText(
-                                            object.jsonLength(),
-                                            object.labelsJson(),
-                                            () -> text(index))));
-        }
+        from(objects.size()).forEachRemaining(objects::add);
         return objects;
+    }
+
+    Iterator<ApiObject> from(int first) {
+        Iterator<ApiObject> rest = listed.subList(first, listed.size()).iterator();
+        return IntStream.range(first, listed.size())
+                .mapToObj(index -> readable(rest.next(), index))
+                .iterator();
+    }
+
+    private ApiObject readable(ApiObject object, int index) {
+        return object.hasText()
+                ? object
+                : object.withText(
+                        new AbsentText(
+                                object.jsonLength(), object.labelsJson(), () -> text(index)));
     }
 
     private synchronized byte[] text(int index) {

@@ -15,6 +15,7 @@ import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -98,6 +99,11 @@ public final class StoredTexts {
     /// first batch is read at once, so a short list fails before its response has begun.
     public List<ApiObject> lazily(List<ApiObject> objects, long revision, boolean contiguous) {
         return new ListedTexts(objects, rest -> load(rest, revision, contiguous)).objects();
+    }
+
+    /// Like [#lazily], for a reader that may need none of the texts.
+    public Iterator<ApiObject> onDemand(List<ApiObject> objects, long revision) {
+        return new ListedTexts(objects, rest -> load(rest, revision, true)).from(0);
     }
 
     /// A stub of an object. Its text can be read as long as the store has that version.

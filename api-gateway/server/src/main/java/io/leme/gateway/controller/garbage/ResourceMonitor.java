@@ -71,7 +71,7 @@ final class ResourceMonitor implements AutoCloseable {
         boolean reading = true;
         while (true) {
             switch (open.next()) {
-                case WatchSignal.Changed(var type, var object) -> {
+                case WatchSignal.Changed(var type, var object, _) -> {
                     ObjectMeta meta = reading ? ObjectMeta.of(object.view(series)) : object.meta();
                     OwnerGraphNode node = OwnerGraphNode.of(resource, object, meta);
                     if (reading) {

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +35,7 @@ import org.slf4j.LoggerFactory;
 /// Threads: everything runs on the event loop, except the calls that report a stream as ready.
 final class WatchWriteBatcher {
     private static final Logger LOG = LoggerFactory.getLogger(WatchWriteBatcher.class);
+    private static final long TIMER_SLACK_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final int BATCH_DELAY_DIVISOR = 20;
 
     private final EventLoop loop;
@@ -142,7 +143,7 @@ final class WatchWriteBatcher {
         private final AtomicBoolean queued = new AtomicBoolean();
         private CompletableFuture<Void> consumed = CompletableFuture.completedFuture(null);
         private boolean awaitingClient;
-        private @Nullable Future<?> timer;
+        private @Nullable ScheduledFuture<?> timer;
         private boolean ended;
 
         Stream(Reply.NonBlockingSource source, HttpResponseWriter writer) {
@@ -220,6 +221,12 @@ final class WatchWriteBatcher {
         }
 
         private void scheduleWrite() {
+            long nanos = source.nanosToNext();
+            // The end of a watch can move forward.
+            if (timer != null && timer.getDelay(TimeUnit.NANOSECONDS) - TIMER_SLACK_NANOS > nanos) {
+                timer.cancel(false);
+                timer = null;
+            }
             if (timer == null) {
                 timer =
                         loop.schedule(
@@ -227,7 +234,7 @@ final class WatchWriteBatcher {
                                     timer = null;
                                     writeAlone(this);
                                 },
-                                source.nanosToNext(),
+                                nanos,
                                 TimeUnit.NANOSECONDS);
             }
         }

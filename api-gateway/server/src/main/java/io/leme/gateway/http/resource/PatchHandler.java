@@ -1,5 +1,6 @@
 package io.leme.gateway.http.resource;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.request.NegotiatedMediaType;
 import io.leme.gateway.http.request.NegotiatedMediaType.ResponseKind;
@@ -68,7 +69,16 @@ final class PatchHandler {
     private Resource.Written apply(ResourceCall call) {
         var options = WriteOptions.forApply(call.request().query());
         ResourceAudit.requestPatch(call, PatchType.APPLY);
-        var configuration = bodies.configuration(call, options);
+        ObjectNode configuration;
+        try {
+            configuration = bodies.configuration(call, options);
+        } catch (ApiException wrong) {
+            // A subresource creates no object, so a missing one is reported first.
+            if (!call.info().subresource().isEmpty()) {
+                var _ = call.resource().get(call.name(), "");
+            }
+            throw wrong;
+        }
         if (configuration.path("metadata").has("managedFields")) {
             throw ApiErrors.badRequest("metadata.managedFields must be nil");
         }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.cel.CelValidator;
 import io.leme.gateway.cel.DefinitionRuleValidation;
 import io.leme.gateway.kind.custom.CustomResourceDefinitionCondition;
 import io.leme.gateway.kind.custom.CustomResourceDefinitionFinalizer;
@@ -173,6 +174,9 @@ public record CustomResourceDefinitionRules(InstantSource clock) implements Kind
                             new ValidatedField(schemaPath(shared, i), schema, errors));
                     errors.addAll(SchemaDefaults.problems(schemaPath(shared, i), schema));
                     errors.addAll(DefinitionRuleValidation.problems(schemaPath(shared, i), schema));
+                    if (errors.isEmpty()) {
+                        errors.addAll(CelValidator.checkDefaults(schemaPath(shared, i), schema));
+                    }
                 }
                 errors.addAll(
                         DefinitionRuleValidation.selectable(

@@ -20,8 +20,16 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /// A store whose objects are converted between the served and the storage version on each read and
-/// write. Selectors apply to the stored version.
-record ConvertingStore(ObjectStore delegate, VersionConversion conversion) implements ObjectStore {
+/// write. [CustomObjectStore] adds selectors and watches.
+class ConvertingStore implements ObjectStore {
+    final ObjectStore delegate;
+    private final VersionConversion conversion;
+
+    ConvertingStore(ObjectStore delegate, VersionConversion conversion) {
+        this.delegate = delegate;
+        this.conversion = conversion;
+    }
+
     @Override
     public Optional<ApiObject> get(NamespacedName name, ReadVersion version) {
         return delegate.get(name, version).map(conversion::toServed);
@@ -43,6 +51,11 @@ record ConvertingStore(ObjectStore delegate, VersionConversion conversion) imple
     }
 
     @Override
+    public ApiObject asIfStored(ObjectNode object, long revision) {
+        return conversion.toServed(ApiObject.own(conversion.toStored(object), revision));
+    }
+
+    @Override
     public String key(NamespacedName name) {
         return delegate.key(name);
     }
@@ -56,11 +69,13 @@ record ConvertingStore(ObjectStore delegate, VersionConversion conversion) imple
                                 switch (update.decide(current.map(conversion::toServed))) {
                                     case Decision.Write(ObjectNode object, var guards) ->
                                             new Decision.Write(conversion.toStored(object), guards);
-                                    case Decision.Delete(ObjectNode last, var guards) ->
-                                            new Decision.Delete(conversion.toStored(last), guards);
+                                    case Decision.Delete delete -> delete;
                                     case Decision.Keep keep -> keep;
                                 });
-        return new UpdateOutcome(outcome.effect(), conversion.toServed(outcome.object()));
+        // The last state of a deleted object was never stored.
+        return outcome.effect() == UpdateOutcome.Effect.DELETED
+                ? outcome
+                : new UpdateOutcome(outcome.effect(), conversion.toServed(outcome.object()));
     }
 
     @Override

@@ -55,6 +55,9 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
     private final ResourceReflector follower;
     private final CustomResourceDefinitionFinalizer finalizer;
 
+    /// By the uid of the definition.
+    private final Map<String, DefinitionGeneration> generations = new HashMap<>();
+
     /// Resource versions of the definitions in the last catalog. A watch reports each definition
     /// separately, but one catalog contains all of them. Written by the starting thread, then only
     /// by the thread that watches definitions.
@@ -157,6 +160,7 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
                         unusable.getMessage());
             }
         }
+        endDeleted(present);
         webhooks.evictUnused();
         parts.schemas().replaceCustom(schemas);
         published.accept(new ResourceCatalog(resources));
@@ -169,8 +173,9 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
     private List<Resource> serve(
             ApiObject definition, Map<GroupVersionKind, ObjectSchema> schemas) {
         List<Resource> resources = new ArrayList<>();
-        CustomResourceDefinitionVersion stored =
-                CustomResourceDefinitionVersion.stored(definition.tree());
+        DefinitionGeneration generation = generation(definition);
+        ObjectNode tree = generation.shared(definition.tree());
+        CustomResourceDefinitionVersion stored = CustomResourceDefinitionVersion.stored(tree);
         GroupResource resource = stored.definition().resource().groupResource();
         ObjectStore objects =
                 stores.of(strategy(stored))
@@ -180,62 +185,91 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
         for (CustomResourceDefinitionVersion version : stored.all()) {
             schemas.put(version.kind(), version.schema(metadata));
             conversions.put(
-                    version.kind().apiVersion(), conversion(definition.tree(), version, stored));
+                    version.kind().apiVersion(),
+                    isMigrated(tree, version, stored)
+                            ? VersionConversion.NONE
+                            : conversion(tree, version, stored));
         }
         ResourceDependencies guarded =
                 definition.meta().isTerminating()
                         ? parts.withFirstPlugin(new TerminatingDefinitionAdmission())
                         : parts;
         List<SelectableField> fields = new ArrayList<>();
-        boolean convertible = activity.callsServers() || !hasWebhook(definition.tree());
+        boolean convertible = activity.callsServers() || !hasWebhook(tree);
         for (CustomResourceDefinitionVersion version :
-                convertible
-                        ? CustomResourceDefinitionVersion.served(definition.tree())
-                        : List.of(stored)) {
+                convertible ? CustomResourceDefinitionVersion.served(tree) : List.of(stored)) {
             if (builtIn.find(version.definition().resource()).isPresent()) {
                 // As in kube-apiserver, a built-in resource of the same name is served instead.
                 continue;
             }
 
             fields.addAll(version.definition().selectableFields());
-            VersionConversion names = conversion(definition.tree(), version, stored);
+            var route =
+                    new CustomResourceCodec.Route(
+                            version.kind().apiVersion(),
+                            stored.kind().apiVersion(),
+                            conversion(tree, version, stored),
+                            isMigrated(tree, version, stored),
+                            !convertible);
             resources.add(
                     new StoredResource(
                             strategy(version),
-                            inVersion(version, objects, names),
-                            new ManagedFieldsTracker(parts.schemas(), version.kind(), conversions),
+                            generation.serve(
+                                    objects, route, version.definition().selectableFields()),
+                            new ManagedFieldsTracker(
+                                    parts.schemas(),
+                                    version.kind(),
+                                    conversions,
+                                    conversions.size() > 1 || definition.meta().generation() > 1,
+                                    stored.versionsWithStatus()),
                             guarded));
         }
         stores.setSelectable(resource, fields);
         return resources;
     }
 
-    private ObjectStore inVersion(
-            CustomResourceDefinitionVersion version,
-            ObjectStore objects,
-            VersionConversion conversion) {
-        var defaults = new SchemaDefaults(version.openApi(), parts.schemas().settled());
-        if (!defaults.isEmpty()) {
-            return new ConvertingStore(objects, new DefaultingConversion(conversion, defaults));
+    /// Begins a new generation if the definition has another `spec` than before.
+    private DefinitionGeneration generation(ApiObject definition) {
+        DefinitionGeneration known = generations.get(definition.meta().uid());
+        if (known != null && known.isOf(definition)) {
+            return known;
         }
-        return conversion.equals(VersionConversion.NONE)
-                ? objects
-                : new ConvertingStore(objects, conversion);
+        long first = 0;
+        if (known != null) {
+            ObjectStore objects =
+                    stores.of(strategy(CustomResourceDefinitionVersion.stored(definition.tree())));
+            long revision = objects.currentRevision();
+            known.endAt(revision);
+            // Without progress, the cache of a quiet kind would never reach the revision.
+            first = objects.supportsProgress() ? revision : 0;
+        }
+        var next = new DefinitionGeneration(definition, first, parts.schemas().settled());
+        generations.put(definition.meta().uid(), next);
+        return next;
     }
 
-    /// The conversion between the served and the storage version. None is needed if all objects
-    /// have always been stored in the served version.
+    private void endDeleted(List<ApiObject> present) {
+        Map<String, DefinitionGeneration> deleted = new HashMap<>(generations);
+        present.forEach(each -> deleted.remove(each.meta().uid()));
+        deleted.values().forEach(each -> each.endAt(Long.MAX_VALUE));
+        generations.keySet().removeAll(deleted.keySet());
+    }
+
+    /// Whether the definition says that all objects are stored in the served version.
+    private static boolean isMigrated(
+            ObjectNode definition,
+            CustomResourceDefinitionVersion served,
+            CustomResourceDefinitionVersion stored) {
+        return served.kind().equals(stored.kind())
+                && definition.at("/status/storedVersions").size() <= 1;
+    }
+
+    /// The conversion between the served and the storage version, without pruning.
     private VersionConversion conversion(
             ObjectNode definition,
             CustomResourceDefinitionVersion served,
             CustomResourceDefinitionVersion stored) {
-        boolean always =
-                served.kind().equals(stored.kind())
-                        && definition.at("/status/storedVersions").size() <= 1;
 
-        if (always) {
-            return VersionConversion.NONE;
-        }
         if (!hasWebhook(definition) || !activity.callsServers()) {
             return new NoneConversion(served.groupVersion(), stored.groupVersion());
         }

@@ -14,8 +14,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// An entry of `spec.versions` of a CustomResourceDefinition.
 ///
@@ -97,6 +99,17 @@ record CustomResourceDefinitionVersion(JsonNode spec, JsonNode version) {
         return version.path("subresources").path("status").isObject();
     }
 
+    /// The `apiVersion`s of the definition that are served or stored, and have the subresource.
+    Set<String> versionsWithStatus() {
+        return all().stream()
+                .filter(each ->
+                        each.version.path("served").asBoolean(false)
+                                || each.version.path("storage").asBoolean(false))
+                .filter(CustomResourceDefinitionVersion::hasStatus)
+                .map(each -> each.kind().apiVersion())
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
     boolean hasRules() {
         return !openApi().findValues("x-kubernetes-validations").isEmpty();
     }
@@ -148,7 +161,11 @@ record CustomResourceDefinitionVersion(JsonNode spec, JsonNode version) {
     private TableColumn[] columns() {
         JsonNode printed = version.path("additionalPrinterColumns");
         List<TableColumn> columns = new ArrayList<>(List.of(TableColumn.NAME));
-        printed.forEach(column -> columns.add(AdditionalPrinterColumn.of(column)));
+        try {
+            printed.forEach(column -> columns.add(AdditionalPrinterColumn.of(column)));
+        } catch (IllegalArgumentException _) {
+            // As in kube-apiserver, the table ends before a column with a wrong path.
+        }
         if (printed.isEmpty()) {
             columns.add(TableColumn.AGE);
         }

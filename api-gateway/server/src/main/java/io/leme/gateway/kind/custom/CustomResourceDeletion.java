@@ -128,7 +128,7 @@ record CustomResourceDeletion(Resource objects, BooleanSupplier present) {
         try (ObjectWatch watch = objects.watchStored("", changesAfter(after))) {
             while (!waiting.isEmpty()) {
                 switch (watch.next()) {
-                    case WatchSignal.Changed(var type, var object) -> {
+                    case WatchSignal.Changed(var type, var object, _) -> {
                         if (type == WatchSignal.ChangeType.DELETED) {
                             waiting.remove(object.name());
                         }

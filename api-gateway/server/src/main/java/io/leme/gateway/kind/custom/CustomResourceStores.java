@@ -43,7 +43,7 @@ final class CustomResourceStores {
                                                 resource,
                                                 strategy.definition().kind(),
                                                 strategy.keyPrefix(),
-                                                (object, label) -> text(resource, object, label),
+                                                CustomResourceStores::text,
                                                 DEFINITIONS + resource)
                                         .withFieldLabels(() -> labels(resource))));
     }
@@ -59,7 +59,8 @@ final class CustomResourceStores {
                 .toList();
     }
 
-    private String text(GroupResource resource, ObjectNode object, String label) {
-        return SelectableField.text(selectable.getOrDefault(resource, List.of()), object, label);
+    /// Does not depend on the definition, because objects remember the values.
+    private static String text(ObjectNode object, String label) {
+        return SelectableField.path(label).text().apply(object);
     }
 }

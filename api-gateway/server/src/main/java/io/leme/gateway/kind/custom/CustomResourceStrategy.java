@@ -122,6 +122,13 @@ final class CustomResourceStrategy implements ResourceStrategy {
             checkReplicas(version.scale().path(path).asText(""), object, errors);
         }
         checkSelector(object, current, errors);
+        // As in Kubernetes, an object from before a list had its type may get more duplicates.
+        if (current != null
+                && errors.stream().anyMatch(CustomResourceStrategy::isDuplicate)
+                && SchemaValidation.check(current, null, version.openApi()).stream()
+                        .anyMatch(CustomResourceStrategy::isDuplicate)) {
+            errors.removeIf(CustomResourceStrategy::isDuplicate);
+        }
         if (!hasRules) {
             return errors;
         }
@@ -198,6 +205,10 @@ final class CustomResourceStrategy implements ResourceStrategy {
                         .formatted(reached, GoText.map(value), GoText.type(value), expected));
     }
 
+    private static boolean isDuplicate(FieldError error) {
+        return error.type() == FieldError.Type.DUPLICATE;
+    }
+
     private static boolean blocks(FieldError error) {
         return switch (error.type()) {
             case NOT_SUPPORTED, REQUIRED, TOO_LONG, TOO_MANY, TYPE_INVALID -> true;
@@ -220,6 +231,16 @@ final class CustomResourceStrategy implements ResourceStrategy {
     }
 
     @Override
+    public List<String> fieldsOutsideGeneration() {
+        return version.hasStatus() ? List.of("metadata", STATUS) : List.of("metadata");
+    }
+
+    @Override
+    public boolean isDefaultedOnRead() {
+        return true;
+    }
+
+    @Override
     public boolean allowsUnconditionalUpdate() {
         return false;
     }
@@ -236,9 +257,7 @@ final class CustomResourceStrategy implements ResourceStrategy {
                 names(scale.path("specReplicasPath").asText("")),
                 names(scale.path("statusReplicasPath").asText("")),
                 object ->
-                        selector.isEmpty()
-                                ? ""
-                                : AdditionalPrinterColumn.value(object, selector).asText(""),
+                        selector.isEmpty() ? "" : ScaleView.at(object, names(selector)).asText(""),
                 new ReplicasOwners(replicasPaths(version)));
     }
 

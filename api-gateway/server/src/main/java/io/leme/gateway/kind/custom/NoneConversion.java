@@ -2,7 +2,6 @@ package io.leme.gateway.kind.custom;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.registry.VersionConversion;
-import io.leme.gateway.storage.ObjectWatch;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.GroupVersion;
 import io.leme.machinery.meta.GroupVersionKind;
@@ -27,10 +26,5 @@ record NoneConversion(GroupVersion served, GroupVersion stored) implements Versi
     @Override
     public ObjectNode toStored(ObjectNode object) {
         return object.put(FIELD, stored.toString());
-    }
-
-    @Override
-    public ObjectWatch toServed(ObjectWatch watch) {
-        return new ConvertedWatch(watch, this);
     }
 }

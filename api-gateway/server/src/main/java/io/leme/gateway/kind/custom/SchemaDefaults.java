@@ -1,6 +1,7 @@
 package io.leme.gateway.kind.custom;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.codec.syntax.TreeMeter;
 import io.leme.machinery.codec.text.SettledParts;
@@ -62,24 +63,34 @@ public final class SchemaDefaults {
     ///
     /// @param path of the schema
     public static List<FieldError> problems(String path, JsonNode schema) {
-        return FieldErrors.collect(errors -> check(path, schema, errors));
+        return FieldErrors.collect(errors -> check(path, schema, false, errors));
     }
 
-    private static void check(String path, JsonNode schema, List<FieldError> errors) {
+    /// @param inMetadata of an embedded resource, which has fields that its schema need not name
+    private static void check(
+            String path, JsonNode schema, boolean inMetadata, List<FieldError> errors) {
         JsonNode byDefault = schema.path("default");
         if (!byDefault.isMissingNode()) {
             for (FieldError wrong : SchemaValidation.check(byDefault, null, schema)) {
                 String below = wrong.field().isEmpty() ? "" : "." + wrong.field();
                 errors.add(new FieldError(wrong.type(), path + ".default" + below, wrong.detail()));
             }
+            if (!inMetadata && FieldPruning.hasUnknownFields(byDefault, schema)) {
+                errors.add(
+                        FieldError.invalid(
+                                path + ".default", byDefault, "must not have unknown fields"));
+            }
         }
         for (Map.Entry<String, JsonNode> property : schema.path("properties").properties()) {
             String place = path + ".properties[" + property.getKey() + "]";
-            check(ErrorLimits.path(place), property.getValue(), errors);
+            boolean metadata =
+                    property.getKey().equals("metadata")
+                            && schema.path("x-kubernetes-embedded-resource").asBoolean(false);
+            check(ErrorLimits.path(place), property.getValue(), inMetadata || metadata, errors);
         }
         for (String inner : List.of("additionalProperties", "items")) {
             if (schema.path(inner).isObject()) {
-                check(path + "." + inner, schema.path(inner), errors);
+                check(path + "." + inner, schema.path(inner), inMetadata, errors);
             }
         }
     }
@@ -102,7 +113,9 @@ public final class SchemaDefaults {
         boolean filled =
                 value instanceof ObjectNode object
                         ? applyToFields(object, copy)
-                        : items != null && items.applyToEach(value, copy);
+                        : items != null
+                                && value instanceof ArrayNode list
+                                && items.applyToItems(list, copy);
         if (!filled) {
             settled.add(value, SchemaDefaults.class, schema);
         }
@@ -146,6 +159,17 @@ public final class SchemaDefaults {
             }
         }
         return replaced;
+    }
+
+    private boolean applyToItems(ArrayNode list, UnaryOperator<JsonNode> copy) {
+        boolean replaced = false;
+        for (int i = 0; i < list.size(); i++) {
+            if (replaces(list.get(i))) {
+                list.set(i, copy.apply(schema.path("default")));
+                replaced = true;
+            }
+        }
+        return applyToEach(list, copy) || replaced;
     }
 
     private boolean applyToEach(JsonNode container, UnaryOperator<JsonNode> copy) {

@@ -3,7 +3,6 @@ package io.leme.gateway.kind.custom;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.registry.ConvertedObjects;
 import io.leme.gateway.registry.VersionConversion;
-import io.leme.gateway.storage.ObjectWatch;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.memory.RequestMemory;
 import io.leme.machinery.meta.GroupVersion;
@@ -85,10 +84,5 @@ record WebhookConversion(ConversionWebhookClient webhook, String served, String 
         return object.path(FIELD).asText("").equals(stored)
                 ? object
                 : webhook.convert(List.of(object), stored).getFirst();
-    }
-
-    @Override
-    public ObjectWatch toServed(ObjectWatch watch) {
-        return new ConvertedWatch(watch, this);
     }
 }

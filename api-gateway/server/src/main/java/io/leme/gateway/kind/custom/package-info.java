@@ -2,7 +2,7 @@
 ///
 /// Custom kinds enter the resource catalog as built-in ones do, with a strategy and a store. A
 /// definition has versions, one of which is the storage version; objects are converted between it
-/// and the served versions.
+/// and the served versions. All reads and writes pass `CustomResourceCodec`.
 ///
 /// A definition whose names are free is served as soon as the watch on definitions has reported it,
 /// in this gateway and in all others, and then marked as established. A terminating definition is

@@ -153,7 +153,7 @@ final class CreateOperation {
         NamespacedName name = NamespacedName.of(ObjectMeta.of(object));
         if (options.dryRun()) {
             refuseExisting(name);
-            return ApiObject.own(object, 0);
+            return resource.store().asIfStored(object, 0);
         }
 
         try {

@@ -30,10 +30,15 @@ final class FieldManagerTimes {
     /// Restores the `managedFields` of the current object if the new one has only other times.
     static void restoreIfSame(ObjectNode object, ObjectNode current) {
         if (current.path(METADATA).has(ENTRIES)
-                && JsonEquality.same(withoutTimes(object), withoutTimes(current))
+                && haveSameContent(object, current)
                 && entriesWithoutTimes(object).equals(entriesWithoutTimes(current))) {
             ObjectMeta.of(object).writable().set(ENTRIES, current.path(METADATA).path(ENTRIES));
         }
+    }
+
+    /// Whether two states differ in `managedFields` at most.
+    static boolean haveSameContent(ObjectNode object, ObjectNode current) {
+        return JsonEquality.same(withoutTimes(object), withoutTimes(current));
     }
 
     /// A copy without `managedFields`, and without the version, which a request may leave out.

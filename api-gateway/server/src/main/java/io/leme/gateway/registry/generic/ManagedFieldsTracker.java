@@ -12,6 +12,7 @@ import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.status.ApiErrors;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Tracks the field managers of the objects that are written in one version of a kind.
@@ -19,11 +20,24 @@ import org.jspecify.annotations.Nullable;
 /// @param schemas the schema of the kind is looked up at each write; without one nothing is tracked
 /// @param kind in the version of the writers, and of the objects that are passed in
 /// @param conversions between each version of the kind and the stored one, by apiVersion
+/// @param withStatus the versions of a custom kind that have a store for their status
 public record ManagedFieldsTracker(
-        KindSchemas schemas, GroupVersionKind kind, Map<String, VersionConversion> conversions)
+        KindSchemas schemas,
+        GroupVersionKind kind,
+        Map<String, VersionConversion> conversions,
+        boolean schemasVary,
+        Set<String> withStatus)
         implements KindVersions {
     public ManagedFieldsTracker {
         conversions = Map.copyOf(conversions);
+    }
+
+    /// For a built-in kind.
+    ManagedFieldsTracker(
+            KindSchemas schemas,
+            GroupVersionKind kind,
+            Map<String, VersionConversion> conversions) {
+        this(schemas, kind, conversions, false, Set.of());
     }
 
     /// For a kind with one version.
@@ -72,6 +86,13 @@ public record ManagedFieldsTracker(
         return from.equals(to)
                 ? object
                 : conversion(to).treeToServed(conversion(from).toStored(object.deepCopy()));
+    }
+
+    /// apiextensions-apiserver knows the ignored fields of other versions only for writes of the
+    /// status.
+    @Override
+    public boolean ignoresFieldsIn(String apiVersion, String subresource) {
+        return !schemasVary || (!subresource.isEmpty() && withStatus.contains(apiVersion));
     }
 
     /// The conversion between a version and the stored one.

@@ -108,8 +108,9 @@ record ResourceContext(
     /// A stored object may lack defaults that were introduced later. Getting them is no change of
     /// an immutable field.
     private List<FieldError> validateReplacement(ObjectNode object, ObjectNode current) {
-        if (strategy.validateReplacement(object, current).isEmpty()) {
-            return List.of();
+        List<FieldError> errors = strategy.validateReplacement(object, current);
+        if (errors.isEmpty() || strategy.isDefaultedOnRead()) {
+            return errors;
         }
         ObjectNode defaulted = current.deepCopy();
         strategy.defaults(defaulted);

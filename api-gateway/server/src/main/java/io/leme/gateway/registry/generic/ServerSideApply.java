@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.ObjectDecoder;
 import io.leme.machinery.codec.ObjectMismatchException;
-import io.leme.machinery.meta.option.FieldValidation;
 import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.status.ApiErrors;
 import java.util.Optional;
@@ -33,13 +32,10 @@ record ServerSideApply(
                                 resource.writer(options, subresource, configuration),
                                 options.force());
         try {
-            return decoder.checkChanged(
-                            merged,
-                            current.<JsonNode>map(ApiObject::tree)
-                                    .orElse(MissingNode.getInstance()),
-                            resource.ownership().kind(),
-                            FieldValidation.IGNORE)
-                    .object();
+            return decoder.checkApplied(
+                    merged,
+                    current.<JsonNode>map(ApiObject::tree).orElse(MissingNode.getInstance()),
+                    resource.ownership().kind());
         } catch (ObjectMismatchException mismatch) {
             throw ApiErrors.badRequest(mismatch.reason());
         }

@@ -165,7 +165,13 @@ final class UpdateOperation {
         }
         restore(object, stored.tree());
         OwnerReferences.deduplicate(object, request.context());
-        resource.strategy().defaults(object);
+        // Kubernetes gives no defaults to an apply that changes nothing. That shows in a custom
+        // object that was stored in another version.
+        if (request.mode() != Mode.APPLY
+                || !resource.strategy().isDefaultedOnRead()
+                || !FieldManagerTimes.haveSameContent(object, stored.tree())) {
+            resource.strategy().defaults(object);
+        }
         ApiObject current = baseline(object, stored);
         if (request.mode() == Mode.REPLACE || request.mode() == Mode.PATCH) {
             resource.track(current.tree(), object, request.options(), request.subresource());
@@ -190,6 +196,7 @@ final class UpdateOperation {
     /// defaults, and getting them must not count as a new generation.
     private ApiObject baseline(ObjectNode object, ApiObject stored) {
         if (!resource.strategy().countsGenerations()
+                || resource.strategy().isDefaultedOnRead()
                 || content(object).equals(content(stored.tree()))) {
             return stored;
         }
@@ -285,8 +292,10 @@ final class UpdateOperation {
     }
 
     /// The fields whose changes the generation counts.
-    private static ObjectNode content(ObjectNode object) {
-        return object.objectNode().<ObjectNode>setAll(object).remove(List.of("metadata", "status"));
+    private ObjectNode content(ObjectNode object) {
+        return object.objectNode()
+                .<ObjectNode>setAll(object)
+                .remove(resource.strategy().fieldsOutsideGeneration());
     }
 
     /// Runs mutating admission, which may change no more than the client. Name and uid are left to
@@ -361,7 +370,7 @@ final class UpdateOperation {
                             current.isPresent()
                                     ? UpdateOutcome.Effect.UPDATED
                                     : UpdateOutcome.Effect.CREATED,
-                            ApiObject.own(object, revision));
+                            resource.store().asIfStored(object, revision));
             case Decision.Delete(ObjectNode last, _) ->
                     new UpdateOutcome(UpdateOutcome.Effect.DELETED, ApiObject.own(last, revision));
             case Decision.Keep keep ->

@@ -14,6 +14,7 @@ import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.ApiStatus;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -111,6 +112,11 @@ final class FeedWatch implements ObjectWatch, KeySpace.Listener {
         if (open != null) {
             open.requestProgress();
         }
+    }
+
+    @Override
+    public void drain(Duration delay) {
+        session.drain(delay);
     }
 
     @Override

@@ -127,7 +127,7 @@ public final class CursorWatch extends TimedWatch {
                 discard();
                 return null;
             }
-            if (awaitsStore || (isResumable() && position >= offered)) {
+            if (awaitsStore || isCaughtUp()) {
                 return null;
             }
             WatchSignal next = state == null ? stepInHistory() : stepInState(state);
@@ -220,6 +220,11 @@ public final class CursorWatch extends TimedWatch {
     @Override
     boolean isResumable() {
         return state == null && !inHand.hasNext();
+    }
+
+    @Override
+    boolean isCaughtUp() {
+        return isResumable() && position >= offered;
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.leme.gateway.storage.watch;
 
-import io.leme.gateway.storage.ContinueToken;
 import io.leme.gateway.storage.ListQuery;
 import io.leme.gateway.storage.ObjectPage;
 import io.leme.gateway.storage.ReadVersion;
@@ -94,16 +93,11 @@ final class InitialState {
                                 .with(selection.onUnreadable()),
                         new ReadVersion.Exact(revision),
                         PAGE_OBJECTS,
-                        taken == null ? "" : tokenAfter(taken));
+                        taken == null ? "" : selection.tokenAfter(taken, revision));
         return () -> {
             ObjectPage read = source.store().list(query);
             return new Page(read.items(), read.continueToken().isEmpty());
         };
-    }
-
-    private String tokenAfter(NamespacedName name) {
-        String pathInScope = selection.namespace().isEmpty() ? name.path() : name.name();
-        return ContinueToken.after(revision, pathInScope).encode();
     }
 
     /// @return the number of the page

@@ -116,7 +116,9 @@ public final class ObjectChange {
         }
         WatchSignal.Changed known = lastSignal;
         if (known == null || known.type() != type) {
-            known = new WatchSignal.Changed(type, after);
+            known =
+                    new WatchSignal.Changed(
+                            type, after, type == ChangeType.MODIFIED ? before : null);
             lastSignal = known;
         }
         return known;

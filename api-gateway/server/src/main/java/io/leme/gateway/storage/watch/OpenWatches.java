@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// The open watches of one cached type, indexed by the namespace and by one field whose value they
@@ -32,8 +33,9 @@ public final class OpenWatches {
     private final ChangeHistory history;
     private final IntConsumer count;
 
-    /// By field. A field stays when its watches have ended; a type has only a few selectable ones.
-    private final Map<String, Map<Key, Set<CursorWatch>>> index = new HashMap<>();
+    private final Map<IndexedField, Map<Key, Set<CursorWatch>>> index = new HashMap<>();
+
+    private record IndexedField(String label, UnaryOperator<ApiObject> reading) {}
 
     private record Key(String namespace, String value) {}
 
@@ -51,8 +53,11 @@ public final class OpenWatches {
         SelectionPredicate selection = query.selection();
         FieldRequirement indexed = indexedField(selection);
         var key = new Key(namespace(selection), indexed.value());
+        index.values().removeIf(Map::isEmpty);
         Map<Key, Set<CursorWatch>> byKey =
-                index.computeIfAbsent(indexed.field(), _ -> new ConcurrentHashMap<>());
+                index.computeIfAbsent(
+                        new IndexedField(indexed.field(), selection.reading()),
+                        _ -> new ConcurrentHashMap<>());
         byKey.compute(
                 key,
                 (_, known) -> {
@@ -108,7 +113,7 @@ public final class OpenWatches {
     private void offer(
             ChangeHistory.Entry entry,
             ObjectChange change,
-            String field,
+            IndexedField field,
             Map<Key, Set<CursorWatch>> byKey) {
         String before = value(change.before(), field);
         String after = value(change.after(), field);
@@ -121,11 +126,13 @@ public final class OpenWatches {
         }
     }
 
-    private @Nullable String value(@Nullable ApiObject state, String field) {
+    private @Nullable String value(@Nullable ApiObject state, IndexedField field) {
         if (state == null) {
             return null;
         }
-        return field.equals(ANY) ? ANY : state.field(field, source.type().fields());
+        return field.label.equals(ANY)
+                ? ANY
+                : field.reading.apply(state).field(field.label, source.type().fields());
     }
 
     private static void visit(

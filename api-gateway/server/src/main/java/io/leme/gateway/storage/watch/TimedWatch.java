@@ -27,7 +27,8 @@ public abstract sealed class TimedWatch implements ObjectWatch permits BufferedW
     final boolean bookmarks;
 
     private final LongSupplier nanoTime;
-    private final long endNanos;
+    private long endNanos;
+    private boolean draining;
     private long bookmarkNanos;
     private boolean lastBookmarkSent;
 
@@ -54,6 +55,11 @@ public abstract sealed class TimedWatch implements ObjectWatch permits BufferedW
     /// Whether the reader has the whole initial state and all events up to [#deliveredRevision].
     abstract boolean isResumable();
 
+    /// Whether the reader has all events so far.
+    boolean isCaughtUp() {
+        return isResumable();
+    }
+
     abstract long deliveredRevision();
 
     /// Lets go of all that is unread.
@@ -67,6 +73,19 @@ public abstract sealed class TimedWatch implements ObjectWatch permits BufferedW
     /// Ends the watch with an error.
     public void fail(ApiStatus status) {
         locked(() -> end(status));
+    }
+
+    @Override
+    public void drain(Duration delay) {
+        locked(() -> {
+            draining = true;
+            endNanos = nanoTime.getAsLong() + delay.toNanos();
+            notifyReader();
+        });
+    }
+
+    private boolean mayEnd() {
+        return draining ? isCaughtUp() : isResumable();
     }
 
     @Override
@@ -120,7 +139,7 @@ public abstract sealed class TimedWatch implements ObjectWatch permits BufferedW
     public long nanosToNext() {
         lock.lock();
         try {
-            return isResumable()
+            return mayEnd()
                     ? Math.min(endNanos, nextBookmarkNanos()) - nanoTime.getAsLong()
                     : RECHECK_EVERY.toNanos();
         } finally {
@@ -177,7 +196,7 @@ public abstract sealed class TimedWatch implements ObjectWatch permits BufferedW
     private @Nullable WatchSignal due() {
         yielded = false;
         long now = nanoTime.getAsLong();
-        if (now - endNanos >= 0 && isResumable()) {
+        if (now - endNanos >= 0 && mayEnd()) {
             end(null);
         }
         WatchSignal next = take();

@@ -27,6 +27,7 @@ import io.leme.machinery.meta.status.ApiException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -81,6 +82,21 @@ class EvictedTextsTest {
             assertThat(texts(cache.list(query))).isNotEmpty().isEqualTo(texts(below.list(query)));
         }
         assertThat(cache.get(STUB, new ReadVersion.Any()).orElseThrow().hasText()).isTrue();
+    }
+
+    @Test
+    void aStubRemembersThatItsTextNeedsNoCompletion() {
+        var looks = new AtomicInteger();
+        ApiObject.Completion nothing = _ -> looks.incrementAndGet() < 0;
+        ListQuery query =
+                ListQuery.mostRecent(
+                        selecting("", "", "spec.nodeName!=n3")
+                                .withReading(each -> each.completed(nothing)));
+
+        for (int list = 0; list < 2; list++) {
+            assertThat(cache.list(query).items()).hasSize(PODS - PODS / 10);
+            assertThat(looks).hasValue(PODS);
+        }
     }
 
     @Test

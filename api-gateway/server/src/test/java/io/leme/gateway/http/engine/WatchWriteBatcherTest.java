@@ -99,6 +99,20 @@ class WatchWriteBatcherTest {
         assertThat(channel.runScheduledPendingTasks()).isEqualTo(-1);
     }
 
+    @Test
+    void theTimerFollowsAnEndThatMovesForward() {
+        var channel = new EmbeddedChannel();
+        var source = new Told();
+        open(source, new WatchWriteBatcher(channel.eventLoop(), 0));
+        channel.runPendingTasks();
+
+        source.nanos = TimeUnit.HOURS.toNanos(1);
+        source.tell();
+        channel.runPendingTasks();
+
+        assertThat(channel.runScheduledPendingTasks()).isBetween(1L, source.nanos);
+    }
+
     private HttpResponseWriter open(Told source) {
         return open(source, shift);
     }
@@ -119,6 +133,7 @@ class WatchWriteBatcherTest {
         private final Queue<Message> messages = new ArrayDeque<>();
         private Runnable ready = () -> {};
         private boolean ended;
+        private long nanos = TimeUnit.DAYS.toNanos(1);
         private volatile boolean closed;
         private CompletableFuture<Void> taken = new CompletableFuture<>();
 
@@ -162,7 +177,7 @@ class WatchWriteBatcherTest {
 
         @Override
         public long nanosToNext() {
-            return TimeUnit.DAYS.toNanos(1);
+            return nanos;
         }
 
         @Override

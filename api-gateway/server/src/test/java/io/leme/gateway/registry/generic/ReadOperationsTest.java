@@ -134,7 +134,7 @@ class ReadOperationsTest extends EngineFixture {
 
     private static String next(ObjectWatch watch) throws InterruptedException {
         return switch (watch.next()) {
-            case WatchSignal.Changed(WatchSignal.ChangeType type, ApiObject object) ->
+            case WatchSignal.Changed(WatchSignal.ChangeType type, ApiObject object, _) ->
                     type + " " + object.meta().name();
             case WatchSignal.Bookmark(long _, boolean end) -> end ? "end of state" : "bookmark";
             case WatchSignal.Failed(var status) -> status.message();

@@ -256,7 +256,7 @@ class CursorWatchModelTest {
                         .as("no more events than in the model")
                         .isLessThan(expected.size());
                 assertThat(
-                                signal instanceof WatchSignal.Changed(var type, var object)
+                                signal instanceof WatchSignal.Changed(var type, var object, _)
                                         ? text(type.name(), object)
                                         : signal.toString())
                         .isEqualTo(expected.get(received++).text);
