@@ -42,12 +42,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Supplier;
 
 /// The whole way of a request, from its line to the store, which is a heap.
 ///
 /// There are two users: `admin` may do everything, `writer` everything but create.
-final class InProcessApi implements AutoCloseable {
+public final class InProcessApi implements AutoCloseable {
     private static final ProtobufSchemas SCHEMAS = ProtobufSchemas.load();
+
+    private static final InstantSource CLOCK =
+            InstantSource.fixed(Instant.parse("2026-11-23T01:02:03Z"));
 
     private final RequestDeadlineFilter deadlines =
             new RequestDeadlineFilter(RequestLimits.STANDARD, System::nanoTime);
@@ -59,27 +63,26 @@ final class InProcessApi implements AutoCloseable {
     }
 
     InProcessApi(Path folder, Features features, AdmissionPlugin... plugins) throws IOException {
+        this(folder, new KindSchemas(SCHEMAS, features), List.of(plugins));
+    }
+
+    private InProcessApi(Path folder, KindSchemas schemas, List<AdmissionPlugin> plugins)
+            throws IOException {
+        this(folder, schemas, builtIn(schemas, plugins));
+    }
+
+    /// Serves the catalogs of the caller.
+    public InProcessApi(Path folder, KindSchemas schemas, Supplier<ResourceCatalog> catalogs)
+            throws IOException {
         Path tokens = Files.writeString(folder.resolve("tokens"), "admin,admin,1\nwriter,w,2\n");
-        KindSchemas schemas = new KindSchemas(SCHEMAS, features);
-        HeapKeySpace keys = new HeapKeySpace();
-        InstantSource clock = InstantSource.fixed(Instant.parse("2026-11-23T01:02:03Z"));
-        ResourceCatalog catalog =
-                BuiltInKinds.catalog(
-                        new ResourceDependencies(
-                                schemas,
-                                new AdmissionChain(List.of(plugins)),
-                                clock,
-                                new Random(7)),
-                        type -> new KeyObjectStore(keys, type, System::nanoTime));
-        new SystemObjectsBootstrap(catalog).run();
         chain =
                 HandlerChain.around(
                         new ResourceHandler(
-                                () -> catalog,
+                                catalogs,
                                 new ObjectDecoder(schemas),
                                 new PatchReader(SCHEMAS),
                                 new ProtobufWriter(SCHEMAS),
-                                clock,
+                                CLOCK,
                                 System::nanoTime),
                         new HandlerChain.Parts(
                                 TokenFileAuthenticator.read(tokens, TokenScope.STANDARD),
@@ -88,11 +91,23 @@ final class InProcessApi implements AutoCloseable {
                                 TestFlows.withSeats(100),
                                 AuditTrail.NONE,
                                 deadlines,
-                                clock),
+                                CLOCK),
                         new RequestMetrics(() -> 0),
                         new ProtobufWriter(SCHEMAS),
-                        features,
+                        schemas.features(),
                         Optional.empty());
+    }
+
+    private static Supplier<ResourceCatalog> builtIn(
+            KindSchemas schemas, List<AdmissionPlugin> plugins) {
+        HeapKeySpace keys = new HeapKeySpace();
+        ResourceCatalog catalog =
+                BuiltInKinds.catalog(
+                        new ResourceDependencies(
+                                schemas, new AdmissionChain(plugins), CLOCK, new Random(7)),
+                        type -> new KeyObjectStore(keys, type, System::nanoTime));
+        new SystemObjectsBootstrap(catalog).run();
+        return () -> catalog;
     }
 
     /// @param target path and query
@@ -102,7 +117,7 @@ final class InProcessApi implements AutoCloseable {
                 method, target, Map.of("content-type", type, "user-agent", "test/1"), body, user);
     }
 
-    Reply send(
+    public Reply send(
             String method, String target, Map<String, String> headers, String body, String user) {
         String[] parts = target.split("\\?", 2);
         return chain.handle(
