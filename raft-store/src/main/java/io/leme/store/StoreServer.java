@@ -202,7 +202,7 @@ public final class StoreServer implements AutoCloseable {
         var _ = membership.start(tasks, events).thenRun(() -> removed.complete(null));
         factory.checkInitialState(services.members());
         membership.compareClocks(tasks, clock);
-        FormatUpgrade upgrade = membership.upgradeFormat(tasks, events.counts(), proposals);
+        FormatUpgrade upgrade = membership.upgradeFormat(tasks, events.counts(), proposals, clock);
         storeMetrics.members(services.members()::isLearner);
         storeMetrics.quota(settings.member().maintenance().quotaBytes(), root);
         storeMetrics.services(services, events.counts());

@@ -135,9 +135,10 @@ public final class Applier
         for (Envelope envelope : envelopes) {
             results.add(executor.run(envelope));
         }
+        StatePosition after = executor.finish();
         counter.writeCounts(rows);
         rows.seal();
-        write(executor.after(), batch);
+        write(after, batch);
         if (executor.changesCluster()) {
             cluster = ClusterRows.of(backend);
         }

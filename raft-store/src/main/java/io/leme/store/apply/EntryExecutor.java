@@ -14,6 +14,7 @@ import io.leme.store.command.Login;
 import io.leme.store.command.MemberChange;
 import io.leme.store.command.MetaChange.BeginTimeline;
 import io.leme.store.command.MetaChange.RaiseFormat;
+import io.leme.store.command.MetaChange.SetTimeBack;
 import io.leme.store.command.PublishMember;
 import io.leme.store.command.Put;
 import io.leme.store.command.Result;
@@ -29,6 +30,7 @@ import io.leme.store.mvcc.cache.LatestVersionCache;
 import io.leme.store.mvcc.range.KeyCounter;
 import io.leme.store.mvcc.revision.RevisionEvents;
 import io.leme.store.mvcc.revision.StatePosition;
+import io.leme.store.mvcc.revision.TimeLimits;
 import io.leme.store.mvcc.txn.KeySpaceWriter;
 import io.leme.store.storage.IndexedBatch;
 import io.leme.store.storage.StateFormat;
@@ -50,6 +52,7 @@ final class EntryExecutor {
     private final KeySpaceWriter keys;
     private final List<Consumer<ApplyObserver>> notifications = new ArrayList<>();
     private boolean changesCluster;
+    private long timeLimitMillis = Long.MAX_VALUE;
 
     /// @param before the position of the state, with the time of this entry
     EntryExecutor(
@@ -114,6 +117,7 @@ final class EntryExecutor {
             case MemberChange change -> change(change);
             case RaiseFormat raise -> raise(raise);
             case BeginTimeline begin -> begin(begin);
+            case SetTimeBack back -> setBack(back);
         };
     }
 
@@ -204,8 +208,21 @@ final class EntryExecutor {
         return new Result.Done(keys.revision());
     }
 
-    StatePosition after() {
-        return keys.position(entry.index(), entry.term());
+    private Result setBack(SetTimeBack back) {
+        if (StateFormat.of(rows) >= StateFormat.TIME_LIMITS && back.millis() > Envelope.NO_TIME) {
+            timeLimitMillis = Math.min(timeLimitMillis, back.millis());
+        }
+        return new Result.Done(keys.revision());
+    }
+
+    /// Writes the last rows of the entry, and returns the position after it.
+    StatePosition finish() {
+        StatePosition after = keys.position(entry.index(), entry.term());
+        if (timeLimitMillis < after.timeMillis()) {
+            after = after.withTime(timeLimitMillis);
+            TimeLimits.add(rows, after);
+        }
+        return after;
     }
 
     List<RevisionEvents> changes() {

@@ -16,6 +16,9 @@ public record Envelope(
         long origin, long sequence, long timeMillis, List<Command> commands, List<Author> authors) {
     public static final long NO_TIME = 0;
 
+    /// Of a member that does not know the cluster's time yet. It leaves that of the state as it is.
+    public static final long UNKNOWN_TIME = 1;
+
     public Envelope {
         commands = List.copyOf(commands);
         authors = List.copyOf(authors);

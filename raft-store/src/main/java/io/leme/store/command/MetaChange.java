@@ -20,4 +20,8 @@ public sealed interface MetaChange extends Command {
     ///
     /// @param previous 0 for a state without a timeline
     record BeginTimeline(long previous, long id) implements MetaChange {}
+
+    /// Ends the effect of a clock that was ahead. After its entry, the state and all revisions with
+    /// a later time have this one. It has no effect before format 4.
+    record SetTimeBack(long millis) implements MetaChange {}
 }

@@ -3,6 +3,7 @@ package io.leme.store.mvcc;
 import io.leme.store.base.Bytes;
 import io.leme.store.mvcc.revision.EventRow;
 import io.leme.store.mvcc.revision.Stamp;
+import io.leme.store.mvcc.revision.TimeLimits;
 import io.leme.store.storage.Cursor;
 import io.leme.store.storage.Reader;
 import io.leme.store.storage.Table;
@@ -18,18 +19,16 @@ import org.jspecify.annotations.Nullable;
 /// skipped. Valid while the view is open.
 public final class Stamps {
     private final Reader rows;
+    private final TimeLimits limits;
     private final long lowest;
     private final long highest;
 
     /// A revision that has events.
-    private record Revision(long number, @Nullable Stamp stamp) {
-        static Revision of(long number, ByteBuffer firstEvent) {
-            return new Revision(number, EventRow.stampOf(number, firstEvent));
-        }
-    }
+    private record Revision(long number, @Nullable Stamp stamp) {}
 
     public Stamps(ReadView view) {
         this.rows = view.rows();
+        this.limits = new TimeLimits(rows);
         this.lowest = Math.max(1, view.compactRevision());
         this.highest = view.revision();
     }
@@ -40,7 +39,12 @@ public final class Stamps {
             return Optional.empty();
         }
         Bytes row = rows.get(Table.REVISIONS, EventRow.firstOf(revision));
-        return Optional.ofNullable(row == null ? null : EventRow.stampOf(revision, row.toBuffer()));
+        return row == null ? Optional.empty() : of(revision, row.toBuffer());
+    }
+
+    /// The stamp in the row of a revision's first event.
+    public Optional<Stamp> of(long revision, ByteBuffer firstEvent) {
+        return Optional.ofNullable(EventRow.stampOf(revision, firstEvent)).map(limits::correct);
     }
 
     /// Empty if no kept revision has a stamp.
@@ -62,6 +66,12 @@ public final class Stamps {
     /// is before that of [#oldest].
     public Optional<Stamp> atTime(long timeMillis) {
         return stampOf(last(stamp -> stamp.timeMillis() <= timeMillis));
+    }
+
+    /// The first revision that is later than a time.
+    public Optional<Stamp> afterTime(long timeMillis) {
+        Revision before = last(stamp -> stamp.timeMillis() <= timeMillis);
+        return stampOf(firstFrom(before == null ? lowest : before.number + 1));
     }
 
     /// The last revision whose [Stamp#historyBytes] are at most `historyBytes`. Empty if [#oldest]
@@ -94,16 +104,20 @@ public final class Stamps {
         Bytes from = EventRow.firstOf(revision);
         Bytes row = rows.get(Table.REVISIONS, from);
         if (row != null) {
-            return Revision.of(revision, row.toBuffer());
+            return revision(revision, row.toBuffer());
         }
         try (Cursor events = rows.cursor(Table.REVISIONS, from, null)) {
             return events.next()
-                    ? Revision.of(EventRow.revisionOf(events.key()), events.value())
+                    ? revision(EventRow.revisionOf(events.key()), events.value())
                     : null;
         }
     }
 
     private static Optional<Stamp> stampOf(@Nullable Revision revision) {
         return Optional.ofNullable(revision == null ? null : revision.stamp);
+    }
+
+    private Revision revision(long number, ByteBuffer firstEvent) {
+        return new Revision(number, of(number, firstEvent).orElse(null));
     }
 }

@@ -21,6 +21,7 @@ import io.leme.store.service.cluster.RaftMembershipReconciler;
 import io.leme.store.service.cluster.RevisionClock;
 import io.leme.store.service.cluster.SelfRemoval;
 import io.leme.store.service.cluster.StatusExchange;
+import io.leme.store.service.cluster.TimeCorrection;
 import io.leme.store.storage.StateFormat;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -95,8 +96,12 @@ public final class MembershipTasks {
     }
 
     public FormatUpgrade upgradeFormat(
-            PeriodicTasks tasks, AppliedCounters applied, Proposer proposer) {
-        var formats = new FormatUpgrade.Formats(maxFormat, applied::hasLargeValues, state::format);
+            PeriodicTasks tasks, AppliedCounters applied, Proposer proposer, RevisionClock clock) {
+        var correction = new TimeCorrection(clock, node.leadership(), state, proposer);
+        tasks.schedule(CHECK, correction::run);
+        var formats =
+                new FormatUpgrade.Formats(
+                        maxFormat, applied::hasLargeValues, correction::isDue, state::format);
         var upgrade =
                 new FormatUpgrade(
                         formats,

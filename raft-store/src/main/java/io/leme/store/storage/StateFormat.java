@@ -19,8 +19,11 @@ public final class StateFormat {
     /// Revisions have a time and an author, which log entries carry.
     public static final int STAMPS = 3;
 
+    /// The time of the state can be set back. A state gets this format only when it needs that.
+    public static final int TIME_LIMITS = 4;
+
     /// The highest format that this release knows.
-    public static final int LATEST = STAMPS;
+    public static final int LATEST = TIME_LIMITS;
 
     private static final Bytes KEY = Bytes.utf8("format");
 

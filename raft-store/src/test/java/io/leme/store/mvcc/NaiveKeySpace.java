@@ -13,6 +13,7 @@ import io.leme.store.command.Login;
 import io.leme.store.command.MemberChange;
 import io.leme.store.command.MetaChange.BeginTimeline;
 import io.leme.store.command.MetaChange.RaiseFormat;
+import io.leme.store.command.MetaChange.SetTimeBack;
 import io.leme.store.command.PublishMember;
 import io.leme.store.command.Put;
 import io.leme.store.command.Range;
@@ -81,6 +82,7 @@ final class NaiveKeySpace {
                     case Login login -> throw new UnsupportedOperationException();
                     case RaiseFormat raise -> new Result.Done(revision());
                     case BeginTimeline begin -> new Result.Done(revision());
+                    case SetTimeBack back -> new Result.Done(revision());
                     case MemberChange change -> throw new UnsupportedOperationException();
                 };
         if (!changes.isEmpty()) {

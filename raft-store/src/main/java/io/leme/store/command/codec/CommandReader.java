@@ -16,6 +16,7 @@ import io.leme.store.command.Login;
 import io.leme.store.command.MemberChange;
 import io.leme.store.command.MetaChange.BeginTimeline;
 import io.leme.store.command.MetaChange.RaiseFormat;
+import io.leme.store.command.MetaChange.SetTimeBack;
 import io.leme.store.command.Permission;
 import io.leme.store.command.PublishMember;
 import io.leme.store.command.Put;
@@ -77,6 +78,7 @@ final class CommandReader {
             case Tags.PROMOTE_MEMBER -> new MemberChange.Promote(input.fixed64());
             case Tags.RAISE_FORMAT -> new RaiseFormat(input.varint(), list(input::fixed64));
             case Tags.BEGIN_TIMELINE -> new BeginTimeline(input.fixed64(), input.fixed64());
+            case Tags.SET_TIME_BACK -> new SetTimeBack(input.fixed64());
             default -> auth(tag);
         };
     }

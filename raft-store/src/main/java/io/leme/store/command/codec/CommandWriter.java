@@ -16,6 +16,7 @@ import io.leme.store.command.Login;
 import io.leme.store.command.MemberChange;
 import io.leme.store.command.MetaChange.BeginTimeline;
 import io.leme.store.command.MetaChange.RaiseFormat;
+import io.leme.store.command.MetaChange.SetTimeBack;
 import io.leme.store.command.Permission;
 import io.leme.store.command.PublishMember;
 import io.leme.store.command.Put;
@@ -109,7 +110,13 @@ final class CommandWriter {
             case MemberChange change -> member(change);
             case RaiseFormat raise -> format(raise);
             case BeginTimeline begin -> timeline(begin);
+            case SetTimeBack back -> time(back);
         }
+    }
+
+    private void time(SetTimeBack back) {
+        output.octet(Tags.SET_TIME_BACK);
+        output.fixed64(back.millis());
     }
 
     private void timeline(BeginTimeline begin) {

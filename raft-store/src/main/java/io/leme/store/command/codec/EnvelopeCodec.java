@@ -10,6 +10,7 @@ import io.leme.store.command.Envelope;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 
 /// Encodes and decodes the [Envelope]s of a Raft log entry, which are stored one after the other.
 ///
@@ -58,6 +59,20 @@ public final class EnvelopeCodec {
             envelopes.add(envelope(input));
         } while (input.hasMore());
         return envelopes;
+    }
+
+    /// What the clock showed for the first envelope of a log entry, which may be empty. Decodes no
+    /// command.
+    public static OptionalLong firstMillis(ByteBuffer entry) {
+        var input = new ByteInput(entry.duplicate());
+        if (!input.hasMore() || input.octet() != WITH_TIME) {
+            return OptionalLong.empty();
+        }
+        // The origin and the sequence.
+        input.fixed64();
+        input.fixed64();
+        long millis = input.varint();
+        return millis > Envelope.UNKNOWN_TIME ? OptionalLong.of(millis) : OptionalLong.empty();
     }
 
     private static Envelope envelope(ByteInput input) {

@@ -174,7 +174,7 @@ public final class ChangeScan {
 
     private Optional<Stamp> stamp(StoredVersion version, ByteBuffer row) {
         if (version.sub() == 0) {
-            return Optional.ofNullable(EventRow.stampOf(version.mod(), row));
+            return stamps.of(version.mod(), row);
         }
         boolean known =
                 !changes.isEmpty() && changes.getLast().event().kv().modRevision() == version.mod();

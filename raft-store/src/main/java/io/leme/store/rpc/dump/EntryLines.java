@@ -99,7 +99,9 @@ public final class EntryLines {
         Map<String, String> fields = new LinkedHashMap<>();
         if (envelope.timeMillis() != Envelope.NO_TIME) {
             Author author = envelope.authors().get(command);
-            fields.put("time", TIME.format(Instant.ofEpochMilli(envelope.timeMillis())));
+            if (envelope.timeMillis() != Envelope.UNKNOWN_TIME) {
+                fields.put("time", TIME.format(Instant.ofEpochMilli(envelope.timeMillis())));
+            }
             fields.put("store_user", author.storeUser());
             fields.put("user", author.user());
             fields.put("impersonator", author.impersonator());

@@ -13,6 +13,7 @@ import io.leme.store.command.Login;
 import io.leme.store.command.MemberChange;
 import io.leme.store.command.MetaChange.BeginTimeline;
 import io.leme.store.command.MetaChange.RaiseFormat;
+import io.leme.store.command.MetaChange.SetTimeBack;
 import io.leme.store.command.PublishMember;
 import io.leme.store.command.Put;
 import io.leme.store.command.RevokeLease;
@@ -57,6 +58,11 @@ final class LoggedRequests {
             case PublishMember member -> new Etcd("member_publish", published(member));
             case RaiseFormat raise -> format(raise);
             case BeginTimeline begin -> timeline(begin);
+            case SetTimeBack(long millis) ->
+                    new Own(
+                            "time_set_back",
+                            "millis: " + millis,
+                            "{\"millis\":\"%d\"}".formatted(millis));
         };
     }
 

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /// Compares the [RevisionClock] with the clocks of the voters: at the start, after a jump, and
 /// every ten seconds. The cluster's time is the latest one that the clocks of a majority have
-/// reached. So a minority cannot move it forward, which could not be undone.
+/// reached. So a minority cannot move it forward.
 ///
 /// [#run] has to be called once a second, and when a leader is elected, by one thread.
 public final class ClockComparison {
@@ -31,7 +31,7 @@ public final class ClockComparison {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     /// A state whose time is further in the future is reported.
-    private static final long MAX_LAG_MILLIS = 10_000;
+    static final long MAX_LAG_MILLIS = 10_000;
 
     private final RevisionClock clock;
     private final Leadership leadership;
@@ -102,7 +102,7 @@ public final class ClockComparison {
         if (lags && !reportedLag) {
             LOG.warn(
                     "the state has the time {}, which is in the future;"
-                            + " new revisions get that time until the clock has reached it",
+                            + " new revisions get that time until it is reached or set back",
                     Instant.ofEpochMilli(stateMillis));
         }
         reportedLag = lags;

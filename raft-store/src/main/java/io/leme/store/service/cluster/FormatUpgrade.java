@@ -42,8 +42,13 @@ public final class FormatUpgrade {
 
     /// @param allowed the highest format that this member agrees to
     /// @param hasLargeValues whether this member has applied a put that would gain from format 2
+    /// @param isTimeAhead whether the time of the state has to be set back
     /// @param inUse the format of the state
-    public record Formats(int allowed, BooleanSupplier hasLargeValues, LongSupplier inUse) {}
+    public record Formats(
+            int allowed,
+            BooleanSupplier hasLargeValues,
+            BooleanSupplier isTimeAhead,
+            LongSupplier inUse) {}
 
     /// @param members the ids of all members, with learners and this one
     /// @param proposer proposes for the member itself, not for a client
@@ -104,8 +109,11 @@ public final class FormatUpgrade {
     }
 
     /// Format 2 alone waits for a large value, so that a cluster without any can go back to a
-    /// release of format 1.
+    /// release of format 1. Format 4 waits for a wrong clock, for the same reason.
     private long useful(long agreed) {
+        if (agreed == StateFormat.TIME_LIMITS && !formats.isTimeAhead.getAsBoolean()) {
+            return StateFormat.STAMPS;
+        }
         boolean idle =
                 agreed == StateFormat.SEPARATE_VALUES && !formats.hasLargeValues.getAsBoolean();
         return idle ? StateFormat.FIRST : agreed;

@@ -9,9 +9,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// The time that this member writes into its envelopes. The time of a state never goes back, so one
-/// envelope from a clock that is years ahead would stop it for years. Therefore a member that is
-/// not alone uses its clock only as far as a [ClockComparison] has confirmed it:
+/// The time that this member writes into its envelopes. The time of a state goes back only by a
+/// [TimeCorrection], so one envelope from a clock that is ahead would stop it. A member that is not
+/// alone uses its clock only as far as a [ClockComparison] has confirmed it:
 ///
 /// - before the first comparison it leaves the time of the state as it is;
 /// - if its clock differs from those of the others, it adds the difference;
@@ -57,8 +57,11 @@ public final class RevisionClock {
     /// [Envelope#NO_TIME] until the state has a format with stamps, which shows that all members
     /// can read an envelope with a time.
     public long envelopeMillis() {
-        return format.getAsLong() < StateFormat.STAMPS
-                ? Envelope.NO_TIME
+        if (format.getAsLong() < StateFormat.STAMPS) {
+            return Envelope.NO_TIME;
+        }
+        return confirmed == null
+                ? Math.min(stateMillis(), Envelope.UNKNOWN_TIME)
                 : Math.max(Envelope.NO_TIME, millis());
     }
 

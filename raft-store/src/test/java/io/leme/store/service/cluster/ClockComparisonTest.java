@@ -48,7 +48,10 @@ final class ClockComparisonTest {
 
     @Test
     void aClockThatNobodyHasConfirmedLeavesTheTimeOfTheState() {
-        assertThat(new Member(1, YEAR).compared()).isEqualTo(STATE_MILLIS);
+        var envelope = new Envelope(1, 1, new Member(1, YEAR).compared(), List.of(), List.of());
+
+        assertThat(envelope.timeMillis()).isEqualTo(Envelope.UNKNOWN_TIME);
+        assertThat(Envelope.timeOfEntry(List.of(envelope), STATE_MILLIS)).isEqualTo(STATE_MILLIS);
     }
 
     @Test

@@ -23,6 +23,7 @@ final class FormatUpgradeTest {
     private final CompletableFuture<Result> outcome = new CompletableFuture<>();
     private List<Long> members = MEMBERS;
     private boolean hasLargeValues;
+    private boolean isTimeAhead;
     private long inUse = 1;
     private final FormatUpgrade leader = member(1, 3);
     private final FormatUpgrade follower = member(2, 3);
@@ -69,6 +70,24 @@ final class FormatUpgradeTest {
     }
 
     @Test
+    void formatFourWaitsForATimeThatIsAheadAndForEveryMember() {
+        inUse = 3;
+        FormatUpgrade upgraded = member(1, 4);
+        var _ = member(2, 4);
+        var _ = member(3, 4);
+        upgraded.run();
+        isTimeAhead = true;
+        var _ = member(3, 3);
+        upgraded.run();
+        assertThat(proposed).isEmpty();
+
+        var _ = member(3, 4);
+        upgraded.run();
+
+        assertThat(proposed).containsExactly(new RaiseFormat(4, MEMBERS));
+    }
+
+    @Test
     void nothingIsProposedAgainstTheLeadersOwnLimit() {
         var _ = member(3, 3);
         hasLargeValues = true;
@@ -99,7 +118,8 @@ final class FormatUpgradeTest {
 
     private FormatUpgrade member(long id, int allowed) {
         return new FormatUpgrade(
-                new FormatUpgrade.Formats(allowed, () -> hasLargeValues, () -> inUse),
+                new FormatUpgrade.Formats(
+                        allowed, () -> hasLargeValues, () -> isTimeAhead, () -> inUse),
                 new AppointedLeadership(id, 1),
                 () -> members,
                 calls.of(id),
