@@ -77,21 +77,20 @@ final class ChangeLogCommand extends ApiCommand {
 
     @Override
     void run(Terminal terminal, ClusterConnection api) {
+        var history = new HistoryClient(api, terminal);
         if (limit != null && limit < 0) {
             throw usageError("--limit must not be negative");
         }
         Optional<String> start =
-                Optional.ofNullable(since)
-                        .map(each -> TypedMoment.name("--since", each, terminal.clock()));
+                Optional.ofNullable(since).map(each -> TypedMoment.name("--since", each, history));
         Optional<ObjectTarget> target = targets.atMostOne(api);
         ChangeSelection query = ChangeSelection.of(targets.fields(target, api));
         if (start.isPresent()) {
             query = query.with("since", start.get());
         }
         if (until != null) {
-            query = query.with("until", TypedMoment.name("--until", until, terminal.clock()));
+            query = query.with("until", TypedMoment.name("--until", until, history));
         }
-        var history = new HistoryClient(api, terminal);
         boolean found =
                 format == Format.JSON
                         ? printJson(query, history, terminal)

@@ -61,16 +61,17 @@ final class DiffCommand extends ApiCommand {
 
     @Override
     void run(Terminal terminal, ClusterConnection api) {
+        var history = new HistoryClient(api, terminal);
         if (from == null && !to.equals("now")) {
             throw usageError("--to needs --from");
         }
         ObjectNode request = JsonNodeFactory.instance.objectNode();
         request.put("apiVersion", HistoryClient.API_VERSION).put("kind", "Comparison");
         ObjectNode spec = request.putObject("spec");
-        spec.put("from", TypedMoment.name("--from", from == null ? "10m" : from, terminal.clock()));
-        spec.put("to", TypedMoment.name("--to", to, terminal.clock()));
+        spec.put("from", TypedMoment.name("--from", from == null ? "10m" : from, history));
+        spec.put("to", TypedMoment.name("--to", to, history));
         targets.fields(targets.atMostOne(api), api).forEach(spec::put);
-        ObjectNode comparison = compare(request, new HistoryClient(api, terminal), terminal);
+        ObjectNode comparison = compare(request, history, terminal);
         JsonNode status = comparison.path("status");
         if (format == Format.JSON) {
             Documents.json(comparison, terminal.out());

@@ -80,7 +80,8 @@ final class GetCommand extends ApiCommand {
 
     @Override
     void run(Terminal terminal, ClusterConnection api) {
-        String moment = TypedMoment.name("--at", at, terminal.clock());
+        var history = new HistoryClient(api, terminal);
+        String moment = TypedMoment.name("--at", at, history);
         List<ObjectTarget> targets = selection.all(api);
         if (targets.isEmpty()) {
             throw usageError("name a type, such as pods");
@@ -88,7 +89,6 @@ final class GetCommand extends ApiCommand {
         if (!targets.getFirst().name().isEmpty() && !(labels + fields).isEmpty()) {
             throw usageError("a selector can't be combined with a name");
         }
-        var history = new HistoryClient(api, terminal);
         String fixed = history.fixed(moment);
         Pages pages =
                 (target, accept, reader) ->

@@ -1,6 +1,7 @@
 package io.leme.launcher.terminal;
 
 import io.leme.common.time.HumanTime;
+import io.leme.launcher.terminal.api.HistoryClient;
 import io.leme.launcher.terminal.api.TerminalFailure;
 import java.time.Clock;
 import java.time.Duration;
@@ -22,7 +23,7 @@ final class TypedMoment {
 
     /// @param flag for errors
     /// @throws TerminalFailure if the text is no moment, or one in the future
-    static String name(String flag, String typed, Clock clock) {
+    static String name(String flag, String typed, HistoryClient history) {
         if (typed.equals("now") || typed.equals("oldest")) {
             return typed;
         }
@@ -33,6 +34,7 @@ final class TypedMoment {
         if (typed.matches("\\d+(\\.\\d+)?")) {
             return typed.replaceAll("\\..*", "");
         }
+        Clock clock = history.clock();
         try {
             Instant now = clock.instant();
             Instant time = HumanTime.parse(typed, now, clock.getZone());

@@ -179,11 +179,7 @@ final class UndoCommand extends ApiCommand {
         return to == null
                 ? UndoSubject.lastChange(object, history)
                 : UndoSubject.since(
-                        TypedMoment.name("--to", to, terminal.clock()),
-                        object,
-                        history,
-                        api,
-                        terminal);
+                        TypedMoment.name("--to", to, history), object, history, api, terminal);
     }
 
     /// What the user agrees to. While only the object's version moves, there is no second question.

@@ -11,6 +11,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -340,6 +341,12 @@ class HistoryCommandsTest {
                 .contains("User \"alice\" cannot list", "You need a ClusterRole");
         assertThat(terminal.with("KUBECONFIG", first + ":leme-data/kubeconfig").failure("log"))
                 .contains("User \"system:serviceaccount:default:robot\" cannot list");
+    }
+
+    @Test
+    void timesCountFromTheClockOfTheServer() {
+        assertThat(terminal.withClockError(Duration.ofDays(30)).failure("get cm --at 1d"))
+                .contains("The history begins at");
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import java.util.function.Supplier;
 /// Runs commands in this process, with a home and a working directory of their own.
 public final class TestTerminal {
     private final Path folder;
+    private Clock clock = Clock.systemUTC();
     private final Map<String, String> environment = new HashMap<>();
     private Optional<BufferedReader> keyboard = Optional.empty();
 
@@ -33,6 +35,11 @@ public final class TestTerminal {
 
     public TestTerminal with(String variable, Object value) {
         environment.put(variable, value.toString());
+        return this;
+    }
+
+    TestTerminal withClockError(Duration error) {
+        clock = Clock.offset(Clock.systemUTC(), error);
         return this;
     }
 
@@ -65,7 +72,7 @@ public final class TestTerminal {
                         keyboard,
                         environment,
                         folder,
-                        Clock.systemUTC());
+                        clock);
         int code = TerminalCommands.run("leme", List.of(line.split(" ")), terminal);
         return new Printed(code, "", err.toString(StandardCharsets.UTF_8));
     }

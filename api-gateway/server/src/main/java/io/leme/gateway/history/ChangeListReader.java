@@ -47,7 +47,7 @@ final class ChangeListReader {
     /// @param limit 0 for the default
     ChangeListReader(HistorySources sources, ChangeSelector selector, long limit, Caller caller) {
         this.sources = sources;
-        this.store = new StoreHistory(sources.client());
+        this.store = new StoreHistory(sources);
         this.selector = selector;
         this.caller = caller;
         this.keys = new VisibleKeys(sources, selector.objects(), caller);

@@ -54,7 +54,7 @@ final class ChangeResource implements Resource {
 
     ChangeResource(HistorySources sources) {
         this.sources = sources;
-        this.store = new StoreHistory(sources.client());
+        this.store = new StoreHistory(sources);
     }
 
     @Override

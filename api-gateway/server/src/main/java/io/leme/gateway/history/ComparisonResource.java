@@ -47,7 +47,7 @@ final class ComparisonResource implements Resource {
         if (!errors.isEmpty()) {
             throw ApiErrors.invalid(definition.kind().groupKind(), "", errors);
         }
-        var store = new StoreHistory(sources.client());
+        var store = new StoreHistory(sources);
         Moment first = MomentName.parse(from).resolve(store);
         Moment second = MomentName.parse(to.isEmpty() ? MomentName.NOW : to).resolve(store);
         ObjectNode status = object.putObject("status");

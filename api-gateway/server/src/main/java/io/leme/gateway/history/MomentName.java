@@ -9,6 +9,7 @@ import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.GoText;
 import io.leme.machinery.meta.status.StatusReason;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 record MomentName(String text, Locator locator) {
     static final String NOW = "now";
     private static final String OLDEST = "oldest";
+    private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
     private static final Pattern REVISION = Pattern.compile("[1-9][0-9]{0,17}");
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSX", Locale.ROOT)
@@ -73,7 +75,26 @@ record MomentName(String text, Locator locator) {
                                     + " to %d")
                             .formatted(location.oldest().revision(), location.newest().revision()));
         }
+        Moment found = location.found();
+        if (time().isPresent()
+                && found != null
+                && found.revision() < location.newest().revision()) {
+            requirePast(
+                    store.locate(Locator.revision(found.revision() + 1)).found(),
+                    store.clock().instant());
+        }
         return text.equals(OLDEST) ? with(location.oldest(), location) : location;
+    }
+
+    /// A revision with a time in the future may have been written before this moment.
+    void requirePast(@Nullable Moment next, Instant now) {
+        Instant written = next == null ? null : next.time();
+        if (next != null && written != null && written.isAfter(now.plus(CLOCK_SKEW))) {
+            throw ApiErrors.badRequest(
+                    ("%s can't be found, because a clock is or was wrong:"
+                                    + " revision %s is in the future. Name a revision")
+                            .formatted(text, describe(next)));
+        }
     }
 
     private static Location with(@Nullable Moment found, Location bounds) {

@@ -7,6 +7,7 @@ import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.TableColumn;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.NamespacedName;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /// The resource `moments`. [PastObjects] serves its subresource.
@@ -33,7 +34,7 @@ final class MomentResource implements Resource {
                     .build();
 
     MomentResource(HistorySources sources) {
-        this.store = new StoreHistory(sources.client());
+        this.store = new StoreHistory(sources);
     }
 
     @Override
@@ -50,6 +51,7 @@ final class MomentResource implements Resource {
         MomentName.write(location.oldest(), json.putObject("oldest"));
         Optional.ofNullable(location.oldestStamped())
                 .ifPresent(first -> MomentName.write(first, json.putObject("oldestWithTime")));
+        json.put("serverTime", store.clock().instant().truncatedTo(ChronoUnit.MILLIS).toString());
         return ApiObject.own(json, 0);
     }
 }

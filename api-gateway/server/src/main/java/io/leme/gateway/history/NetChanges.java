@@ -61,7 +61,7 @@ final class NetChanges {
 
     NetChanges(HistorySources sources, ObjectSelection selection, long from, long to) {
         this.sources = sources;
-        this.store = new StoreHistory(sources.client());
+        this.store = new StoreHistory(sources);
         this.keys = new VisibleKeys(sources, selection, caller);
         this.from = from;
         this.to = to;

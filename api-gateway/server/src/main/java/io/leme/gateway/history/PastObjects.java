@@ -54,7 +54,7 @@ record PastObjects(HistorySources sources, InstantSource clock, Handler routes) 
             throw caller.refusal(action);
         }
         Resource resource = storedResource(read);
-        Moment moment = name.resolve(new StoreHistory(sources.client()));
+        Moment moment = name.resolve(new StoreHistory(sources));
         if (moment.revision() < new ReadRights(caller, sources).of(action)) {
             throw AuthorizationFilter.forbidden(
                     caller.user().name(),

@@ -82,7 +82,7 @@ final class ReadRights {
     /// The revisions of another store can't be compared with those of the history.
     private long creation(String namespace) {
         return sources.inMainStore().test(NAMESPACES)
-                ? new StoreHistory(sources.client())
+                ? new StoreHistory(sources)
                         .creationOf(sources.root() + "/namespaces/" + namespace)
                         .orElse(NEVER)
                 : NEVER;

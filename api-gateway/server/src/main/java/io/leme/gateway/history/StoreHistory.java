@@ -19,14 +19,19 @@ import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.ApiStatus;
 import io.leme.machinery.meta.status.StatusDetails;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /// The calls of the store that the history needs. Failures are [ApiException]s for the client.
-record StoreHistory(LemeClient client) {
+record StoreHistory(LemeClient client, InstantSource clock) {
     private static final int NOT_IMPLEMENTED = 501;
     private static final RangeOptions KEYS =
             RangeOptions.standard().withProjection(Projection.KEYS_ONLY);
+
+    StoreHistory(HistorySources sources) {
+        this(sources.client(), sources.wallClock());
+    }
 
     /// Revision 1, the empty store, has no stamp. It gets the time of the first write, so that the
     /// history of a new cluster has a time from its start.

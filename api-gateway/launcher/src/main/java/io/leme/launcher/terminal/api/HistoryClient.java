@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.common.time.HumanTime;
 import io.leme.launcher.terminal.text.Terminal;
 import java.net.HttpURLConnection;
+import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -13,6 +15,8 @@ import java.util.function.Supplier;
 public final class HistoryClient {
     public static final String API_VERSION = "history.leme.io/v1alpha1";
     public static final ApiPath GROUP = new ApiPath("/apis/" + API_VERSION);
+
+    private static final Duration CLOCK_SKEW = Duration.ofSeconds(10);
 
     private final ClusterConnection api;
     private final Terminal terminal;
@@ -44,6 +48,16 @@ public final class HistoryClient {
         } catch (RefusedRequest _) {
             return Optional.empty();
         }
+    }
+
+    /// The local clock, or the server's if they differ, because the history has the server's times.
+    public Clock clock() {
+        Clock local = terminal.clock();
+        return oldest().map(moment -> moment.path("serverTime").textValue())
+                .map(time -> Duration.between(local.instant(), Instant.parse(time)))
+                .filter(offset -> offset.abs().compareTo(CLOCK_SKEW) > 0)
+                .map(offset -> Clock.offset(local, offset))
+                .orElse(local);
     }
 
     /// Such as "The history begins at 2026-12-26T09:30:11.004Z (revision 1)."

@@ -8,8 +8,10 @@ import io.leme.client.history.Locator;
 import io.leme.client.history.Moment;
 import io.leme.client.maintenance.MemberStatus;
 import io.leme.gateway.config.HistoryRetention;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -17,6 +19,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Decides how far a store with a retention is compacted, and logs why its history is shorter than
 /// the retention, once for each cause.
@@ -30,9 +33,15 @@ final class RetainedHistory {
     /// From this part of its quota on, a store loses half of its history in each round.
     private static final double NEARLY_FULL = 0.75;
 
+    /// The retention is searched for pauses in so many steps at most.
+    private static final int STEPS = 64;
+
+    private static final Duration MIN_STEP = Duration.ofMinutes(1);
+
     private final History store;
     private final Supplier<List<MemberStatus.Size>> members;
     private final HistoryRetention retention;
+    private final Duration interval;
     private final InstantSource clock;
     private final Consumer<String> log;
     private final Set<String> logged = new HashSet<>();
@@ -40,16 +49,19 @@ final class RetainedHistory {
     /// The oldest revision of the store in the last round.
     private long knownOldest = Long.MAX_VALUE;
 
+    /// @param interval within which a running gateway writes to the store at least once
     RetainedHistory(
             History store,
             Supplier<List<MemberStatus.Size>> members,
             HistoryRetention retention,
+            Duration interval,
             InstantSource clock,
             Consumer<String> log) {
         this.log = log;
         this.store = store;
         this.members = members;
         this.retention = retention;
+        this.interval = interval;
         this.clock = clock;
     }
 
@@ -81,7 +93,10 @@ final class RetainedHistory {
         }
         // While the history fits, the revisions from before the first stamp stay too.
         long bySize = held <= allowed ? 0 : revisionOf(Locator.historyBytes(allowed));
-        long released = Math.max(byTime(), bySize);
+        long released =
+                Math.max(
+                        retention.time().map(time -> byTime(time, bounds.newest())).orElse(0L),
+                        bySize);
         long revision = Math.min(window, released);
         knownOldest = Math.max(oldest, revision);
         return revision > oldest ? OptionalLong.of(revision) : OptionalLong.empty();
@@ -93,11 +108,35 @@ final class RetainedHistory {
     }
 
     /// The state at the start of the retention is kept; 0 if the history is younger.
-    private long byTime() {
-        return retention
-                .time()
-                .map(time -> revisionOf(Locator.time(clock.instant().minus(time))))
-                .orElse(0L);
+    ///
+    /// Goes back through the times of the revisions, and does not count a long pause between two of
+    /// them. That is what a clock that jumps leaves behind, whether it is the store's or this one.
+    private long byTime(Duration kept, Moment newest) {
+        Duration step = Collections.max(List.of(kept.dividedBy(STEPS), interval, MIN_STEP));
+        Instant time = clock.instant();
+        Duration left = kept;
+        while (true) {
+            Instant earlier = time.minus(Collections.min(List.of(step, left)));
+            Moment found = store.locate(Locator.time(earlier)).found();
+            if (found == null) {
+                return 0;
+            }
+            Instant written = Objects.requireNonNull(found.time());
+            Instant next =
+                    found.revision() < newest.revision() ? timeOf(found.revision() + 1) : null;
+            Instant replaced = next == null || next.isAfter(time) ? time : next;
+            boolean isPause = written.plus(step).isBefore(replaced);
+            left = left.minus(Duration.between(isPause ? replaced : earlier, time));
+            time = isPause ? written : earlier;
+            if (!left.isPositive()) {
+                return found.revision();
+            }
+        }
+    }
+
+    private @Nullable Instant timeOf(long revision) {
+        Moment found = store.locate(Locator.revision(revision)).found();
+        return found == null ? null : found.time();
     }
 
     /// Whether a revision is in the younger half of the retention. A gateway with the same flag

@@ -56,7 +56,12 @@ public final class RetainingCompactor {
             InstantSource clock) {
         var history =
                 new RetainedHistory(
-                        client.history(), () -> space(client), retention, clock, LOG::warn);
+                        client.history(),
+                        () -> space(client),
+                        retention,
+                        interval,
+                        clock,
+                        LOG::warn);
         Duration pause = Duration.ofMillis(Math.max(1, interval.toMillis() / ROUNDS_PER_INTERVAL));
         return PeriodicTask.start(
                 "compaction",

@@ -10,6 +10,7 @@ Moment:
       description: The first moment of the history.
       properties: &when {revision: *revision, time: *time}
     oldestWithTime: {type: object, description: The first moment that has a time., properties: *when}
+    serverTime: {type: string, format: date-time, description: What the clock of the gateway shows.}
 
 Change:
   type: object

@@ -109,7 +109,12 @@ class CompactorTest {
         var retention = new HistoryRetention(Optional.of(Duration.ofDays(1)), OptionalLong.empty());
         var history =
                 new RetainedHistory(
-                        client.history(), List::of, retention, InstantSource.system(), log::add);
+                        client.history(),
+                        List::of,
+                        retention,
+                        Duration.ZERO,
+                        InstantSource.system(),
+                        log::add);
         var retaining = new RetainingCompactor(kv, new ReadWindow(), history, () -> {});
         var othersWindow = new ReadWindow();
         var other = new Compactor(kv, othersWindow, () -> {});

@@ -30,6 +30,21 @@ class RetainedHistoryTest {
     private long oldest = 1;
     private long firstStamped = 1;
 
+    /// The error of the gateway's clock, and of the store's after revision `lastRight`.
+    private long aheadSeconds;
+
+    private long lastRight = NEWEST;
+
+    @Test
+    void aClockThatIsAheadShortensNoHistory() {
+        aheadSeconds = Duration.ofDays(30).toSeconds();
+        assertThat(history(300, 0).compactionUpTo(WINDOW)).hasValue(700);
+
+        lastRight = 910;
+        assertThat(history(300, 0).compactionUpTo(WINDOW)).hasValue(699);
+        assertThat(history(5000, 0).compactionUpTo(WINDOW)).isEmpty();
+    }
+
     @Test
     void theTighterLimitWins() {
         assertThat(history(300, 0).compactionUpTo(WINDOW)).hasValue(700);
@@ -104,7 +119,8 @@ class RetainedHistoryTest {
                 new SteadyHistory(),
                 () -> members,
                 retention,
-                InstantSource.fixed(Instant.ofEpochSecond(NEWEST)),
+                Duration.ZERO,
+                InstantSource.fixed(Instant.ofEpochSecond(NEWEST + aheadSeconds)),
                 log::add);
     }
 
@@ -115,7 +131,10 @@ class RetainedHistoryTest {
             long found =
                     switch (locator.kind()) {
                         case NEWEST -> NEWEST;
-                        case TIME -> locator.value() / 1000;
+                        case TIME ->
+                                Math.max(
+                                        Math.min(lastRight, locator.value() / 1000),
+                                        locator.value() / 1000 - aheadSeconds);
                         case REVISION -> locator.value();
                         case HISTORY_BYTES -> Math.max(first, NEWEST - locator.value() / 1000);
                     };
@@ -130,7 +149,11 @@ class RetainedHistoryTest {
         private Moment at(long revision) {
             return revision < firstStamped
                     ? new Moment(revision, null, 0)
-                    : new Moment(revision, Instant.ofEpochSecond(revision), revision * 1000);
+                    : new Moment(
+                            revision,
+                            Instant.ofEpochSecond(
+                                    revision + (revision > lastRight ? aheadSeconds : 0)),
+                            revision * 1000);
         }
 
         @Override
