@@ -63,6 +63,19 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} keeps failing to read, write or delete pieces of the archive"
+      - alert: LemeArchiveNotRestorable
+        expr: leme_archive_restorable{job="leme-store"} == 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} does not find the pieces that the last moment of the archive needs"
+      - alert: LemeArchiveClockJump
+        expr: >-
+          increase(leme_archive_clock_jumps_total{job="leme-store"}[1h]) > 0
+          or (leme_archive_clock_jumps_total{job="leme-store"} > 0 and time() - process_start_time_seconds{job="leme-store"} < 3600)
+        labels: {severity: warning}
+        annotations:
+          summary: "The cluster's clock has jumped: some moments can be restored only by their revisions"
       # A gap is often counted right after a start, before the first scrape, which increase() misses.
       - alert: LemeArchiveGap
         expr: >-
@@ -70,7 +83,7 @@ groups:
           or (leme_archive_gaps_total{job="leme-store"} > 0 and time() - process_start_time_seconds{job="leme-store"} < 3600)
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} could not continue the archive from its end: some moments cannot be restored"
+          summary: "{{ $labels.instance }} could not continue the archive from its end, or misses pieces: some moments cannot be restored"
   - name: leme-gateway
     rules:
       - alert: LemeGatewayDown

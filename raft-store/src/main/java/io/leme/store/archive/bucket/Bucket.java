@@ -28,13 +28,13 @@ public interface Bucket extends AutoCloseable {
     /// @throws java.nio.file.NoSuchFileException when there is no such object
     InputStream get(String name) throws IOException;
 
-    /// Passes the whole names of the objects below `folder`, at any depth, in ascending order.
+    /// Passes the whole names of the objects below `folder`, at any depth, in any order.
     ///
     /// @param folder ends with `/`
     /// @param after only greater names are passed; empty for all
     void list(String folder, String after, Visitor visitor) throws IOException;
 
-    /// The first parts of all names that have several, without the `/`, in ascending order.
+    /// The first parts of all names that have several, without the `/`, in any order.
     List<String> folders() throws IOException;
 
     /// Deletes those of the objects that exist.

@@ -117,11 +117,11 @@ public final class ArchiveKeys implements PieceCipher {
     @Override
     public InputStream decrypt(String keyId, InputStream source, byte[] header) throws IOException {
         if (keyId.isEmpty()) {
-            throw new IOException("it is not encrypted, although a key was given");
+            throw new MissingKeyException("it is not encrypted, although a key was given");
         }
         StreamingAead key = keys.get(keyId);
         if (key == null) {
-            throw new IOException(
+            throw new MissingKeyException(
                     "it is encrypted with key %s, but %s has only %s"
                             .formatted(keyId, file, String.join(", ", keys.keySet())));
         }

@@ -12,7 +12,7 @@ public final class BadPieceException extends IOException {
         super(piece + " " + problem);
     }
 
-    /// Whether the piece is intact and encrypted, and was read without any key.
+    /// Whether the piece is intact, and has to be read with other keys or with none.
     public boolean needsKey() {
         return getCause() instanceof MissingKeyException;
     }

@@ -1,5 +1,6 @@
 package io.leme.store.archive.format;
 
+import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -12,6 +13,9 @@ import java.util.regex.Pattern;
 /// @param timeMillis when it was taken, and not before the stamp of its revision. Every moment from
 ///   then on can be restored from it.
 public record BaseName(Timeline timeline, long index, long revision, long timeMillis) {
+    public static final Comparator<BaseName> ORDER =
+            Comparator.comparingLong(BaseName::index).thenComparingLong(BaseName::timeMillis);
+
     private static final Pattern NAME =
             Pattern.compile(".*/(\\d{16})-(\\d{1,18})-(\\d{1,18})\\.base");
 

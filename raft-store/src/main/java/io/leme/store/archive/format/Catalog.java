@@ -3,11 +3,13 @@ package io.leme.store.archive.format;
 import io.leme.store.archive.bucket.Bucket;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
 /// Lists the pieces of an archive, from their names alone. Objects with other names are ignored.
+/// The order of the results does not depend on that of the bucket.
 public final class Catalog {
     private final Bucket bucket;
 
@@ -24,7 +26,10 @@ public final class Catalog {
 
     /// Oldest first.
     public List<Timeline> timelines() throws IOException {
-        return bucket.folders().stream().flatMap(name -> Timeline.parse(name).stream()).toList();
+        return bucket.folders().stream()
+                .flatMap(name -> Timeline.parse(name).stream())
+                .sorted()
+                .toList();
     }
 
     /// By their indexes.
@@ -41,11 +46,25 @@ public final class Catalog {
     /// may overlap. So a hole before one of them may be covered by a later one.
     public void segmentsAfter(Timeline timeline, long index, SegmentVisitor visitor)
             throws IOException {
+        List<SegmentName> segments = new ArrayList<>();
+        unorderedSegmentsAfter(timeline, index, segments::add);
+        segments.sort(SegmentName.ORDER);
+        for (SegmentName segment : segments) {
+            if (!visitor.visit(segment)) {
+                return;
+            }
+        }
+    }
+
+    /// Passes the same segments as they are listed, which takes no memory.
+    public void unorderedSegmentsAfter(Timeline timeline, long index, SegmentVisitor visitor)
+            throws IOException {
         bucket.list(
                 SegmentName.folder(timeline),
                 SegmentName.lowerBound(timeline, index + 1),
                 name -> {
-                    Optional<SegmentName> segment = SegmentName.parse(timeline, name);
+                    Optional<SegmentName> segment =
+                            SegmentName.parse(timeline, name).filter(each -> each.last() > index);
                     return segment.isEmpty() || visitor.visit(segment.get());
                 });
     }
@@ -60,6 +79,7 @@ public final class Catalog {
                     parser.apply(name).ifPresent(pieces::add);
                     return true;
                 });
+        pieces.sort(Comparator.comparing(String::valueOf));
         return pieces;
     }
 }

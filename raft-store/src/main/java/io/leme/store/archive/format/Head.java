@@ -21,10 +21,44 @@ public record Head(
         LogPosition end,
         long completeMillis,
         List<BaseName> bases,
-        List<Gap> gaps) {
+        List<Gap> gaps,
+        HeadAnnex annex) {
     public Head {
         bases = List.copyOf(bases);
         gaps = List.copyOf(gaps);
+    }
+
+    /// Without an annex.
+    public Head(
+            HeadName name,
+            long clusterId,
+            LogPosition end,
+            long completeMillis,
+            List<BaseName> bases,
+            List<Gap> gaps) {
+        this(name, clusterId, end, completeMillis, bases, gaps, HeadAnnex.NONE);
+    }
+
+    /// At least one. Without an annex, the clock counts as steady.
+    public List<ClockRun> clockRuns() {
+        if (!annex.equals(HeadAnnex.NONE)) {
+            return annex.clockRuns();
+        }
+        BaseName first = bases.getFirst();
+        return List.of(
+                new ClockRun(
+                        first.index(),
+                        end.index(),
+                        first.timeMillis(),
+                        Math.max(first.timeMillis(), completeMillis),
+                        false));
+    }
+
+    /// The age of one of the bases. Without an annex, the clock of the head's writer has to tell.
+    public long ageMillis(int place) {
+        return annex.equals(HeadAnnex.NONE)
+                ? Math.max(0, completeMillis - bases.get(place).timeMillis())
+                : annex.baseAgesMillis().get(place);
     }
 
     /// Log entries that were deleted before they were archived. A base at `last` follows. The
@@ -41,9 +75,10 @@ public record Head(
         for (Gap gap : gaps) {
             write(out, gap.first, gap.last, gap.fromMillis, gap.toMillis);
         }
+        annex.writeTo(out);
     }
 
-    private static void write(DataOutputStream out, long... numbers) throws IOException {
+    static void write(DataOutputStream out, long... numbers) throws IOException {
         for (long number : numbers) {
             out.writeLong(number);
         }
@@ -61,6 +96,13 @@ public record Head(
         for (int left = in.readInt(); left > 0; left--) {
             gaps.add(new Gap(in.readLong(), in.readLong(), in.readLong(), in.readLong()));
         }
-        return new Head(name, clusterId, end, completeMillis, bases, gaps);
+        return new Head(
+                name,
+                clusterId,
+                end,
+                completeMillis,
+                bases,
+                gaps,
+                HeadAnnex.read(bases.size(), in));
     }
 }

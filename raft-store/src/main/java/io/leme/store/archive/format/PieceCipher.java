@@ -23,7 +23,7 @@ public interface PieceCipher {
                 public InputStream decrypt(String keyId, InputStream source, byte[] header)
                         throws IOException {
                     if (!keyId.isEmpty()) {
-                        throw new MissingKeyException();
+                        throw new MissingKeyException("it is encrypted, and no key was given");
                     }
                     return source;
                 }

@@ -2,12 +2,16 @@ package io.leme.store.archive.format;
 
 import io.leme.store.archive.bucket.Bucket;
 import io.leme.store.archive.format.PieceCodec.Effort;
+import io.leme.store.base.Digests;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.storage.files.TarReader;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -16,15 +20,24 @@ import java.util.concurrent.atomic.AtomicReference;
 /// Writing returns the size of the piece in bytes. Reading throws [BadPieceException] for a piece
 /// that is missing or can't be used, and another `IOException` when the bucket has failed.
 public final class Pieces {
+    /// The [#fingerprint] of a head that is missing.
+    public static final long NO_HEAD = 0;
+
     /// A segment of this size shows a load at which compression would slow the writes.
     private static final int HEAVY_SEGMENT_BYTES = 3 << 20;
 
     private final Bucket bucket;
     private final PieceCodec codec;
+    private final Opener opener;
 
     public Pieces(Bucket bucket, PieceCipher cipher) {
+        this(bucket, new PieceCodec(cipher), bucket::get);
+    }
+
+    private Pieces(Bucket bucket, PieceCodec codec, Opener opener) {
         this.bucket = bucket;
-        this.codec = new PieceCodec(cipher);
+        this.codec = codec;
+        this.opener = opener;
     }
 
     /// Loads the native library of Zstandard, which would otherwise fail with the first piece.
@@ -56,8 +69,44 @@ public final class Pieces {
         return write(name.toString(), effort, segment::writeTo);
     }
 
-    public long writeHead(Head head) throws IOException {
-        return write(head.name().toString(), Effort.USUAL, head::writeTo);
+    /// A head as it was put into the bucket.
+    public record StoredHead(long bytes, long fingerprint) {}
+
+    public StoredHead writeHead(Head head) throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        codec.write(head.name().toString(), Effort.USUAL, bytes, head::writeTo);
+        bucket.put(head.name().toString(), bytes::writeTo);
+        return new StoredHead(bytes.size(), fingerprintOf(bytes.toByteArray()));
+    }
+
+    /// A hash of the bytes of a head, which needs no key.
+    public long fingerprint(HeadName name) throws IOException {
+        try (InputStream source = bucket.get(name.toString())) {
+            return fingerprintOf(source.readAllBytes());
+        } catch (NoSuchFileException none) {
+            return NO_HEAD;
+        }
+    }
+
+    /// That of the head which counts.
+    public long fingerprint(Timeline timeline) throws IOException {
+        List<HeadName> heads = new Catalog(bucket).heads(timeline);
+        return heads.isEmpty() ? NO_HEAD : fingerprint(heads.getLast());
+    }
+
+    private static long fingerprintOf(byte[] piece) {
+        return ByteBuffer.wrap(Digests.sha256().digest(piece)).getLong();
+    }
+
+    /// Opens the bytes of a piece, as [Bucket#get] does.
+    @FunctionalInterface
+    public interface Opener {
+        InputStream open(String name) throws IOException;
+    }
+
+    /// The same pieces, read through `other`.
+    public Pieces through(Opener other) {
+        return new Pieces(bucket, codec, other);
     }
 
     /// Unpacks the files of a base into `directory`, which must exist and be empty. After an
@@ -108,7 +157,7 @@ public final class Pieces {
     }
 
     private <T> T read(String name, PieceCodec.Decoder<T> decoder) throws IOException {
-        try (InputStream source = bucket.get(name)) {
+        try (InputStream source = opener.open(name)) {
             return codec.read(name, source, decoder);
         } catch (NoSuchFileException none) {
             throw new BadPieceException(name, "is missing");

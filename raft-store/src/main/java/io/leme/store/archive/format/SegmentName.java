@@ -1,6 +1,6 @@
 package io.leme.store.archive.format;
 
-import java.util.Locale;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,6 +12,11 @@ import java.util.regex.Pattern;
 /// @param writerTerm the term of the leader that wrote it, so that no leader replaces a segment of
 ///   another
 public record SegmentName(Timeline timeline, long first, long last, long writerTerm) {
+    public static final Comparator<SegmentName> ORDER =
+            Comparator.comparingLong(SegmentName::last)
+                    .thenComparingLong(SegmentName::first)
+                    .thenComparingLong(SegmentName::writerTerm);
+
     private static final Pattern NAME =
             Pattern.compile(".*/(\\d{16})-(\\d{1,16})-(\\d{1,18})\\.segment");
     private static final long GROUP_ENTRIES = 100_000;
@@ -23,8 +28,13 @@ public record SegmentName(Timeline timeline, long first, long last, long writerT
     /// Less than the names of the segments that end at `last` or later, and greater than the
     /// others.
     static String lowerBound(Timeline timeline, long last) {
-        return folder(timeline)
-                + String.format(Locale.ROOT, "%011d/%016d", last / GROUP_ENTRIES, last);
+        return folder(timeline) + padded(last / GROUP_ENTRIES, 11) + "/" + padded(last, 16);
+    }
+
+    /// Much cheaper than a format, which counts in a listing of a week.
+    static String padded(long number, int digits) {
+        String text = Long.toString(number);
+        return "0".repeat(Math.max(0, digits - text.length())) + text;
     }
 
     static Optional<SegmentName> parse(Timeline timeline, String name) {

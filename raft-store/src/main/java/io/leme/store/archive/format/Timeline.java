@@ -2,6 +2,7 @@ package io.leme.store.archive.format;
 
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.HexFormat;
@@ -39,10 +40,6 @@ public record Timeline(long id) implements Comparable<Timeline> {
         }
     }
 
-    public Instant began() {
-        return Instant.ofEpochSecond(id >>> Integer.SIZE);
-    }
-
     @Override
     public int compareTo(Timeline other) {
         return Long.compareUnsigned(id, other.id);
@@ -51,6 +48,14 @@ public record Timeline(long id) implements Comparable<Timeline> {
     /// The name of its folder, such as `20260102T140500Z-3fa9c1d2`.
     @Override
     public String toString() {
-        return SECONDS.format(began()) + "-" + HexFormat.of().toHexDigits((int) id);
+        // A formatter would take most of the time of a long listing.
+        LocalDateTime time = LocalDateTime.ofEpochSecond(id >>> Integer.SIZE, 0, ZoneOffset.UTC);
+        int date = (time.getYear() * 100 + time.getMonthValue()) * 100 + time.getDayOfMonth();
+        int ofDay = (time.getHour() * 100 + time.getMinute()) * 100 + time.getSecond();
+        return date
+                + "T"
+                + SegmentName.padded(ofDay, 6)
+                + "Z-"
+                + HexFormat.of().toHexDigits((int) id);
     }
 }

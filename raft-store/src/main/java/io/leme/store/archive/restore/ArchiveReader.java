@@ -10,23 +10,16 @@ import io.leme.store.archive.format.PieceCipher;
 import io.leme.store.archive.format.Pieces;
 import io.leme.store.archive.format.SegmentName;
 import io.leme.store.archive.format.Timeline;
+import java.io.FilterInputStream;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /// An archive that is open for reading.
 public final class ArchiveReader implements AutoCloseable {
-    /// Hides the round trips to S3. A segment has about 4 MiB at most.
-    private static final int SEGMENTS_READ_AHEAD = 8;
+    private static final int READ_AHEAD_BYTES = 32 << 20;
 
     private final Bucket bucket;
     private final Catalog catalog;
@@ -34,20 +27,10 @@ public final class ArchiveReader implements AutoCloseable {
     private final Optional<Timeline> only;
 
     /// A segment that is being read.
-    record PendingSegment(SegmentName name, Future<LogSegment> content) {
+    record PendingSegment(SegmentName name, Pieces content) {
         /// @throws BadPieceException when the segment can't be used
         LogSegment await() throws IOException {
-            try {
-                return content.get();
-            } catch (InterruptedException interrupted) {
-                Thread.currentThread().interrupt();
-                throw new InterruptedIOException("interrupted while reading " + name);
-            } catch (ExecutionException failed) {
-                if (failed.getCause() instanceof IOException failure) {
-                    throw failure;
-                }
-                throw new IllegalStateException("cannot read " + name, failed);
-            }
+            return content.readSegment(name);
         }
     }
 
@@ -91,6 +74,27 @@ public final class ArchiveReader implements AutoCloseable {
         return pieces;
     }
 
+    /// The pieces, with lines that tell how much of a large one was read.
+    Pieces pieces(RestoreLog log) {
+        return pieces.through(name ->
+                new FilterInputStream(bucket.get(name)) {
+                    private long bytes;
+
+                    @Override
+                    public int read(byte[] target, int offset, int length) throws IOException {
+                        int count = in.read(target, offset, length);
+                        bytes += Math.max(0, count);
+                        log.progress(() -> "read %d MiB of %s".formatted(bytes >> 20, name));
+                        return count;
+                    }
+                });
+    }
+
+    /// Whether the archive has a base of a timeline, also if another one was chosen.
+    boolean holds(Timeline timeline) throws IOException {
+        return !catalog.bases(timeline).isEmpty();
+    }
+
     /// At least one, oldest first.
     List<Timeline> timelines() throws IOException {
         List<Timeline> all = catalog.timelines();
@@ -109,28 +113,22 @@ public final class ArchiveReader implements AutoCloseable {
     }
 
     /// Passes the segments with an entry after `index`, ordered by their last entries.
-    void segmentsAfter(Timeline timeline, long index, PendingVisitor visitor) throws IOException {
-        Deque<PendingSegment> pending = new ArrayDeque<>();
-        var wanted = new AtomicBoolean(true);
-        try (ExecutorService readers = Executors.newVirtualThreadPerTaskExecutor()) {
-            try {
-                catalog.segmentsAfter(
-                        timeline,
-                        index,
-                        name -> {
-                            pending.add(
-                                    new PendingSegment(
-                                            name, readers.submit(() -> pieces.readSegment(name))));
-                            wanted.set(
-                                    pending.size() <= SEGMENTS_READ_AHEAD
-                                            || visitor.visit(pending.remove()));
-                            return wanted.get();
-                        });
-                while (wanted.get() && !pending.isEmpty()) {
-                    wanted.set(visitor.visit(pending.remove()));
+    void segmentsAfter(Timeline timeline, long index, RestoreLog log, PendingVisitor visitor)
+            throws IOException {
+        List<SegmentName> names = new ArrayList<>();
+        catalog.unorderedSegmentsAfter(
+                timeline,
+                index,
+                name -> {
+                    log.progress(() -> "listed " + names.size() + " segments");
+                    return names.add(name);
+                });
+        names.sort(SegmentName.ORDER);
+        try (var prefetch = new SegmentPrefetch(bucket, names, READ_AHEAD_BYTES)) {
+            for (SegmentName name : names) {
+                if (!visitor.visit(new PendingSegment(name, pieces.through(prefetch.next())))) {
+                    return;
                 }
-            } finally {
-                readers.shutdownNow();
             }
         }
     }

@@ -17,6 +17,7 @@ public final class ArchiveVerifier {
     ///
     /// @param comparedBases how many bases have the state that the entries before them give
     /// @param restorable the spans of moments that can be restored, in words
+    /// @param notes what limits a restore, although no piece is bad
     /// @param problems one for each piece that is damaged or missing
     public record TimelineReport(
             Timeline timeline,
@@ -24,6 +25,7 @@ public final class ArchiveVerifier {
             long segments,
             int comparedBases,
             List<String> restorable,
+            List<String> notes,
             List<String> problems) {}
 
     public ArchiveVerifier(ArchiveReader archive, BackendFactory backends, RestoreLog log) {
@@ -36,7 +38,27 @@ public final class ArchiveVerifier {
     /// @throws IOException when the bucket fails, or holds no archive
     public List<TimelineReport> verify(Path scratch) throws IOException {
         List<TimelineReport> reports = new ArrayList<>();
+        List<TimelineContents> all = new ArrayList<>();
         for (Timeline timeline : archive.timelines()) {
+            all.add(archive.contents(timeline));
+        }
+        for (TimelineContents contents : all) {
+            Timeline timeline = contents.timeline();
+            if (TimelineChoice.isOfFormerKeys(contents, all)) {
+                String note =
+                        "not checked; it needs --timeline and its own keys, as "
+                                + contents.headProblem().orElseThrow();
+                reports.add(
+                        new TimelineReport(
+                                timeline,
+                                contents.bases().size(),
+                                0,
+                                0,
+                                List.of(),
+                                List.of(note),
+                                List.of()));
+                continue;
+            }
             try (var verifier =
                     new TimelineVerifier(
                             archive, archive.contents(timeline), scratch, backends, log)) {

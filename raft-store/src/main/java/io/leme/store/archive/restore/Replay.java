@@ -1,6 +1,8 @@
 package io.leme.store.archive.restore;
 
 import io.leme.store.archive.format.BadPieceException;
+import io.leme.store.archive.format.ClockRun;
+import io.leme.store.archive.format.MissingEntries;
 import io.leme.store.archive.format.SegmentName;
 import io.leme.store.base.MalformedBytesException;
 import io.leme.store.consensus.CommittedEntry;
@@ -9,6 +11,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /// Applies the segments of a timeline to a state until it is that of a moment.
 final class Replay {
@@ -18,6 +21,7 @@ final class Replay {
     private final TimelineContents timeline;
     private final ReplayedState state;
     private final RestorePoint point;
+    private final Optional<TimeWindow> window;
     private final RestoreLog log;
     private final StatePosition base;
 
@@ -25,9 +29,18 @@ final class Replay {
     private final List<SegmentName> unusable = new ArrayList<>();
 
     private Optional<String> damage = Optional.empty();
-    private boolean sawLaterTime;
 
-    Replay(TimelineContents timeline, ReplayedState state, RestorePoint point, RestoreLog log) {
+    /// The time of the first entry after the moment.
+    private OptionalLong laterMillis = OptionalLong.empty();
+
+    /// @param window for a time
+    Replay(
+            TimelineContents timeline,
+            ReplayedState state,
+            RestorePoint point,
+            Optional<TimeWindow> window,
+            RestoreLog log) {
+        this.window = window;
         this.timeline = timeline;
         this.state = state;
         this.point = point;
@@ -35,26 +48,32 @@ final class Replay {
         this.base = state.position();
     }
 
-    /// @throws IOException when the moment can't be reached
-    void run(ArchiveReader archive) throws IOException {
+    /// Returns why the moment can't be reached, if so.
+    Optional<IOException> run(ArchiveReader archive) throws IOException {
         if (!hasArrived()) {
-            archive.segmentsAfter(timeline.timeline(), base.appliedIndex(), this::take);
+            archive.segmentsAfter(timeline.timeline(), base.appliedIndex(), log, this::take);
         }
         StatePosition reached = state.position();
         if (point instanceof RestorePoint.AtTime
                 && !reached.hasTime()
                 && reached.revision() > base.revision()) {
-            throw refusal(
+            return refusal(
                     "revisions %d to %d have no time; use --at-revision"
                             .formatted(base.revision() + 1, reached.revision()));
         }
-        if (!hasArrived() && !isWithinEnd()) {
-            throw refusal(
+        if (hasMetWrongClock()) {
+            return refusal(
+                    "the entry after revision %d is of %s, from a wrong clock; use --at-revision"
+                            .formatted(reached.revision(), log.time(laterMillis.orElseThrow())));
+        }
+        if (!isAtMoment()) {
+            return refusal(
                     "%s. The last state before that is %s"
                             .formatted(
                                     obstacle().orElse("the archive ends earlier"),
                                     log.moment(reached.revision(), state.revisionMillis())));
         }
+        return Optional.empty();
     }
 
     private boolean take(ArchiveReader.PendingSegment segment) throws IOException {
@@ -96,8 +115,11 @@ final class Replay {
             case RestorePoint.End _ -> state.apply(entry);
             case RestorePoint.AtRevision(long revision) -> state.applyUpTo(entry, revision);
             case RestorePoint.AtTime(long millis) -> {
-                sawLaterTime = state.timeOf(entry) > millis;
-                if (!sawLaterTime) {
+                long time = ReplayedState.timeOf(entry);
+                if (time > millis
+                        && entry.position().index() > window.orElseThrow().run().firstIndex()) {
+                    laterMillis = OptionalLong.of(time);
+                } else {
                     state.apply(entry);
                 }
             }
@@ -109,23 +131,40 @@ final class Replay {
     }
 
     private boolean hasArrived() {
-        return sawLaterTime
+        return laterMillis.isPresent()
+                || window.filter(known ->
+                                known.complete()
+                                        && state.applied().index() >= known.run().lastIndex())
+                        .isPresent()
                 || (point instanceof RestorePoint.AtRevision(long revision)
                         && state.position().revision() == revision);
     }
 
-    /// Whether the state is that of the moment, although no later entry has shown it.
-    private boolean isWithinEnd() {
+    /// A jump that the head does not record, as one of an earlier release. Entries after it may
+    /// precede the moment.
+    private boolean hasMetWrongClock() {
+        return window.filter(known ->
+                        known.complete()
+                                && laterMillis.orElse(0)
+                                        > known.run().toMillis() + ClockRun.TOLERANCE_MILLIS)
+                .isPresent();
+    }
+
+    private boolean isAtMoment() {
         return switch (point) {
             case RestorePoint.End _ -> obstacle().isEmpty();
-            case RestorePoint.AtRevision _ -> false;
+            case RestorePoint.AtRevision _ -> hasArrived();
             case RestorePoint.AtTime(long millis) ->
-                    millis <= timeline.unchangedUntil(state.applied().index())
-                            || (obstacle().isEmpty()
-                                    && millis
-                                            <= Math.max(
-                                                    timeline.endMillis(),
-                                                    state.position().timeMillis()));
+                    window.orElseThrow().complete()
+                            && (hasArrived()
+                                    || timeline.gapAfter(state.applied().index())
+                                            .filter(gap ->
+                                                    gap.first()
+                                                                    > window.orElseThrow()
+                                                                            .run()
+                                                                            .firstIndex()
+                                                            && millis <= gap.fromMillis())
+                                            .isPresent());
         };
     }
 
@@ -146,8 +185,11 @@ final class Replay {
                                 : Optional.empty());
     }
 
-    private IOException refusal(String reason) {
-        return TimelineChoice.refusal(
-                "cannot reach " + log.point(point) + ": " + reason, List.of(timeline), log);
+    private Optional<IOException> refusal(String reason) {
+        return Optional.of(
+                TimelineChoice.refusal(
+                        "cannot reach " + log.point(point) + ": " + reason,
+                        List.of(timeline),
+                        log));
     }
 }

@@ -109,9 +109,9 @@ final class ReplayedState implements AutoCloseable {
         return segment.after(applied().index());
     }
 
-    /// The time that the revisions of the next entry would get.
-    long timeOf(CommittedEntry entry) {
-        return Envelope.timeOfEntry(envelopes(entry), position().timeMillis());
+    /// What the clock showed for an entry. Its revisions get a later time if the state has one.
+    static long timeOf(CommittedEntry entry) {
+        return Envelope.timeOfEntry(envelopes(entry), Envelope.NO_TIME);
     }
 
     void apply(CommittedEntry entry) {

@@ -1,6 +1,7 @@
 package io.leme.store.archive.restore;
 
 import io.leme.common.time.HumanTime;
+import io.leme.store.archive.format.ClockRun;
 import io.leme.store.archive.format.Head;
 import io.leme.store.base.Ticker;
 import io.leme.store.command.Envelope;
@@ -8,7 +9,10 @@ import io.leme.store.mvcc.revision.StatePosition;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /// Tells the operator what is being read. Used by one thread.
 public final class RestoreLog {
@@ -32,10 +36,14 @@ public final class RestoreLog {
         lines.accept(text);
     }
 
-    /// Writes a line unless there was one lately.
     void progress(StatePosition reached) {
+        progress(() -> "replayed to " + moment(reached.revision(), reached.timeMillis()));
+    }
+
+    /// Writes a line unless there was one lately.
+    void progress(Supplier<String> text) {
         if (ticker.nanos() - lastNanos >= PROGRESS_NANOS) {
-            line("replayed to " + moment(reached.revision(), reached.timeMillis()));
+            line(text.get());
         }
     }
 
@@ -58,5 +66,17 @@ public final class RestoreLog {
     String gap(Head.Gap gap) {
         return "a gap from %s to %s, whose log entries %d to %d were never archived"
                 .formatted(time(gap.fromMillis()), time(gap.toMillis()), gap.first(), gap.last());
+    }
+
+    /// One text for each jump of the clock.
+    List<String> jumps(List<ClockRun> runs) {
+        return IntStream.range(1, runs.size())
+                .filter(i -> runs.get(i).afterJump())
+                .mapToObj(i ->
+                        "the clock jumped from %s to %s"
+                                .formatted(
+                                        time(runs.get(i - 1).toMillis()),
+                                        time(runs.get(i).fromMillis())))
+                .toList();
     }
 }

@@ -2,9 +2,12 @@ package io.leme.store.archive.restore;
 
 import io.leme.store.archive.format.BadPieceException;
 import io.leme.store.archive.format.BaseName;
+import io.leme.store.archive.format.ClockRun;
 import io.leme.store.archive.format.Head;
+import io.leme.store.archive.format.HeadAnnex;
 import io.leme.store.archive.format.HeadName;
 import io.leme.store.archive.format.LogSegment;
+import io.leme.store.archive.format.MissingEntries;
 import io.leme.store.archive.format.SegmentName;
 import io.leme.store.base.MalformedBytesException;
 import io.leme.store.consensus.CommittedEntry;
@@ -72,7 +75,7 @@ final class TimelineVerifier implements AutoCloseable {
 
     ArchiveVerifier.TimelineReport run() throws IOException {
 
-        archive.segmentsAfter(timeline.timeline(), firstIndex(timeline), this::take);
+        archive.segmentsAfter(timeline.timeline(), firstIndex(timeline), log, this::take);
         boolean stopped = problems.size() >= MAX_PROBLEMS;
         if (!stopped) {
             visitBasesUpTo(Long.MAX_VALUE);
@@ -92,7 +95,21 @@ final class TimelineVerifier implements AutoCloseable {
                 segments,
                 comparedBases,
                 restorable,
+                notes(),
                 lastingProblems());
+    }
+
+    private List<String> notes() throws IOException {
+        List<String> notes =
+                new ArrayList<>(log.jumps(timeline.head().map(Head::clockRuns).orElse(List.of())));
+        for (var other : timeline.others().entrySet()) {
+            if (other.getValue() == HeadAnnex.VANISHED && !archive.holds(other.getKey())) {
+                notes.add(
+                        "its cluster wrote %s before, which is not in this archive"
+                                .formatted(other.getKey()));
+            }
+        }
+        return notes;
     }
 
     private boolean take(ArchiveReader.PendingSegment pending) throws IOException {
@@ -140,7 +157,7 @@ final class TimelineVerifier implements AutoCloseable {
         log.line("reading " + base);
         ReplayedState state;
         try {
-            state = ReplayedState.unpack(archive.pieces(), base, scratch, backends);
+            state = ReplayedState.unpack(archive.pieces(log), base, scratch, backends);
         } catch (BadPieceException bad) {
             problems.add(new Problem(base.index(), String.valueOf(bad.getMessage())));
             return;
@@ -177,6 +194,11 @@ final class TimelineVerifier implements AutoCloseable {
                 Math.max(
                         Math.max(end.timeMillis(), span.latest().timeMillis()),
                         timeline.unchangedUntil(span.index()));
+        if (span.index() >= timeline.endIndex()
+                && timeline.clockRuns().stream().anyMatch(ClockRun::afterJump)) {
+            // The state and its base may have the time of a wrong clock.
+            endMillis = timeline.endMillis();
+        }
         restorable.add(
                 "from %s to %s"
                         .formatted(

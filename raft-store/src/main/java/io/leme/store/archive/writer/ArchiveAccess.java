@@ -26,7 +26,13 @@ record ArchiveAccess(
         return new Pieces(bucket, cipher);
     }
 
+    /// The cluster's time, which names moments. It may jump.
     long nowMillis() {
         return progress.nowMillis();
+    }
+
+    /// Monotonic time, which measures all periods and ages.
+    long uptimeMillis() {
+        return progress.uptimeMillis();
     }
 }

@@ -1,12 +1,15 @@
 package io.leme.store.archive.writer;
 
 import io.leme.store.archive.format.Head;
+import io.leme.store.archive.format.Timeline;
+import io.leme.store.base.Ticker;
 import io.leme.store.telemetry.Metrics;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +23,9 @@ public final class ArchiveProgress {
 
     private final ArchiveSource source;
     private final InstantSource clock;
+    private final Ticker ticker;
+    private final long startNanos;
+    private final AtomicLong clockJumps = new AtomicLong();
     private final AtomicLong failures = new AtomicLong();
     private final AtomicLong gaps = new AtomicLong();
     private final AtomicLong writtenBytes = new AtomicLong();
@@ -29,12 +35,15 @@ public final class ArchiveProgress {
 
     private volatile long archivedIndex = -1;
     private volatile long caughtUpMillis;
+    private volatile long holdLogUntilMillis;
+    private volatile boolean restorable = true;
     private volatile @Nullable Head head;
 
-    ArchiveProgress(ArchiveSource source, InstantSource clock) {
+    ArchiveProgress(ArchiveSource source, InstantSource clock, Ticker ticker) {
         this.source = source;
         this.clock = clock;
-        this.caughtUpMillis = clock.millis();
+        this.ticker = ticker;
+        this.startNanos = ticker.nanos();
     }
 
     public void register(Metrics metrics) {
@@ -54,13 +63,21 @@ public final class ArchiveProgress {
                 "leme_archive_last_base_timestamp_seconds",
                 "Time of the newest base.",
                 () -> ofHead(known -> known.bases().getLast().timeMillis()));
+        metrics.gauge(
+                "leme_archive_restorable",
+                "0 if the leader's last check could not show that the last moment can be restored.",
+                () -> isRestorable() ? 1 : 0);
+        metrics.counter(
+                "leme_archive_clock_jumps",
+                "Jumps of the cluster's clock that the leader has recorded.",
+                this::clockJumps);
         metrics.counter(
                 "leme_archive_failures",
                 "Failed attempts to read, write or delete pieces.",
                 this::failures);
         metrics.counter(
                 "leme_archive_gaps",
-                "Times that the archive could not be continued from its end.",
+                "Times that the archive could not be continued from its end, or had lost pieces.",
                 this::gaps);
         metrics.counter(
                 "leme_archive_written_bytes",
@@ -76,7 +93,7 @@ public final class ArchiveProgress {
     /// An upper bound, which keeps growing while the bucket hangs.
     long lagMillis() {
         boolean behind = source.leaderTerm().isPresent() && source.appliedIndex() > archivedIndex;
-        return behind ? Math.max(0, nowMillis() - caughtUpMillis) : 0;
+        return behind ? Math.max(0, uptimeMillis() - caughtUpMillis) : 0;
     }
 
     long failures() {
@@ -87,6 +104,42 @@ public final class ArchiveProgress {
         return gaps.get();
     }
 
+    long clockJumps() {
+        return clockJumps.get();
+    }
+
+    boolean isRestorable() {
+        return restorable || source.leaderTerm().isEmpty();
+    }
+
+    void restorable(boolean shown) {
+        restorable = shown;
+    }
+
+    void clockJumped(int times) {
+        if (times > 0) {
+            clockJumps.addAndGet(times);
+            LOG.warn(
+                    "archive: the clock has jumped; where it has skipped or repeated times,"
+                            + " moments are restored by their revisions");
+        }
+    }
+
+    /// Whether this process has ever found or written a head of the timeline.
+    boolean hasSeen(Timeline timeline) {
+        Head known = head;
+        return known != null && known.name().timeline().equals(timeline);
+    }
+
+    /// Lets the log keep what it keeps now for so long, whatever is archived meanwhile.
+    void holdLog(Duration time) {
+        holdLogUntilMillis = uptimeMillis() + time.toMillis();
+    }
+
+    long uptimeMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - startNanos);
+    }
+
     long nowMillis() {
         return clock.millis();
     }
@@ -94,10 +147,12 @@ public final class ArchiveProgress {
     /// The archive has the entries up to `index`, so the log need not keep them.
     void archived(long index) {
         archivedIndex = index;
-        source.log().keepAfter(index);
+        if (uptimeMillis() >= holdLogUntilMillis) {
+            source.log().keepAfter(index);
+        }
     }
 
-    /// This member has nothing left to archive of what it had applied at that time.
+    /// This member has nothing left to archive of what it had applied at that uptime.
     void caughtUp(long millis) {
         caughtUpMillis = millis;
     }
@@ -132,8 +187,9 @@ public final class ArchiveProgress {
         } catch (IOException | RuntimeException failure) {
             failures.incrementAndGet();
             LOG.debug("archive: {} failed", activity, failure);
-            long now = nowMillis();
-            if (Math.abs(now - warnedMillis.getOrDefault(activity, 0L)) >= WARN_EVERY_MILLIS) {
+            long now = uptimeMillis();
+            if (now - warnedMillis.getOrDefault(activity, -WARN_EVERY_MILLIS)
+                    >= WARN_EVERY_MILLIS) {
                 warnedMillis.put(activity, now);
                 LOG.warn(
                         "archive: {} failed, and is tried again: {}", activity, failure.toString());

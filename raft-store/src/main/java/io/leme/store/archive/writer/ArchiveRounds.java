@@ -1,11 +1,9 @@
 package io.leme.store.archive.writer;
 
-import io.leme.store.archive.format.BadPieceException;
 import io.leme.store.archive.format.Head;
 import io.leme.store.archive.format.HeadName;
 import io.leme.store.archive.format.Timeline;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -28,15 +26,12 @@ final class ArchiveRounds {
     private final ArchiveAccess archive;
     private final ArchiveSource source;
     private final RandomGenerator random;
-    private @Nullable TimelineWriter writer;
+    private @Nullable TermWriter writer;
 
     /// The writer, until it has had one attempt after the end of its term.
-    private @Nullable TimelineWriter undrained;
+    private @Nullable TermWriter undrained;
 
-    /// A timeline that must not be continued, also if beginning the next one fails at first.
-    private @Nullable Timeline abandoned;
-
-    private long followedMillis;
+    private long followDueMillis;
     private long remindMillis;
 
     ArchiveRounds(ArchiveAccess archive, RandomGenerator random) {
@@ -65,61 +60,11 @@ final class ArchiveRounds {
     }
 
     private void lead(long term, boolean last) throws IOException {
-        if (writer == null || writer.name().term() != term) {
-            undrained = null;
-            requireKeyIfEncrypted();
+        if (writer == null || writer.term() != term) {
+            writer = new TermWriter(archive, random, term);
         }
-        var name = new HeadName(timeline(), term);
-        try {
-            if (writer == null || !writer.name().equals(name)) {
-                writer = new TimelineWriter(archive, name);
-            }
-            undrained = writer;
-            writer.archive(last);
-        } catch (ForeignTimelineException foreign) {
-            undrained = null;
-            abandoned = name.timeline();
-            archive.progress().gap();
-            LOG.warn(
-                    "archive: {} is left as it is, and a new timeline follows: {}",
-                    abandoned,
-                    foreign.getMessage());
-        }
-    }
-
-    /// A flag that was forgotten on one member must not put the whole state into the bucket
-    /// unencrypted.
-    private void requireKeyIfEncrypted() throws IOException {
-        if (!archive.cipher().keyId().isEmpty()) {
-            return;
-        }
-        for (Timeline timeline : archive.catalog().timelines()) {
-            for (HeadName head : archive.catalog().heads(timeline)) {
-                try {
-                    archive.pieces().readHead(head);
-                } catch (BadPieceException bad) {
-                    if (bad.needsKey()) {
-                        throw new IOException(
-                                head + " is encrypted, and this member has no --archive-key-file");
-                    }
-                }
-            }
-        }
-    }
-
-    private Timeline timeline() throws IOException {
-        Optional<Timeline> named = source.timeline();
-        if (named.isPresent() && !named.get().equals(abandoned)) {
-            return named.get();
-        }
-        var next =
-                Timeline.beginningAt(Instant.ofEpochMilli(archive.nowMillis()), random.nextInt());
-        source.beginTimeline(named, next);
-        if (!source.timeline().equals(Optional.of(next))) {
-            throw new IOException("another leader has begun a timeline");
-        }
-        LOG.info("archive: beginning the timeline {}", next);
-        return next;
+        undrained = writer;
+        writer.archive(last);
     }
 
     private void drain() {
@@ -130,11 +75,11 @@ final class ArchiveRounds {
     }
 
     private void follow(boolean last) {
-        long now = archive.nowMillis();
+        long now = archive.uptimeMillis();
         archive.progress().caughtUp(now);
         Optional<Timeline> timeline = source.timeline();
-        if (!last && timeline.isPresent() && Math.abs(now - followedMillis) >= FOLLOW_MILLIS) {
-            followedMillis = now;
+        if (!last && timeline.isPresent() && now >= followDueMillis) {
+            followDueMillis = now + FOLLOW_MILLIS;
             archive.progress().attempt("reading the head", () -> readHead(timeline.get()));
         }
     }
@@ -145,11 +90,13 @@ final class ArchiveRounds {
             Head head = archive.pieces().readHead(heads.getLast());
             archive.progress().saw(head);
             archive.progress().archived(head.end().index());
+        } else if (archive.progress().hasSeen(timeline)) {
+            throw new IOException("%s no longer holds %s".formatted(archive.bucket(), timeline));
         }
     }
 
     private void awaitStamps() {
-        long now = archive.nowMillis();
+        long now = archive.uptimeMillis();
         if (remindMillis == 0) {
             remindMillis = now + FORMAT_GRACE_MILLIS;
         } else if (now >= remindMillis) {

@@ -1,6 +1,7 @@
 package io.leme.store.archive.writer;
 
 import io.leme.store.archive.format.Timeline;
+import io.leme.store.consensus.CommittedEntry;
 import io.leme.store.consensus.CommittedLog;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.storage.files.DurableFiles;
@@ -33,6 +34,9 @@ public interface ArchiveSource {
     void beginTimeline(Optional<Timeline> previous, Timeline next) throws IOException;
 
     CommittedLog log();
+
+    /// What the cluster's clock showed when an entry was proposed, if the entry tells.
+    OptionalLong millisOf(CommittedEntry entry);
 
     /// Copies the present state. May be called by several threads.
     StateCopy copyState() throws IOException;

@@ -43,7 +43,7 @@ public final class Archiver implements AutoCloseable {
         this.ticker = ticker;
 
         this.lastRound = policy.lastRound();
-        this.progress = new ArchiveProgress(source, clock);
+        this.progress = new ArchiveProgress(source, clock, ticker);
         this.rounds =
                 new ArchiveRounds(
                         new ArchiveAccess(

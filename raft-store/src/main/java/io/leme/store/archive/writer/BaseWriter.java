@@ -8,7 +8,6 @@ import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
@@ -25,21 +24,19 @@ final class BaseWriter {
     private final Timeline timeline;
 
     /// @param position of the last entry in its state
-    record Written(BaseName name, LogPosition position) {}
+    /// @param takenMillis what the clock showed when it was copied
+    record Written(BaseName name, LogPosition position, long takenMillis) {}
 
     BaseWriter(ArchiveAccess archive, Timeline timeline) {
         this.archive = archive;
         this.timeline = timeline;
     }
 
-    /// @param earlier the other bases, whose times may be from another clock
     /// @param paced whether the rate is limited
-    Written write(List<BaseName> earlier, boolean paced) throws IOException {
+    Written write(boolean paced) throws IOException {
         try (ArchiveSource.StateCopy copy = archive.source().copyState()) {
-            long time = Math.max(archive.nowMillis(), copy.stampMillis());
-            if (!earlier.isEmpty()) {
-                time = Math.max(time, earlier.getLast().timeMillis());
-            }
+            long now = archive.nowMillis();
+            long time = Math.max(now, copy.stampMillis());
             var name = new BaseName(timeline, copy.position().index(), copy.revision(), time);
             var tar = new TarWriter(copy.directory());
             long bytes =
@@ -51,7 +48,7 @@ final class BaseWriter {
                                             tar.writeTo(paced ? new PacedOutput(target) : target));
             archive.progress().wrote(bytes);
             LOG.info("archive: wrote {}, {} bytes", name, bytes);
-            return new Written(name, copy.position());
+            return new Written(name, copy.position(), now);
         }
     }
 

@@ -7,94 +7,133 @@ import io.leme.store.archive.format.Timeline;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/// The slow work on a timeline, which runs beside the writing of segments: the next base, and the
-/// deletion of pieces that no moment within the retention needs.
+/// The slow work on a timeline, which runs beside the writing of segments: the [RestoreCheck], the
+/// next base, and the deletion of pieces that no moment within the retention needs. Used by one
+/// thread at a time.
 final class Housekeeping {
     private static final int NAMES_PER_DELETE = 1000;
 
     private final ArchiveAccess archive;
-    private final Head head;
     private final Timeline timeline;
-    private final boolean firstOfTerm;
+    private final RestoreCheck check;
+
+    /// In the first run earlier heads stay, which a reader may just have listed.
+    private boolean hasRun;
+
+    /// The last base that was shown to supersede all that precedes it.
+    private @Nullable BaseName proven;
+
+    private long deletedBefore = -1;
+
+    /// What the next head has to name.
+    ///
+    /// @param present the bases in the bucket; none if they can't be listed
+    /// @param oldest the base before which nothing is needed, if there is one
+    record Findings(List<BaseName> present, Optional<BaseName> oldest) {}
+
+    Housekeeping(ArchiveAccess archive, HeadName own) {
+        this.archive = archive;
+        this.timeline = own.timeline();
+        this.check = new RestoreCheck(archive, own);
+    }
 
     /// @param head as it was last written
-    /// @param firstOfTerm whether earlier heads stay, which a reader may just have listed
-    Housekeeping(ArchiveAccess archive, Head head, boolean firstOfTerm) {
-        this.firstOfTerm = firstOfTerm;
-        this.archive = archive;
-        this.head = head;
-        this.timeline = head.name().timeline();
-    }
-
-    /// Returns the bases that the timeline has now; none if they can't be listed.
-    List<BaseName> run() {
+    Findings run(Head head) {
         List<BaseName> bases = new ArrayList<>();
-        archive.progress()
-                .attempt(
-                        "writing a base",
-                        () -> {
-                            bases.addAll(archive.catalog().bases(timeline));
-                            if (isBaseDue(bases)) {
-                                bases.add(
-                                        new BaseWriter(archive, timeline)
-                                                .write(head.bases(), true)
-                                                .name());
-                            }
-                        });
-        archive.progress()
-                .attempt("deleting old pieces", () -> deleteBefore(head.bases().getFirst(), bases));
-        return bases;
+        archive.progress().attempt("checking or writing a base", () -> renewBase(head, bases));
+        archive.progress().attempt("deleting old pieces", () -> expire(head, bases));
+        hasRun = true;
+        return new Findings(bases, Optional.ofNullable(proven));
     }
 
-    private boolean isBaseDue(List<BaseName> present) {
-        BaseName needed = head.bases().getLast();
-        if (present.isEmpty() || present.getLast().index() < needed.index()) {
-            // Somebody has deleted it, and without it later moments could not be restored.
-            return true;
+    private void renewBase(Head head, List<BaseName> bases) throws IOException {
+        bases.addAll(archive.catalog().bases(timeline));
+        boolean restorable = check.run(head, bases);
+        if (!restorable || isBaseDue(head, bases.getLast())) {
+            bases.add(new BaseWriter(archive, timeline).write(restorable).name());
+            check.wrote(bases.getLast());
+            check.run(head, bases);
         }
-        BaseName newest = present.getLast();
-        return archive.source().appliedIndex() > newest.index()
-                && archive.nowMillis() - newest.timeMillis()
-                        >= archive.policy().baseInterval().toMillis();
     }
 
-    private void deleteBefore(BaseName oldest, List<BaseName> present) throws IOException {
-        // Without this base, the older pieces may be all that is left of the moments after it.
-        if (!present.contains(oldest)) {
-            return;
+    private boolean isBaseDue(Head head, BaseName newest) {
+        int place = head.bases().indexOf(newest);
+        return place >= 0
+                && archive.source().appliedIndex() > newest.index()
+                && head.ageMillis(place) >= archive.policy().baseInterval().toMillis();
+    }
+
+    private void expire(Head head, List<BaseName> present) throws IOException {
+        BaseName first = head.bases().getFirst();
+        boolean wasProven = first.equals(proven);
+        for (int i = head.bases().size() - 1; i >= 0; i--) {
+            BaseName base = head.bases().get(i);
+            if (base.equals(proven)
+                    || (isBeforeRetention(head, i)
+                            && present.contains(base)
+                            && check.isSound(base))) {
+                proven = base;
+                break;
+            }
         }
         List<String> names = new ArrayList<>();
+        // Without this base, the older pieces may be all that is left of the moments after it.
+        boolean supersedes = (wasProven || first.equals(proven)) && present.contains(first);
+        if (supersedes && (deletedBefore < first.index() || !present.getFirst().equals(first))) {
+            deleteBefore(first, present, names);
+        }
+        for (HeadName other : archive.catalog().heads(timeline)) {
+            if (hasRun && other.term() < head.name().term()) {
+                delete(other.toString(), names);
+            }
+        }
+        flush(names);
+    }
+
+    /// The monotonic clocks and the cluster's must agree, so that a wrong one deletes nothing.
+    private boolean isBeforeRetention(Head head, int place) {
+        BaseName base = head.bases().get(place);
+        long retention = archive.policy().retention().toMillis();
+        return retention > 0
+                && base.index() <= head.end().index()
+                && head.ageMillis(place) >= retention
+                && head.completeMillis() - base.timeMillis() >= retention;
+    }
+
+    private void deleteBefore(BaseName oldest, List<BaseName> present, List<String> names)
+            throws IOException {
         for (BaseName base : present) {
-            if (base.index() < oldest.index()) {
+            if (BaseName.ORDER.compare(base, oldest) < 0) {
                 delete(base.toString(), names);
             }
         }
         // The segment that ends with the base stays: it may be the last, which a new leader reads.
         archive.catalog()
-                .segmentsAfter(
+                .unorderedSegmentsAfter(
                         timeline,
                         -1,
                         segment -> {
-                            if (segment.last() >= oldest.index()) {
-                                return false;
+                            if (segment.last() < oldest.index()) {
+                                delete(segment.toString(), names);
                             }
-                            delete(segment.toString(), names);
                             return true;
                         });
-        for (HeadName other : archive.catalog().heads(timeline)) {
-            if (!firstOfTerm && other.term() < head.name().term()) {
-                delete(other.toString(), names);
-            }
-        }
-        if (!names.isEmpty()) {
-            archive.bucket().delete(names);
-        }
+        flush(names);
+        deletedBefore = oldest.index();
     }
 
     private void delete(String name, List<String> pending) throws IOException {
         pending.add(name);
         if (pending.size() == NAMES_PER_DELETE) {
+            flush(pending);
+        }
+    }
+
+    private void flush(List<String> pending) throws IOException {
+        if (!pending.isEmpty()) {
             archive.bucket().delete(List.copyOf(pending));
             pending.clear();
         }

@@ -3,52 +3,54 @@ package io.leme.store.archive.writer;
 import io.leme.store.archive.format.BaseName;
 import io.leme.store.archive.format.Head;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.TreeSet;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
 
-/// The bases that a timeline must have, and the gaps between them. Used by one thread.
+/// The bases that a timeline must have, their ages, and the gaps between them. Used by one thread.
 final class KeptBases {
-    private final TreeSet<BaseName> bases =
-            new TreeSet<>(
-                    Comparator.comparingLong(BaseName::index)
-                            .thenComparingLong(BaseName::timeMillis));
+    /// With the uptime at which each was written, which is negative before this process began.
+    private final TreeMap<BaseName, Long> bases = new TreeMap<>(BaseName.ORDER);
+
     private final List<Head.Gap> gaps = new ArrayList<>();
+    private final LongSupplier uptimeMillis;
+
+    KeptBases(LongSupplier uptimeMillis) {
+        this.uptimeMillis = uptimeMillis;
+    }
 
     /// Oldest first.
     List<BaseName> bases() {
-        return List.copyOf(bases);
+        return List.copyOf(bases.keySet());
+    }
+
+    List<Long> agesMillis() {
+        long now = uptimeMillis.getAsLong();
+        return bases.values().stream().map(written -> now - written).toList();
     }
 
     List<Head.Gap> gaps() {
         return List.copyOf(gaps);
     }
 
+    void addAll(Head head) {
+        for (int i = 0; i < head.bases().size(); i++) {
+            bases.put(head.bases().get(i), uptimeMillis.getAsLong() - head.ageMillis(i));
+        }
+        gaps.addAll(head.gaps());
+    }
+
+    /// One that was not known counts as new, whatever its name says.
     void add(BaseName base) {
-        bases.add(base);
+        bases.putIfAbsent(base, uptimeMillis.getAsLong());
     }
 
     void add(Head.Gap gap) {
         gaps.add(gap);
     }
 
-    /// Adds the bases that were written since, also by earlier leaders, and drops those that only
-    /// moments before `sinceMillis` need. A base that is lost stays, so that it is noticed.
-    ///
-    /// @param present the bases in the bucket
-    /// @param endIndex the last entry that is archived. A base after it replaces none yet.
-    void update(List<BaseName> present, long sinceMillis, long endIndex) {
-        BaseName first = bases.first();
-        BaseName oldest = first;
-        for (BaseName base : present) {
-            if (base.index() >= first.index()) {
-                bases.add(base);
-                if (base.timeMillis() <= sinceMillis && base.index() <= endIndex) {
-                    oldest = base;
-                }
-            }
-        }
-        bases.headSet(oldest).clear();
-        gaps.removeIf(gap -> gap.last() <= bases.first().index());
+    void dropBefore(BaseName oldest) {
+        bases.headMap(oldest).clear();
+        gaps.removeIf(gap -> gap.last() <= oldest.index());
     }
 }

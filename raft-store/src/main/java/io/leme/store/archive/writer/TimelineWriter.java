@@ -1,16 +1,21 @@
 package io.leme.store.archive.writer;
 
+import io.leme.store.archive.format.BadPieceException;
 import io.leme.store.archive.format.BaseName;
+import io.leme.store.archive.format.ClockRun;
+import io.leme.store.archive.format.ClockRuns;
 import io.leme.store.archive.format.Head;
+import io.leme.store.archive.format.HeadAnnex;
 import io.leme.store.archive.format.HeadName;
 import io.leme.store.archive.format.LogSegment;
+import io.leme.store.archive.format.Pieces;
+import io.leme.store.archive.format.Timeline;
 import io.leme.store.consensus.CommittedEntry;
 import io.leme.store.consensus.LogPosition;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,7 +33,10 @@ final class TimelineWriter {
     private final ArchiveAccess archive;
     private final ArchiveSource source;
     private final HeadName name;
-    private final KeptBases kept = new KeptBases();
+    private final KeptBases kept;
+    private final ClockRuns clockRuns;
+    private final Map<Timeline, Long> others;
+    private final Housekeeping chores;
 
     /// The last entry that is archived; none before the first base.
     private LogPosition end = LogPosition.NONE;
@@ -38,30 +46,48 @@ final class TimelineWriter {
     /// The last head of this term.
     private @Nullable Head written;
 
+    private long writtenFingerprint;
+    private long headDueMillis;
+
+    /// What the cluster's time was ahead of the uptime when it was last recorded.
+    private long clockOffsetMillis;
+
     /// Whether a head must precede the next segment: the first of this term, or one that names a
     /// new base after a gap. So a segment without its head shows that the head was lost.
     private boolean needsHead = true;
 
-    private long housekeepingMillis;
-    private @Nullable CompletableFuture<List<BaseName>> housekeeping;
+    private long housekeepingDueMillis;
+    private @Nullable CompletableFuture<Housekeeping.Findings> housekeeping;
 
     private long baseFailedMillis;
     private long baseRetryMillis;
 
-    /// @throws ForeignTimelineException when this leader must not continue the timeline
-    TimelineWriter(ArchiveAccess archive, HeadName name) throws IOException {
+    private TimelineWriter(
+            ArchiveAccess archive, HeadName name, List<ClockRun> runs, Map<Timeline, Long> others) {
         this.archive = archive;
         this.source = archive.source();
         this.name = name;
-        Optional<Head> found = Takeover.find(archive, name);
-        if (found.isPresent()) {
-            Head head = found.get();
-            head.bases().forEach(kept::add);
-            head.gaps().forEach(kept::add);
-            completeMillis = head.completeMillis();
-            advanceTo(head.end());
-            LOG.info("archive: continuing {} after entry {}", name.timeline(), end.index());
-        }
+        this.others = others;
+        this.kept = new KeptBases(archive::uptimeMillis);
+        this.clockRuns = new ClockRuns(runs, this::hasClockJumped);
+        this.chores = new Housekeeping(archive, name);
+        this.clockOffsetMillis = archive.nowMillis() - archive.uptimeMillis();
+    }
+
+    /// @param others as in [HeadAnnex]
+    static TimelineWriter beginning(
+            ArchiveAccess archive, HeadName name, Map<Timeline, Long> others) {
+        return new TimelineWriter(archive, name, List.of(), others);
+    }
+
+    static TimelineWriter continuing(ArchiveAccess archive, HeadName name, Takeover.Found found) {
+        var writer =
+                new TimelineWriter(archive, name, found.clockRuns(), found.head().annex().others());
+        writer.kept.addAll(found.head());
+        writer.completeMillis = found.head().completeMillis();
+        writer.advanceTo(found.end());
+        LOG.info("archive: continuing {} after entry {}", name.timeline(), found.end().index());
+        return writer;
     }
 
     HeadName name() {
@@ -72,23 +98,34 @@ final class TimelineWriter {
     ///
     /// @param last whether the member stops
     /// @throws ForeignTimelineException when another cluster has taken the timeline over
+    /// @throws ChangedArchiveException after which this writer must not be used
     void archive(boolean last) throws IOException {
         if (end.equals(LogPosition.NONE)) {
             restartFromBase();
         }
         boolean basesChanged = collectHousekeeping();
         long now = archive.nowMillis();
-        boolean headDue = last || basesChanged || isHeadDue(now);
+        long uptime = archive.uptimeMillis();
+        long applied = source.appliedIndex();
+        boolean headDue = last || basesChanged || isHeadDue(uptime) || hasClockJumped();
+        if (headDue || needsHead || end.index() < applied) {
+            requireSameArchive();
+        }
         // Before the confirmation, which takes seconds to fail when the quorum is lost.
-        writeApplied();
-        archive.progress().caughtUp(now);
+        if (writeUpTo(applied) && end.index() == applied) {
+            clockRuns.addReading(applied, now);
+            clockOffsetMillis = now - uptime;
+        }
+        archive.progress().clockJumped(clockRuns.takeJumps());
+        archive.progress().caughtUp(uptime);
         if (headDue && source.confirmLeadership(name.term())) {
-            writeApplied();
+            writeUpTo(source.appliedIndex());
             requireNoLaterWriter();
             completeMillis = now;
             Head head = writeHead();
+            headDueMillis = uptime + HEAD_MILLIS;
             if (!last) {
-                startHousekeeping(head, now);
+                startHousekeeping(head, uptime);
             }
         }
     }
@@ -103,22 +140,49 @@ final class TimelineWriter {
         }
     }
 
-    private void writeApplied() throws IOException {
-        long applied = source.appliedIndex();
+    /// Returns false if there was a gap.
+    private boolean writeUpTo(long applied) throws IOException {
+        boolean whole = true;
         while (needsHead || end.index() < applied) {
             if (needsHead) {
                 writeHead();
                 needsHead = false;
             } else if (!writeSegment(applied)) {
                 restartFromBase();
+                whole = false;
             }
         }
+        return whole;
+    }
+
+    private boolean hasClockJumped() {
+        return Math.abs(archive.nowMillis() - archive.uptimeMillis() - clockOffsetMillis)
+                > ClockRun.TOLERANCE_MILLIS;
+    }
+
+    /// Only the archive that this leader has written to has its last head, byte for byte.
+    private void requireSameArchive() throws IOException {
+        if (written == null || archive.pieces().fingerprint(name) == writtenFingerprint) {
+            return;
+        }
+        try {
+            archive.pieces().readHead(name);
+        } catch (BadPieceException bad) {
+            if (archive.catalog().bases(name.timeline()).containsAll(kept.bases())) {
+                // The bases show that it is the same archive, and the next check finds what else it
+                // lacks.
+                writeHead();
+                housekeepingDueMillis = 0;
+                throw bad;
+            }
+        }
+        throw new ChangedArchiveException(name + " is missing, or is not the one that was written");
     }
 
     /// Also as soon as writes pause, so that the head names the last segment.
-    private boolean isHeadDue(long now) {
+    private boolean isHeadDue(long uptime) {
         return written == null
-                || Math.abs(now - written.completeMillis()) >= HEAD_MILLIS
+                || uptime >= headDueMillis
                 || (source.appliedIndex() == end.index() && !written.end().equals(end));
     }
 
@@ -132,6 +196,10 @@ final class TimelineWriter {
         var segment = new LogSegment(end, entries);
         archive.progress()
                 .wrote(archive.pieces().writeSegment(name.timeline(), name.term(), segment));
+        // The log must keep the entries if they have gone to another place.
+        requireSameArchive();
+        entries.forEach(
+                entry -> clockRuns.addEntry(entry.position().index(), source.millisOf(entry)));
         advanceTo(segment.end());
         return true;
     }
@@ -140,6 +208,7 @@ final class TimelineWriter {
     private void restartFromBase() throws IOException {
         BaseWriter.Written base = writeBaseWithBackoff();
         kept.add(base.name());
+        clockRuns.addReading(base.name().index(), base.takenMillis());
         if (!end.equals(LogPosition.NONE)) {
             var gap =
                     new Head.Gap(
@@ -163,16 +232,15 @@ final class TimelineWriter {
 
     /// Each attempt flushes the state, which must not happen every second of an outage.
     private BaseWriter.Written writeBaseWithBackoff() throws IOException {
-        if (Math.abs(archive.nowMillis() - baseFailedMillis) < baseRetryMillis) {
+        if (archive.uptimeMillis() - baseFailedMillis < baseRetryMillis) {
             throw new IOException("a base is needed, and the last attempt to write it has failed");
         }
         try {
-            BaseWriter.Written base =
-                    new BaseWriter(archive, name.timeline()).write(kept.bases(), false);
+            BaseWriter.Written base = new BaseWriter(archive, name.timeline()).write(false);
             baseRetryMillis = 0;
             return base;
         } catch (IOException | RuntimeException failure) {
-            baseFailedMillis = archive.nowMillis();
+            baseFailedMillis = archive.uptimeMillis();
             baseRetryMillis =
                     Math.clamp(
                             2 * baseRetryMillis, FIRST_BASE_RETRY_MILLIS, LAST_BASE_RETRY_MILLIS);
@@ -197,35 +265,45 @@ final class TimelineWriter {
     }
 
     private Head writeHead() throws IOException {
+        var annex = new HeadAnnex(kept.agesMillis(), clockRuns.list(), others);
         var head =
-                new Head(name, source.clusterId(), end, completeMillis, kept.bases(), kept.gaps());
-        archive.progress().wrote(archive.pieces().writeHead(head));
+                new Head(
+                        name,
+                        source.clusterId(),
+                        end,
+                        completeMillis,
+                        kept.bases(),
+                        kept.gaps(),
+                        annex);
+        Pieces.StoredHead stored = archive.pieces().writeHead(head);
+        writtenFingerprint = stored.fingerprint();
+        archive.progress().wrote(stored.bytes());
         archive.progress().saw(head);
         written = head;
         return head;
     }
 
-    private void startHousekeeping(Head head, long now) {
+    private void startHousekeeping(Head head, long uptime) {
         long period = Math.min(HOUSEKEEPING_MILLIS, archive.policy().baseInterval().toMillis());
-        if (housekeeping == null && Math.abs(now - housekeepingMillis) >= period) {
-            var work = new Housekeeping(archive, head, housekeepingMillis == 0);
-            housekeepingMillis = now;
-            housekeeping = CompletableFuture.supplyAsync(work::run, archive.background());
+        if (housekeeping == null && uptime >= housekeepingDueMillis) {
+            housekeepingDueMillis = uptime + period;
+            housekeeping =
+                    CompletableFuture.supplyAsync(() -> chores.run(head), archive.background());
         }
     }
 
     /// Returns whether the head has to name other bases now.
     private boolean collectHousekeeping() {
-        CompletableFuture<List<BaseName>> done = housekeeping;
+        CompletableFuture<Housekeeping.Findings> done = housekeeping;
         if (done == null || !done.isDone()) {
             return false;
         }
         housekeeping = null;
-        Duration retention = archive.policy().retention();
-        long since =
-                retention.isZero() ? Long.MIN_VALUE : archive.nowMillis() - retention.toMillis();
+
         List<BaseName> before = kept.bases();
-        kept.update(done.join(), since, end.index());
+        // A base that is lost stays, so that it is noticed.
+        done.join().present().forEach(kept::add);
+        done.join().oldest().ifPresent(kept::dropBefore);
         return !kept.bases().equals(before);
     }
 }

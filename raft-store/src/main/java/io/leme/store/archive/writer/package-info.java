@@ -10,7 +10,11 @@
 ///   before any segment after the gap is written.
 /// - A leader continues a timeline only if the timeline's end is part of its own history. In doubt
 ///   it begins another one, and it deletes nothing outside its own.
-/// - Pieces are deleted only after a head was written that does not need them.
+/// - No timeline is begun twice, and an entry counts as archived only if the bucket still has the
+///   leader's last head afterwards.
+/// - Pieces are deleted only before a base that was read and is older than the retention, and after
+///   a head was written that does not need them.
+/// - Periods and ages are measured by the monotonic clock.
 ///
 /// Called by `server`.
 @NullMarked

@@ -49,6 +49,7 @@ public final class VerifyBackupCommand implements Callable<Integer> {
 
     private int verifyArchive(Path work) throws IOException {
         int problems = 0;
+        int notes = 0;
         try (ArchiveReader archive = backup.openArchive()) {
             for (var report :
                     new ArchiveVerifier(archive, RocksBackend::open, BackupOptions.log())
@@ -59,14 +60,18 @@ public final class VerifyBackupCommand implements Callable<Integer> {
                                 .formatted(
                                         report.bases(), report.comparedBases(), report.segments()));
                 report.restorable().forEach(span -> System.out.println("  restorable " + span));
+                report.notes().forEach(note -> System.out.println("  note: " + note));
+                notes += report.notes().size();
                 report.problems().forEach(problem -> System.out.println("  problem: " + problem));
                 problems += report.problems().size();
             }
         }
-        System.out.println(
-                problems == 0
+        String sound =
+                notes == 0
                         ? "the archive is whole"
-                        : "the archive is not whole; problems: " + problems);
+                        : "no piece that was read is bad; notes: " + notes;
+        System.out.println(
+                problems == 0 ? sound : "the archive is not whole; problems: " + problems);
         return problems == 0 ? 0 : 1;
     }
 }

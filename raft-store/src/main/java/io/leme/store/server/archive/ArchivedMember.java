@@ -5,6 +5,8 @@ import io.leme.store.apply.TimelineRow;
 import io.leme.store.archive.format.Timeline;
 import io.leme.store.archive.writer.ArchiveSource;
 import io.leme.store.command.MetaChange.BeginTimeline;
+import io.leme.store.command.codec.EnvelopeCodec;
+import io.leme.store.consensus.CommittedEntry;
 import io.leme.store.consensus.CommittedLog;
 import io.leme.store.consensus.Leadership;
 import io.leme.store.consensus.LogPosition;
@@ -111,6 +113,11 @@ final class ArchivedMember implements ArchiveSource {
     @Override
     public CommittedLog log() {
         return log;
+    }
+
+    @Override
+    public OptionalLong millisOf(CommittedEntry entry) {
+        return EnvelopeCodec.firstMillis(entry.envelopes());
     }
 
     @Override

@@ -60,8 +60,7 @@ public final class MemberArchive implements AutoCloseable {
 
     /// Archives until the result is closed, which has to precede the closing of the log.
     ///
-    /// @param clock the cluster's time, because one that is far ahead would end the retention of
-    ///   all bases
+    /// @param clock the cluster's time, which log entries have too
     /// @param root the data directory
     public Archiver start(
             RatisNode node,

@@ -82,6 +82,45 @@ final class PiecesTest {
     }
 
     @Test
+    void theAnnexOfAHeadFollowsTheGoldenContentAndIsFrozen() throws IOException {
+        var annex =
+                new HeadAnnex(
+                        List.of(1L),
+                        List.of(new ClockRun(2, 3, 4, 5, true)),
+                        Map.of(new Timeline(6), 7L));
+        var head =
+                new Head(
+                        HEAD.name(),
+                        HEAD.clusterId(),
+                        HEAD.end(),
+                        HEAD.completeMillis(),
+                        HEAD.bases(),
+                        HEAD.gaps(),
+                        annex);
+        String name = GOLDEN.get("head");
+
+        pieces.writeHead(head);
+
+        assertThat(pieces.readHead(HEAD.name())).isEqualTo(head);
+        assertThat(HexFormat.of().formatHex(expanded(name, bucket.objects.get(name))))
+                .isEqualTo(
+                        HexFormat.of().formatHex(expanded(name, golden("head")))
+                                + "01%016x00000001%016x%016x%016x%016x0100000001%016x%016x"
+                                        .formatted(1, 2, 3, 4, 5, 6, 7));
+    }
+
+    @Test
+    void pausesDoNotLetAHeadGrowWithoutBound() {
+        var runs = new ClockRuns(List.of(), () -> false);
+        for (long minute = 0; minute < 2 * ClockRuns.MAX_RUNS; minute++) {
+            runs.addReading(0, minute * 60_000);
+        }
+
+        assertThat(runs.list()).hasSize(ClockRuns.MAX_RUNS);
+        assertThat(runs.list().getFirst().fromMillis()).isZero();
+    }
+
+    @Test
     void aSoundBaseIsNotBlamedForADirectoryThatCannotBeWritten() throws IOException {
         Path file = Files.writeString(directory.resolve("CURRENT"), "state");
         pieces.writeBase(BASE, 2, new TarWriter(directory)::writeTo);

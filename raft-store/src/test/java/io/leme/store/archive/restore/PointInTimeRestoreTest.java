@@ -5,24 +5,35 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.store.apply.Applier;
 import io.leme.store.apply.ApplyObserver;
+import io.leme.store.apply.StateUnderTest;
+import io.leme.store.archive.bucket.FaultyBucket;
 import io.leme.store.archive.bucket.FolderBucket;
+import io.leme.store.archive.format.ArchiveKeys;
 import io.leme.store.archive.format.Head;
+import io.leme.store.archive.format.HeadName;
 import io.leme.store.archive.format.PieceCipher;
+import io.leme.store.archive.format.SegmentName;
 import io.leme.store.archive.format.Timeline;
 import io.leme.store.archive.restore.RestorePoint.AtRevision;
 import io.leme.store.archive.restore.RestorePoint.AtTime;
 import io.leme.store.archive.restore.RestorePoint.End;
 import io.leme.store.base.ManualTicker;
+import io.leme.store.base.Ticker;
 import io.leme.store.mvcc.hash.StateHash;
 import io.leme.store.storage.HeapBackend;
 import io.leme.store.storage.files.StateDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +43,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 final class PointInTimeRestoreTest {
     private final List<String> lines = new ArrayList<>();
+    private PieceCipher cipher = PieceCipher.NONE;
+    private Ticker ticker = new ManualTicker();
     private Optional<Timeline> chosen = Optional.empty();
 
     @TempDir private Path scratch;
@@ -133,6 +146,108 @@ final class PointInTimeRestoreTest {
         assertThat(restore(new AtTime(3000))).isEqualTo(other.hashes.get(3));
     }
 
+    @Test
+    void aTimelineThatHasEndedBesideAnotherIsMeantByATimeButNotByALaterRevision()
+            throws IOException {
+        var other = new SampleArchive(new FolderBucket(folder), PieceCipher.NONE, scratch, 2);
+        other.append(17_000, StateUnderTest.put("later", "v"));
+        other.pieces.writeHead(
+                new Head(
+                        new HeadName(other.timeline, 2),
+                        2,
+                        other.log.getLast().position(),
+                        20_000,
+                        other.bases,
+                        List.of()));
+
+        assertRefused(new AtTime(16_000), "--timeline", sample.timeline.toString());
+        assertThat(restore(new AtRevision(26)).revision()).isEqualTo(26);
+        assertThat(lines)
+                .anyMatch(line -> line.startsWith("not using timeline " + sample.timeline));
+    }
+
+    @Test
+    void anEarlierTimelineOfFormerKeysHindersNeitherRestoreNorVerify() throws IOException {
+        cipher = ArchiveKeys.read(Files.writeString(scratch.resolve("keys"), "A".repeat(43)));
+        var later = new SampleArchive(new FolderBucket(folder), cipher, scratch, 2);
+        later.follow(sample);
+
+        for (RestorePoint point : List.of(new End(), new AtTime(13_000), new AtRevision(25))) {
+            assertThat(restore(point)).isEqualTo(later.hashes.getLast());
+        }
+        var reports = SampleArchive.verify(new FolderBucket(folder), cipher, scratch);
+        assertThat(reports).allMatch(report -> report.problems().isEmpty());
+        assertThat(reports.getFirst().notes()).singleElement().asString().startsWith("not checked");
+        cipher = PieceCipher.NONE;
+        assertRefused(new End(), later.timeline.toString());
+    }
+
+    @Test
+    void anEntryFromTheFutureHidesNoLaterOnes() throws IOException {
+        for (long time : List.of(1_000_000_000L, 13_000L, 14_000L)) {
+            sample.append(time, StateUnderTest.put("at", "" + time));
+        }
+        sample.append(17_000, StateUnderTest.put("at", "end"));
+        assertThat(restore(new AtTime(16_000)).revision()).isEqualTo(28);
+        assertRefused(new AtTime(13_500), "has repeated");
+
+        sample.log.removeLast();
+        sample.writeHead(2);
+
+        assertRefused(new AtTime(13_500), "from a wrong clock");
+    }
+
+    @Test
+    void aShortSilenceIsAPauseAndALongOneMayBeAWrongClock() throws IOException {
+        sample.append(60_000, StateUnderTest.put("a", "v"));
+        sample.append(3_600_000, StateUnderTest.put("b", "v"));
+
+        assertThat(restore(new AtTime(30_000))).isEqualTo(sample.hashes.getLast());
+        assertRefused(new AtTime(70_000), "use --at 1970-01-01T00:01:00.000Z");
+    }
+
+    @Test
+    void aRevisionIsNotTakenFromABaseThatMayBeLater() throws IOException {
+        assertThat(restore(new AtRevision(17))).isEqualTo(sample.hashes.get(8));
+        assertThat(lines)
+                .contains("reading " + sample.base(1))
+                .doesNotContain("reading " + sample.base(2));
+    }
+
+    @Test
+    void aSlowRestoreTellsWhatItIsDoing() throws IOException {
+        var nanos = new AtomicLong();
+        ticker = () -> nanos.addAndGet(Duration.ofSeconds(3).toNanos());
+
+        restore(new End());
+
+        assertThat(lines).contains("read 0 MiB of " + sample.base(2), "listed 1 segments");
+    }
+
+    @Test
+    void segmentsAreFetchedAheadAndMayBeLargerThanTheMemoryForThat() throws Exception {
+        var bucket = new FaultyBucket();
+        List<SegmentName> names =
+                LongStream.range(0, 50)
+                        .mapToObj(index -> new SegmentName(sample.timeline, index, index, 1))
+                        .toList();
+        byte[] bytes = new byte[200_000];
+        new Random(1).nextBytes(bytes);
+        names.forEach(name -> bucket.objects.put(name.toString(), bytes));
+        var requests = new CountDownLatch(SegmentPrefetch.MAX_REQUESTS);
+        bucket.inject((_, _) -> requests.countDown());
+
+        try (var prefetch = new SegmentPrefetch(bucket, names, 32 << 20)) {
+            prefetch.next();
+            requests.await();
+        }
+        try (var prefetch = new SegmentPrefetch(bucket, names, 150_000)) {
+            for (SegmentName name : names) {
+                assertThat(prefetch.next().open(name.toString()).readAllBytes()).isEqualTo(bytes);
+            }
+        }
+    }
+
     private void assertRefused(RestorePoint point, String... words) {
         assertThatThrownBy(() -> restore(point))
                 .isInstanceOf(IOException.class)
@@ -142,12 +257,12 @@ final class PointInTimeRestoreTest {
     private StateHash restore(RestorePoint point) throws IOException {
         Path root = Files.createTempDirectory(scratch, "restored");
         Path files = Files.createDirectory(new StateDirectory(root).current());
-        try (var archive = new ArchiveReader(new FolderBucket(folder), PieceCipher.NONE, chosen)) {
+        try (var archive = new ArchiveReader(new FolderBucket(folder), cipher, chosen)) {
             new PointInTimeRestore(
                             archive,
                             point,
                             HeapBackend::open,
-                            new RestoreLog(ZoneOffset.UTC, this::note, new ManualTicker()))
+                            new RestoreLog(ZoneOffset.UTC, this::note, ticker))
                     .fill(files);
         } catch (IOException refused) {
             assertThat(files).isEmptyDirectory();

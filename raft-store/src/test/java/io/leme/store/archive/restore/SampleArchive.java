@@ -7,6 +7,7 @@ import io.leme.store.apply.ApplyObserver;
 import io.leme.store.archive.bucket.Bucket;
 import io.leme.store.archive.format.BaseName;
 import io.leme.store.archive.format.Head;
+import io.leme.store.archive.format.HeadAnnex;
 import io.leme.store.archive.format.HeadName;
 import io.leme.store.archive.format.LogSegment;
 import io.leme.store.archive.format.PieceCipher;
@@ -37,6 +38,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// An archive with known moments, written piece by piece from a state on the heap.
@@ -130,6 +132,27 @@ public final class SampleArchive {
                         COMPLETE_MILLIS,
                         bases,
                         List.of(gaps)));
+    }
+
+    /// Adds an entry after the head, in a segment of its own.
+    void append(long time, Command command) throws IOException {
+        int index = log.size();
+        log.add(
+                new CommittedEntry(
+                        new LogPosition(TERM, index), ByteBuffer.wrap(envelope(time, command))));
+        writeSegment(index, index, TERM);
+    }
+
+    /// Records that this timeline began after `earlier` had ended.
+    void follow(SampleArchive earlier) throws IOException {
+        Head head = pieces.readHead(new HeadName(timeline, TERM));
+        var annex =
+                new HeadAnnex(
+                        Collections.nCopies(bases.size(), 0L),
+                        head.clockRuns(),
+                        Map.of(earlier.timeline, pieces.fingerprint(earlier.timeline)));
+        pieces.writeHead(
+                new Head(head.name(), 1, head.end(), COMPLETE_MILLIS, bases, List.of(), annex));
     }
 
     String segment(int first) {

@@ -6,13 +6,15 @@ import io.leme.store.archive.bucket.FaultyBucket.Call;
 import io.leme.store.archive.format.BaseName;
 import io.leme.store.archive.format.Catalog;
 import io.leme.store.archive.format.Head;
+import io.leme.store.archive.format.HeadAnnex;
 import io.leme.store.archive.format.PieceCipher;
 import io.leme.store.archive.writer.FakeCluster.Member;
-import io.leme.store.base.Ticker;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -73,6 +75,56 @@ final class ContinuityTest {
         leader.rounds(1);
         assertThat(leader.progress.lagMillis()).isZero();
         assertThat(cluster.archivedAfter(first)).isEqualTo(cluster.logAfter(first));
+    }
+
+    @Test
+    void anArchiveThatIsAwayGetsAllEntriesWhenItIsBack() throws IOException {
+        for (int seconds : List.of(3, 100)) {
+            Map<String, byte[]> share = Map.copyOf(cluster.bucket.objects);
+            long archived = leader.appliedIndex();
+            cluster.bucket.objects.clear();
+            cluster.write("during");
+            leader.rounds(seconds);
+            assertThat(cluster.bucket.objects.keySet())
+                    .noneMatch(name -> name.startsWith(first.timeline().toString()));
+            assertThat(leader.keptAfter).isEqualTo(archived);
+            assertThat(leader.progress.failures()).isPositive();
+            assertThat(leader.progress.isRestorable())
+                    .as("in another timeline")
+                    .isEqualTo(seconds > 30);
+
+            cluster.bucket.objects.clear();
+            cluster.bucket.objects.putAll(share);
+            cluster.write("after");
+            leader.rounds(3);
+
+            assertThat(cluster.archivedAfter(first)).isEqualTo(cluster.logAfter(first));
+            assertThat(leader.progress.isRestorable()).isTrue();
+        }
+    }
+
+    @Test
+    void anEmptiedArchiveIsAGapAndGetsAnotherTimeline() throws IOException {
+        cluster.bucket.objects.clear();
+
+        leader.rounds(40);
+
+        assertThat(leader.progress.gaps()).isOne();
+        assertThat(cluster.head().annex().others())
+                .containsExactly(Map.entry(first.timeline(), HeadAnnex.VANISHED));
+    }
+
+    @Test
+    void filesThatArriveAfterARestartAreLeftAlone() {
+        Map<String, byte[]> moved = Map.copyOf(cluster.bucket.objects);
+        cluster.bucket.objects.clear();
+        Member restarted = cluster.member().elect().rounds(1);
+        assertThat(cluster.timeline).isNotEqualTo(Optional.of(first.timeline()));
+
+        cluster.bucket.objects.putAll(moved);
+        restarted.rounds(130);
+
+        assertThat(cluster.bucket.objects).containsAllEntriesOf(moved);
     }
 
     @Test
@@ -189,7 +241,7 @@ final class ContinuityTest {
     }
 
     @Test
-    void aTimelineWhoseFirstHeadWasNeverWrittenIsBegunAgain() throws IOException {
+    void aTimelineWhoseFirstHeadWasNeverWrittenIsContinuedFromItsBase() throws IOException {
         var young = new FakeCluster(directory);
         young.bucket.fail(".head", Call.PUT);
         young.member().elect().rounds(1);
@@ -248,7 +300,7 @@ final class ContinuityTest {
                         FakeCluster.POLICY,
                         cluster.clock(),
                         new Random(2),
-                        Ticker.SYSTEM)) {
+                        cluster.ticker())) {
             archiver.start();
             hanging.await();
             cluster.millis.addAndGet(30_000);

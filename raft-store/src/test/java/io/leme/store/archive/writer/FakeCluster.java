@@ -41,6 +41,7 @@ final class FakeCluster {
     private final Random random;
     volatile Optional<Timeline> timeline = Optional.empty();
     boolean hasStamps = true;
+    long clockErrorMillis;
 
     /// Of the members that are made from now on.
     PieceCipher cipher = PieceCipher.NONE;
@@ -72,7 +73,11 @@ final class FakeCluster {
     }
 
     InstantSource clock() {
-        return () -> Instant.ofEpochMilli(millis.get());
+        return () -> Instant.ofEpochMilli(millis.get() + clockErrorMillis);
+    }
+
+    Ticker ticker() {
+        return () -> millis.get() * 1_000_000;
     }
 
     Member member() {
@@ -118,17 +123,11 @@ final class FakeCluster {
 
     /// Runs its background tasks at once.
     final class Member implements ArchiveSource, CommittedLog {
-        final ArchiveProgress progress = new ArchiveProgress(this, clock());
+        final ArchiveProgress progress = new ArchiveProgress(this, clock(), ticker());
         private final ArchiveRounds rounds =
                 new ArchiveRounds(
                         new ArchiveAccess(
-                                this,
-                                bucket,
-                                cipher,
-                                POLICY,
-                                progress,
-                                Runnable::run,
-                                Ticker.SYSTEM),
+                                this, bucket, cipher, POLICY, progress, Runnable::run, ticker()),
                         random);
         long firstInLog;
         long keptAfter = -1;
@@ -210,6 +209,11 @@ final class FakeCluster {
         @Override
         public CommittedLog log() {
             return this;
+        }
+
+        @Override
+        public OptionalLong millisOf(CommittedEntry entry) {
+            return OptionalLong.empty();
         }
 
         @Override

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.store.archive.bucket.FaultyBucket.Call;
 import io.leme.store.archive.format.BaseName;
 import io.leme.store.archive.format.Catalog;
+import io.leme.store.archive.format.Head;
+import io.leme.store.archive.format.Pieces;
 import io.leme.store.archive.format.SegmentName;
 import io.leme.store.archive.writer.FakeCluster.Member;
 import java.io.IOException;
@@ -15,6 +17,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Bases every hour, and a retention of three.
 final class HousekeepingTest {
@@ -34,7 +38,7 @@ final class HousekeepingTest {
     void everyMomentWithinTheRetentionStaysAndOlderPiecesGo() throws IOException {
         for (int step = 0; step < 30; step++) {
             if (step % 4 == 0) {
-                leader = cluster.member().elect();
+                leader = cluster.member().elect().rounds(1);
             }
             writeFor(1, Duration.ofMinutes(20));
 
@@ -112,6 +116,72 @@ final class HousekeepingTest {
         writeFor(6, Duration.ofHours(1));
         assertThat(new Catalog(cluster.bucket).bases(first.timeline())).hasSize(7);
         assertThat(cluster.head().bases()).hasSize(4);
+    }
+
+    @Test
+    void aClockThatIsAheadDeletesNothingAndBasesGoOnAfterIt() throws IOException {
+        writeFor(1, Duration.ofHours(1));
+        cluster.clockErrorMillis = Duration.ofDays(30).toMillis();
+        leader = cluster.member().elect().rounds(1);
+        writeFor(3, Duration.ofMinutes(20));
+        cluster.clockErrorMillis = 0;
+        writeFor(1, Duration.ofHours(1));
+
+        assertThat(cluster.head().bases()).hasSize(4).startsWith(first);
+        assertThat(cluster.head().bases().getLast().timeMillis()).isLessThan(cluster.millis.get());
+        assertThat(cluster.archivedAfter(first)).isEqualTo(cluster.logAfter(first));
+        assertThat(leader.progress.clockJumps()).isOne();
+    }
+
+    @ParameterizedTest
+    @CsvSource({".base, true", ".base, false", ".segment, true", ".segment, false"})
+    void aBadPieceOfTheLastMomentIsReportedUntilANewBaseIsWritten(String piece, boolean missing)
+            throws IOException {
+        writeFor(1, Duration.ofMinutes(1));
+        cluster.bucket.objects.replaceAll(
+                (name, bytes) -> name.endsWith(piece) ? new byte[50] : bytes);
+        cluster.bucket.objects.keySet().removeIf(name -> missing && name.endsWith(piece));
+        cluster.bucket.fail(".base", Call.PUT);
+        writeFor(2, Duration.ofMinutes(1));
+        assertThat(leader.progress.isRestorable()).isFalse();
+
+        cluster.bucket.heal();
+        writeFor(2, Duration.ofMinutes(1));
+
+        assertThat(leader.progress.isRestorable()).isTrue();
+        assertThat(leader.progress.gaps()).isOne();
+        assertThat(cluster.head().bases()).hasSize(2);
+    }
+
+    @Test
+    void aDamagedBaseSupersedesNothing() throws IOException {
+        writeFor(2, Duration.ofHours(1));
+        cluster.bucket.objects.put(cluster.head().bases().get(1).toString(), new byte[50]);
+
+        writeFor(5, Duration.ofMinutes(30));
+
+        assertThat(cluster.archivedAfter(first)).isEqualTo(cluster.logAfter(first));
+    }
+
+    @Test
+    void olderPiecesThatTheHeadOfAnEarlierReleaseLacksAreKept() throws IOException {
+        writeFor(1, Duration.ofHours(1));
+        Head head = cluster.head();
+        new Pieces(cluster.bucket, cluster.cipher)
+                .writeHead(
+                        new Head(
+                                head.name(),
+                                1,
+                                head.end(),
+                                head.completeMillis(),
+                                List.of(head.bases().getLast()),
+                                List.of()));
+        leader = cluster.member().elect();
+
+        writeFor(3, Duration.ofMinutes(1));
+
+        assertThat(cluster.head().bases()).isEqualTo(head.bases());
+        assertThat(cluster.archivedAfter(first)).isEqualTo(cluster.logAfter(first));
     }
 
     private void writeFor(int steps, Duration step) {

@@ -1,25 +1,24 @@
-package io.leme.store.archive.restore;
+package io.leme.store.archive.format;
 
-import io.leme.store.archive.format.Timeline;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /// The ranges of log entries that no segment holds.
-final class MissingEntries {
+public final class MissingEntries {
     /// From the first entry of each range to its last.
     private final NavigableMap<Long, Long> ranges = new TreeMap<>();
 
     /// At first, all entries after `index` are missing.
-    MissingEntries(long index) {
+    public MissingEntries(long index) {
         ranges.put(index + 1, Long.MAX_VALUE);
     }
 
-    static String text(Timeline timeline, long first, long last) {
+    public static String text(Timeline timeline, long first, long last) {
         return "%s/segments/ lacks the log entries %d to %d".formatted(timeline, first, last);
     }
 
     /// Takes the entries from `first` to `last` out of the missing ones.
-    void remove(long first, long last) {
+    public void remove(long first, long last) {
         for (var range = ranges.floorEntry(last);
                 range != null && range.getValue() >= first;
                 range = ranges.floorEntry(last)) {
@@ -34,7 +33,7 @@ final class MissingEntries {
     }
 
     /// Those before the last entry that was removed, and those up to `endIndex`.
-    NavigableMap<Long, Long> upTo(long endIndex) {
+    public NavigableMap<Long, Long> upTo(long endIndex) {
         NavigableMap<Long, Long> known = new TreeMap<>(ranges);
         long firstOfRest = known.pollLastEntry().getKey();
         if (firstOfRest <= endIndex) {
