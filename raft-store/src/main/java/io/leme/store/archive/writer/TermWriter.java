@@ -102,7 +102,8 @@ final class TermWriter {
         }
         archive.progress().restorable(false);
         for (Timeline earlier : archive.catalog().timelines()) {
-            if (vanished.contains(earlier) && !archive.catalog().heads(earlier).isEmpty()) {
+            boolean isOwn = vanished.contains(earlier) || written.contains(earlier);
+            if (isOwn && !archive.catalog().heads(earlier).isEmpty()) {
                 rename(named, earlier);
                 vanished.remove(earlier);
                 abandoned = null;
