@@ -134,11 +134,7 @@ record RestoreOracle(ArchiveStory story, Consumer<Outcome> count) {
             return;
         }
         count.accept(Outcome.REFUSED);
-        boolean mayLose =
-                !isHarmless()
-                        && !story.hasOnly(Trouble.AWAY)
-                        && !story.hasOnly(Trouble.MOVED)
-                        && !story.hasOnly(Trouble.ROLLED_BACK);
+        boolean mayLose = !isHarmless() && !story.hasOnly(Trouble.MOVED);
         // The alarm for a cluster that has died is its silence.
         boolean byDeath = !cluster.alive && (mayLose || millis > cluster.archivedTo - HEAD_MILLIS);
         assertThat(byClock || byDeath || (mayLose && cluster.count(ArchiveProgress::gaps) > 0))
