@@ -103,8 +103,9 @@ class ClusterServicesTest extends EngineFixture {
 
     private static String resolve(ServiceResolver services, String name, int port) {
         try {
-            return ServiceReference.authority(
-                    services.resolve(new ServiceReference("default", name, port)));
+            var address = services.resolve(new ServiceReference("default", name, port));
+            String ip = address.getAddress().getHostAddress();
+            return (ip.contains(":") ? "[" + ip + "]" : ip) + ":" + address.getPort();
         } catch (IOException failure) {
             return failure.getMessage();
         }
