@@ -53,7 +53,7 @@ public final class ClientTls {
         return new ChainTrustManager(SystemAuthorities::verifier, clock);
     }
 
-    /// [#trusting] if there are `authorities`, be it an empty list, and else [#trustingAll].
+    /// [#trusting] if there are `authorities`, even an empty list, else [#trustingAll].
     public static SSLContext of(
             Optional<List<X509Certificate>> authorities, Optional<Identity> identity)
             throws GeneralSecurityException, IOException {

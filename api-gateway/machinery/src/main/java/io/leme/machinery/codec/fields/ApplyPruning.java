@@ -50,8 +50,7 @@ record ApplyPruning(TypedVersions versions, String apiVersion) {
         }
         ObjectNode whole = versions.convert(merged, apiVersion, version, FAILED);
         // A built-in kind skips the conversions that can't change the result. Those of a custom
-        // kind
-        // can fail, and a webhook can change anything.
+        // kind can fail, and a webhook can change anything.
         ObjectNode pruned =
                 without(
                         whole,
