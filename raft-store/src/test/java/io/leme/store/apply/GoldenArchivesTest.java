@@ -18,7 +18,7 @@ import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Archives that were saved in formats 2 and 3 open whole. `SnapshotFileTest` has one of format 1.
+/// Archives that were saved in formats 2 to 4 open whole. `SnapshotFileTest` has one of format 1.
 final class GoldenArchivesTest {
     @TempDir private Path root;
 
@@ -43,6 +43,20 @@ final class GoldenArchivesTest {
             assertThat(new Stamps(view).atTime(time)).contains(new Stamp(2, time, alice, 84));
             assertThat(state.position().historyBytes()).isEqualTo(5_153);
             assertThat((int) (view.stateHash().hash() >>> Integer.SIZE)).isEqualTo(0xd15a354f);
+        }
+    }
+
+    /// Revision 3 was written while the clock was a year ahead.
+    @Test
+    void anArchiveOfFormatFourHasItsCorrectedTimes() throws IOException {
+        Path directory = root.resolve("state");
+        golden(4).unpack(Files.createDirectories(new StateDirectory(directory).current()));
+
+        try (var state = new Applier(directory, RocksBackend::open, ApplyObserver.NONE);
+                ReadView view = state.open()) {
+            assertThat(new Stamps(view).of(3).map(Stamp::timeMillis).map(Instant::ofEpochMilli))
+                    .contains(Instant.parse("2026-12-30T09:09:11.260Z"));
+            assertThat((int) (view.stateHash().hash() >>> Integer.SIZE)).isEqualTo(0xc024f21c);
         }
     }
 

@@ -18,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class ArchiveSimulationTest {
     private static final long FIRST_SEED = Long.getLong("leme.seed", 0);
-    private static final int SEEDS = Integer.getInteger("leme.archive.seeds", 16);
+    private static final int USUAL_SEEDS = 16;
+    private static final int SEEDS = Integer.getInteger("leme.archive.seeds", USUAL_SEEDS);
 
     /// A story often waits for the threads of its states.
     private static final int THREADS = 6;
@@ -37,7 +38,10 @@ final class ArchiveSimulationTest {
 
         System.out.println(SEEDS + " seeds: " + counts);
         assertThat(failures).as("failures by their seeds").isEmpty();
-        assertThat(count(Outcome.EXACT)).isGreaterThan(4 * count(Outcome.REFUSED));
+        // A single story, run again by its seed, may consist of losses.
+        if (SEEDS >= USUAL_SEEDS) {
+            assertThat(count(Outcome.EXACT)).isGreaterThan(4 * count(Outcome.REFUSED));
+        }
         assertThat(count(Outcome.STORY_WITHOUT_ALARM)).isGreaterThanOrEqualTo(SEEDS / 8);
         assertThat(count(Outcome.STORY_WITH_DELETIONS)).isGreaterThanOrEqualTo(SEEDS / 8);
     }
